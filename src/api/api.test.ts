@@ -38,6 +38,7 @@ test("the library rejects invalid input and names the field", async () => {
     /\$\.nodes\[0\]\.kind: .*client/,
   );
   expect(() => analyze(design, { load: -1 })).toThrow("load: is -1; expected a number greater than 0");
+  await expect(report(design, { as: "html", paper: "legal" as never })).rejects.toThrow('"a4" or "letter"');
   await expect(report(design, { as: "html", date: "2026-02-30" })).rejects.toThrow("expected a date");
   await expect(simulate(design, { seconds: 20_000, signal: AbortSignal.timeout(1) })).rejects.toThrow(/aborted/);
 });

@@ -8,6 +8,7 @@ import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-r
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
+import { defaultPaperSize, paperSizes } from "#src/io/report/page-layout.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { templates as allTemplates } from "#src/io/templates/templates.ts";
@@ -72,11 +73,17 @@ export const calibrate: typeof Promised.calibrate = (file, { results = {}, ...op
 
 export const readLoadTest: typeof Promised.readLoadTest = (content) => readRuns("$", content).map(({ run }) => run);
 
-export const report: typeof Promised.report = async (file, { as, date = today(), ...options }) => {
+export const report: typeof Promised.report = async (
+  file,
+  { as, date = today(), full = false, paper = defaultPaperSize, ...options },
+) => {
   if (as !== "html" && as !== "markdown") throwInvalidValue("as", `is ${as}`, '"markdown" or "html"');
   if (!isIsoDate(date)) throwInvalidValue("date", `is ${date}`, "a date in YYYY-MM-DD format");
-  const document = buildReport(reportContextOf(validateInput(file, options), { ...options, date }));
-  return as === "html" ? writeHtml(document) : writeMarkdown(document);
+  if (typeof full !== "boolean") throwInvalidValue("full", `is ${full}`, "true or false");
+  if (!paperSizes.includes(paper)) throwInvalidValue("paper", `is ${paper}`, '"a4" or "letter"');
+  const context = reportContextOf(validateInput(file, options), { ...options, date, full });
+  const document = buildReport(context, { isFull: full });
+  return as === "html" ? writeHtml(document, paper) : writeMarkdown(document);
 };
 
 export const draw: typeof Promised.draw = (file, options = {}) =>

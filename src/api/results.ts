@@ -1,15 +1,18 @@
 import { catalog } from "#library/catalog.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
+import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
+import { loadCurve } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
+import { topActions } from "#src/core/findings/top-actions.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
-import { assessOutages, type WhatIf } from "#src/core/what-if/what-if.ts";
+import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 import { unwrapOrThrow } from "./design-error.ts";
@@ -39,35 +42,50 @@ export function measurementsField(design: Design): { readonly measurements?: rea
 /** Limits the report to the outages that affect the most requests. The report shows how many it omits. */
 const MAX_REPORTED_OUTAGES = 500;
 
-/** Collects the inputs for a report. `solve` runs or skips the outage analysis, which is the slowest step. */
+/** Runs a slow analysis. The CLI passes a function that shows `label` with the progress. */
+type RunTask = <Output>(label: string, work: Generator<Progress, Output, undefined>) => Output;
+
+/** Computes what a report shows. Only the full report needs the outage analysis, which is the slowest step. */
 export function reportContextOf(
   design: Design,
-  { load = 1, scenario, date }: Circumstances & { readonly date: string },
-  solve: (outages: ReturnType<typeof assessOutages>) => WhatIf | null = runToCompletion,
+  { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
+  run: RunTask = (_, work) => runToCompletion(work),
 ): ReportContext {
   const state = solvedStateOf(design, { load, ...(scenario !== undefined && { scenario }) });
-  const { analysis, report, whatIfEffects } = state;
-  const whatIf = solve(
-    assessOutages(analysis, catalog, { load, withSpared: true, first: MAX_REPORTED_OUTAGES, report }),
-  );
-  return {
+  const { analysis, whatIfEffects } = state;
+  const report = refinedReport(state);
+  const context: ReportContext = {
     design,
     catalog,
-    report: withOfferedFixes(refinedReport(state), offeredFixes(state)),
+    report: withOfferedFixes(report, full ? offeredFixes(state) : {}),
+    actions: topActions(state, report),
+    curve: runToCompletion(loadCurve(analysis)),
     measured: compareAllMeasurements(design, catalog),
     keyAssumptions: findKeyAssumptions(state),
     verdictChanges: findVerdictChanges(state),
-    certainty: unwrapOrThrow(analyzeInputRanges(design, load, scenario)),
-    whatIf: whatIf && withStressedStates(analysis, catalog, whatIf),
+    certainty: null,
+    whatIf: null,
     whatIfEffects,
     writtenOn: date,
     logos: allLogos,
   };
+  if (!full) return context;
+  const outages = assessOutages(analysis, catalog, {
+    load,
+    withSpared: true,
+    first: MAX_REPORTED_OUTAGES,
+    report: state.report,
+  });
+  return {
+    ...context,
+    certainty: unwrapOrThrow(analyzeInputRanges(design, load, scenario)),
+    whatIf: withStressedStates(analysis, catalog, run("Analyzing outages", outages)),
+  };
 }
 
-function runToCompletion(outages: ReturnType<typeof assessOutages>): WhatIf {
+function runToCompletion<Output>(work: Generator<unknown, Output, undefined>): Output {
   for (;;) {
-    const step = outages.next();
+    const step = work.next();
     if (step.done) return step.value;
   }
 }

@@ -19,10 +19,13 @@ export declare function plan(design: Design, options?: { load?: number; headroom
 export declare function calibrate(design: Design, options?: CalibrateOptions): Calibration & { design: Design };
 /** Reads the runs in a load test result, like `readings --json`. Throws a `DesignError` if it isn't one. */
 export declare function readLoadTest(content: string | Uint8Array): readonly LoadTestRun[];
-/** Generates the full report. `date` is in YYYY-MM-DD format and defaults to today. */
+/**
+ * Generates a report of up to four pages, or with every detail if `full` is true. `date` is in YYYY-MM-DD format and
+ * defaults to today. `paper` applies when HTML is printed, and defaults to "a4".
+ */
 export declare function report(
   design: Design,
-  options: Circumstances & { as: "markdown" | "html"; date?: string },
+  options: Circumstances & { as: "markdown" | "html"; date?: string; full?: boolean; paper?: "a4" | "letter" },
 ): Promise<string>;
 /** Renders the diagram as an SVG with the design embedded. */
 export declare function draw(design: Design, options?: DrawOptions): string;

@@ -251,9 +251,9 @@ describe("output files", () => {
     expect(plimsoll("report", "shop.plimsoll.json", "--out", "mine.md", "--force").status).toBe(0);
     expect(readFileSync(inFolder("mine.md"), "utf8")).toContain("](mine.svg)");
     expect(readFileSync(inFolder("mine.svg"), "utf8")).toMatch(/^<svg .*prefers-color-scheme:dark/s);
-    expect(plimsoll("report", "shop.plimsoll.json", "--out", "other.html").status).toBe(0);
-    expect(readFileSync(inFolder("other.html"), "utf8")).toMatch(/^<!doctype html>/);
-    expect(readFileSync(inFolder("mine.md"), "utf8")).toMatch(/\*\*Meets (?:all|both|its)/);
+    expect(plimsoll("report", "shop.plimsoll.json", "--out", "other.html", "--paper", "Letter").status).toBe(0);
+    expect(readFileSync(inFolder("other.html"), "utf8")).toMatch(/^<!doctype html>.*@page\{size:letter;/s);
+    expect(readFileSync(inFolder("mine.md"), "utf8")).toMatch(/\*\*PASS: Meets (?:all|both|its)/);
   });
 
   test("convert reads and writes the text syntax, and reports the location of a warning", () => {
@@ -291,8 +291,8 @@ describe("Unix conventions", () => {
       plimsoll("analyze", "shop.plimsoll.json", "--json").stdout,
     );
     expect(JSON.parse(run(["convert", "-", "-"], { input }).stdout)).toEqual(shop(50));
-    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(/\*\*Meets (?:all|its)/);
-    expect(run(["report", "-", "--out", "-"], { input }).stdout).toMatch(/\*\*Meets (?:all|its)/);
+    expect(run(["convert", "-", "-", "--to", "md"], { input }).stdout).toMatch(/\*\*PASS: Meets (?:all|its)/);
+    expect(run(["report", "-", "--out", "-"], { input }).stdout).toMatch(/\*\*PASS: Meets (?:all|its)/);
     expect(run(["render", "-", "--out", "-"], { input }).stdout).toMatch(/^<svg .*<\/svg>\s*$/s);
     const { status, stderr } = run(["analyze", "-"], { input: "{" });
     expect([status, stderr]).toEqual([2, expect.stringMatching(/^-:1:\d: \$.*; expected /)]);

@@ -26,7 +26,7 @@ interface ConvertOptions extends ImportFlags {
 
 type Writer = (design: Design, table: TableName) => string | Promise<string | Uint8Array>;
 
-const buildReportDocument = (design: Design) => buildReport(reportContextOf(design, { date: today() }, () => null));
+const buildReportDocument = (design: Design) => buildReport(reportContextOf(design, { date: today() }));
 
 function createWriter({ title, needs = "", write }: Format): Writer {
   return async (design, table) => {

@@ -3,14 +3,14 @@ import { formats, readableFormats, tableNames } from "#src/io/formats/formats.ts
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { defaultPort, isPort } from "#src/server/startup.mjs";
 import { importedInput } from "./import-options.ts";
-import { createNumberParser, fontOption, loadOption, parseDateOption } from "./option-values.ts";
+import { createNumberParser, fontOption, loadOption, paperOption, parseDateOption } from "./option-values.ts";
 import { print } from "./standard-streams.ts";
 
 /** Adds the export and integration commands. Each one is imported lazily to keep startup fast. */
 export function addExportCommands(root: Command): void {
   root
     .command("report")
-    .description("write a report with a summary and assumptions")
+    .description("write a design report of up to four pages")
     .argument("<file>", `design file, ${importedInput}`)
     .requiredOption(
       "--out <file>",
@@ -19,6 +19,8 @@ export function addExportCommands(root: Command): void {
     .addOption(loadOption())
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--date <date>", "report date, as YYYY-MM-DD (default: SOURCE_DATE_EPOCH, or today)", parseDateOption)
+    .option("--full", "add failure analysis, costs, every setting, and other details")
+    .addOption(paperOption())
     .addOption(fontOption())
     .option("--force", "overwrite an existing file")
     .action(async (file: string, options) => (await import("./report-command.ts")).writeReport(file, options));

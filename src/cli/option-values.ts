@@ -1,5 +1,6 @@
 import { InvalidArgumentError, Option } from "commander";
 import { isIsoDate, type NumberRule, numberRules } from "#src/api/options.ts";
+import { defaultPaperSize, paperSizes } from "#src/io/report/page-layout.ts";
 
 export function createNumberParser({ expected, isValid }: NumberRule): (text: string) => number {
   return (text) => {
@@ -19,6 +20,16 @@ export const loadOption = () =>
   new Option("--load <multiple>", "multiple of the peak load")
     .argParser(createNumberParser(numberRules.load))
     .default(1);
+
+export const paperOption = () =>
+  new Option("--paper <size>", "paper size of a PDF or a printed HTML file")
+    .choices(paperSizes)
+    .default(defaultPaperSize)
+    .argParser((text) => {
+      const size = paperSizes.find((each) => each === text.toLowerCase());
+      if (size === undefined) throw new InvalidArgumentError(`expected ${paperSizes.join(" or ")}`);
+      return size;
+    });
 
 export const fontOption = () =>
   new Option("--font <file>", "fallback font for characters that Inter and DejaVu Sans lack (repeatable)").argParser(

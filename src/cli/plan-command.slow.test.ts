@@ -78,7 +78,7 @@ test("analyze prints intervals only if the design has ranges, including with a s
   );
 });
 
-test("report includes the sensitivity section if the design has ranges", () => {
-  expect(plimsoll("report", "unsure.plimsoll.json", "--out", "unsure.md").status).toBe(0);
+test("report --full includes the sensitivity section if the design has ranges", () => {
+  expect(plimsoll("report", "unsure.plimsoll.json", "--out", "unsure.md", "--full").status).toBe(0);
   expect(readFileSync(join(folder, "unsure.md"), "utf8")).toContain("Sensitivity\n");
 });

@@ -15,7 +15,7 @@ import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { addExportCommands } from "./export-commands.ts";
 import { addImportOptions, importedInput } from "./import-options.ts";
 import type { EvaluateOptions } from "./interview-command.ts";
-import { createNumberParser, fontOption, loadOption } from "./option-values.ts";
+import { createNumberParser, fontOption, loadOption, paperOption } from "./option-values.ts";
 import { reportCliError } from "./report-error.ts";
 import { escapeControlChars, print } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
@@ -200,6 +200,7 @@ export function createProgram(): Command {
     .argument("<file>", "interview recording")
     .requiredOption("--out <file>", "output file: .md (with separate SVGs), .html, .pdf, or - for Markdown")
     .option("--with-private", "include interviewer-only notes and scores")
+    .addOption(paperOption())
     .addOption(fontOption())
     .option("--force", "overwrite an existing file")
     .action(async (file: string, options) =>

@@ -11,13 +11,14 @@ import { requireExtension } from "./write-output.ts";
 interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
   readonly out: string;
   readonly date?: string;
+  readonly full?: boolean;
 }
 
 export async function writeReport(file: string, options: ReportOptions): Promise<void> {
-  // Validate the file extension before the slow outage analysis.
+  // Validate the file extension before the slow analyses.
   requireExtension(options.out, documentExtensions);
   const context = await withDesign(file, options, (design) =>
-    reportContextOf(design, { date: today(), ...options }, (outages) => withProgress("Analyzing outages", outages)),
+    reportContextOf(design, { date: today(), ...options }, withProgress),
   );
-  await writeDocument(options.out, buildReport(context), options);
+  await writeDocument(options.out, buildReport(context, { isFull: options.full === true }), options);
 }

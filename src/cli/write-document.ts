@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import type { ReportDocument } from "#src/io/report/document.ts";
+import type { PaperSize } from "#src/io/report/page-layout.ts";
 import { toStandaloneSvg } from "#src/io/report/report-diagram.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
@@ -9,6 +10,7 @@ import { assertNoneExist, requireExtension, writeOutput } from "./write-output.t
 
 export interface DocumentOptions {
   readonly font?: readonly string[];
+  readonly paper?: PaperSize;
   readonly force?: boolean;
 }
 
@@ -18,11 +20,11 @@ export const documentExtensions = [".md", ".html", ".pdf"] as const;
 export async function writeDocument(
   out: string,
   document: ReportDocument,
-  { font, force = false }: DocumentOptions,
+  { font, paper, force = false }: DocumentOptions,
 ): Promise<void> {
   const extension = requireExtension(out, documentExtensions);
-  if (extension === ".html") return writeOutput(out, await writeHtml(document), force);
-  if (extension === ".pdf") return writeOutput(out, await writePdf(document, font), force);
+  if (extension === ".html") return writeOutput(out, await writeHtml(document, paper), force);
+  if (extension === ".pdf") return writeOutput(out, await writePdf(document, { paper, fonts: font }), force);
   if (out === STDIO_PATH) return writeOutput(out, writeMarkdown(document), force);
   // Markdown viewers don't display inline images, so write the images as separate files.
   const images = document.blocks.flatMap((block) => (block.type === "pictures" ? block.items : []));

@@ -83,13 +83,8 @@ async function run(text: string, [command = "", ...rest]: readonly string[], sto
   }
 }
 
-/** Builds a report but solves only the first three outages. All 500 would take many minutes and run the same code. */
 async function writeReport(text: string): Promise<void> {
-  const context = reportContextOf(designOf(text), { date: "2026-01-01" }, (failures) => {
-    for (let count = 0; count < 3; count++) failures.next();
-    return null;
-  });
-  await writeHtml(buildReport(context));
+  await writeHtml(buildReport(reportContextOf(designOf(text), { date: "2026-01-01" })));
 }
 
 function print(title: string, rows: ReadonlyMap<string, Usage>): void {

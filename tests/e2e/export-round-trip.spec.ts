@@ -88,7 +88,7 @@ test("reports match the screen, and invalid files change nothing", { tag: "@prov
     const maxThroughput = /[\d,]+/.exec(await tile.innerText())?.[0] ?? "no number";
     const report = (await exportFile(page, /Markdown/)).bytes.toString();
     expect(report).toMatch(/^# URL shortener$/m);
-    expect(report).toMatch(new RegExp(`Max throughput: ${maxThroughput}\\sreq/s`));
+    expect(report).toMatch(new RegExp(`^\\| ${maxThroughput}\\sreq/s \\|`, "m"));
     for (const expected of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(expected);
     expect(report).not.toMatch(/undefined|NaN|\[object|null/);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);

@@ -27,7 +27,7 @@ const readClipboard = (page: Page) => page.evaluate(() => navigator.clipboard.re
 const reportText = (main: Locator) =>
   main.evaluate((element) => {
     const clone = element.cloneNode(true) as Element;
-    for (const excluded of clone.querySelectorAll("figure, style, .choice, .how")) excluded.remove();
+    for (const excluded of clone.querySelectorAll("figure, style, .choice")) excluded.remove();
     return clone.textContent;
   });
 
@@ -94,13 +94,31 @@ test("the print view matches the HTML report and prints as text", { tag: "@prove
   await press(page, "Print or save as PDF");
   await expect(page.locator("body")).toHaveAttribute("data-printed", title, { timeout: 40_000 });
   const printView = page.getByRole("dialog", { name: `Print ${title}` }).getByRole("main");
-  await expect(printView.locator("figcaption")).toHaveText([/^At max throughput/, /^Failure of /]);
+  const print = async (source: Page) => {
+    const { pdf, pages } = await readPdf(await source.pdf({ preferCSSPageSize: true }));
+    return { width: Math.round((await pdf.getPage(1)).view[2] ?? 0), pages: pages.map(stripWhitespace) };
+  };
+  await test.step("the default report has at most four A4 pages", async () => {
+    const { width, pages } = await print(page);
+    expect(width).toBe(595);
+    expect(pages.length).toBeLessThanOrEqual(4);
+    expect(pages[0]).toMatch(/PASS.*Maxthroughput.*Topactions/);
+    expect(pages[0]).not.toContain("Share");
+    expect(pages.join("")).toMatch(/Latencyversusload.*Fast<b>reads<\/b>/);
+  });
+  await page
+    .getByRole("dialog", { name: `Print ${title}` })
+    .getByRole("radio", { name: "Letter" })
+    .check({ force: true });
+  await page
+    .getByRole("dialog", { name: `Print ${title}` })
+    .getByRole("switch", { name: "Full report" })
+    .check();
+  await expect(printView.getByRole("heading", { name: /^Failure of / })).toBeVisible({ timeout: 40_000 });
   const printText = await reportText(printView);
   expect(printText).toMatch(/Ada, Grace.*Fast <b>reads<\/b>No lost writes.*Failure details/s);
-  const pages = (await readPdf(await page.pdf({ preferCSSPageSize: true }))).pages.map(stripWhitespace);
-  expect(pages[0]).toContain("Readbalancer");
-  expect(pages[0]).not.toMatch(/Share|Context/);
-  expect(pages[1]).toContain("1.Context");
+  const { width, pages } = await print(page);
+  expect(width).toBe(612);
   expect(pages.at(-1)).toContain(`Page${pages.length}of${pages.length}`);
   expect(pages.join("")).toContain("Methodology");
   await page.keyboard.press("Escape");
@@ -108,9 +126,8 @@ test("the print view matches the HTML report and prints as text", { tag: "@prove
   const file = await page.context().newPage();
   await file.setContent(bytes.toString());
   expect(stripWhitespace(printText)).toBe(stripWhitespace(await reportText(file.getByRole("main"))));
-  const filePages = (await readPdf(await file.pdf({ preferCSSPageSize: true }))).pages.map(stripWhitespace);
-  expect(filePages[0]).toMatch(/Readbalancer.*maxthroughput.*risks/);
-  expect(filePages[1]).toContain("1.Context");
+  const { pages: filePages } = await print(file);
+  expect(filePages[0]).toMatch(/PASS.*Topactions/);
   // The appendices are collapsed on screen, but they print with their content.
   expect(filePages.join("")).toMatch(/Riskdetails.*Detection:/);
   await file.close();
@@ -118,7 +135,7 @@ test("the print view matches the HTML report and prints as text", { tag: "@prove
   const url = `${page.url()}/report`;
   await page.goto("about:blank");
   await page.goto(url);
-  await expect(page.getByRole("heading", { name: "1. Context" })).toBeVisible({ timeout: 40_000 });
+  await expect(page.getByRole("heading", { name: "Top actions" })).toBeVisible({ timeout: 40_000 });
 });
 
 test(
@@ -126,6 +143,7 @@ test(
   { tag: "@prove" },
   async ({ page, browser }, info) => {
     await openShareTab(page, "Report");
+    await page.getByRole("switch", { name: "Full report" }).check();
     await expect(page.getByText("All fields are optional and are saved with the design.")).toBeVisible({
       timeout: 40_000,
     });
@@ -143,18 +161,19 @@ test(
     file.on("console", (message) => faults.push(message.text()));
     await file.goto(pathToFileURL(path).href);
 
-    await file.keyboard.press("Tab");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/Bottleneck/);
-    await file.keyboard.press("ArrowRight");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/^At max throughput.* Limited by the latency SLO/);
-    await file.keyboard.press("ArrowRight");
-    await expect(file.getByRole("figure")).toHaveAccessibleName(/^Failure of /);
-    await file.getByRole("link", { name: /^Read balancer/ }).press("Enter");
+    await expect(file.getByRole("figure").first()).toHaveAccessibleName(/Bottleneck/);
+    await expect(file.getByRole("figure").last()).toHaveAccessibleName(
+      /^At max throughput.* Limited by the latency SLO/,
+    );
+    await file.getByRole("radio", { checked: true }).press("ArrowRight");
+    await expect(file.getByRole("figure").last()).toHaveAccessibleName(/^Failure of /);
+    await file
+      .getByRole("link", { name: /^Read balancer/ })
+      .first()
+      .press("Enter");
     await expect(file.locator("tr:has(:target)")).toContainText("Read balancer");
     await expect(file.locator("tr:has(:target)")).toBeInViewport();
-    await file.locator("summary", { hasText: "Formula" }).last().press("Enter");
-    await expect(file.locator(".how[open]")).toContainText(/for capacity \+ .* for usage/);
-    await file.getByText("A. Assumptions").press("Enter");
+    await file.getByText("A. Assumption details").press("Enter");
     await expect(file.getByRole("columnheader", { name: "Defaults" })).toBeVisible();
     expect(faults).toEqual([]);
     await expectAccessible(file, "the HTML report");

@@ -3,23 +3,24 @@ import { createRequire } from "node:module";
 import { Resvg } from "@resvg/resvg-wasm";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { solvedStateOf } from "#src/api/results.ts";
+import { reportContextOf } from "#src/api/results.ts";
 import { loadFontsFor } from "#src/cli/render/fonts.ts";
 import { writePdf } from "#src/cli/render/pdf.ts";
 import { writePng } from "#src/cli/render/png.ts";
 import { renderImage } from "#src/cli/render-command.ts";
-import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { openFile } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { heading, list, type ReportDocument, table } from "#src/io/report/document.ts";
+import { type PaperSize, pageMargins } from "#src/io/report/page-layout.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { svgText } from "#src/io/svg/svg-text.ts";
+import { templates } from "#src/io/templates/templates.ts";
 import { contextOf, contextWithOutages } from "#tests/support/io/report.ts";
-import { exportTestDesigns, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { hostileDesign, hostileNames, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { stripFontHints } from "../../scripts/lib/strip-font-hints.mjs";
-import { sampleOf } from "../support/sample-size.ts";
+import { bySize, range, sampleOf } from "../support/sample-size.ts";
 import { readPdf, stripWhitespace } from "./read-pdf.ts";
 
 beforeEach(() => void vi.spyOn(process.stderr, "write").mockReturnValue(true));
@@ -28,13 +29,27 @@ afterEach(() => vi.restoreAllMocks());
 /** Returns the visible text of report blocks. */
 function textsOf(value: unknown): readonly string[] {
   if (typeof value === "string") return [value];
-  const hiddenKeys = ["type", "id", "as", "kind", "severity", "svg", "flowchart", "alt", "name", "overview", "anchors"];
-  // Formulas appear only in the appendix. Prevention advice appears only if no single change fixes the risk.
-  hiddenKeys.push("formula", "prevention");
+  const hiddenKeys = [
+    "type",
+    "id",
+    "as",
+    "kind",
+    "tone",
+    "color",
+    "svg",
+    "flowchart",
+    "alt",
+    "name",
+    "anchors",
+    "data",
+  ];
   return Object.entries(value ?? {}).flatMap(([key, inner]) => (hiddenKeys.includes(key) ? [] : textsOf(inner)));
 }
 
-const alphanumerics = (text: string) => stripWhitespace(text).replace(/[^\p{L}\p{N}]/gu, "");
+const alphanumerics = (text: string) =>
+  stripWhitespace(text)
+    .replace(/[^\p{L}\p{N}]/gu, "")
+    .toLowerCase();
 
 /** Returns the document text that is missing from each output format. */
 async function findMissingText(document: ReportDocument, pages: readonly string[]) {
@@ -43,7 +58,7 @@ async function findMissingText(document: ReportDocument, pages: readonly string[
     pdf: pages
       .map((page) =>
         stripWhitespace(page)
-          .replace(/Page\d+of\d+$/, "")
+          .replace(/Designfileattached·Page\d+of\d+$/, "")
           .slice(0, -stripWhitespace(document.title).length),
       )
       .join(""),
@@ -63,23 +78,88 @@ async function findMissingText(document: ReportDocument, pages: readonly string[
   });
 }
 
-test("the summary fits on one PDF page for every design, and PDF, HTML, and Markdown have the same body text", async () => {
-  for (const design of sampleOf(await exportTestDesigns(), 16)) {
-    const state = solvedStateOf(design, {});
-    const fullReport = buildReport(
-      contextOf(design, { report: state.report, keyAssumptions: findKeyAssumptions(state) }),
-    );
-    const document = { ...fullReport, blocks: fullReport.blocks.filter(({ type }) => type !== "appendix") };
+/** Measures each page's smallest font size in points, the empty fraction below its content, and its broken units. */
+async function measurePages({ pdf }: Awaited<ReturnType<typeof readPdf>>) {
+  const pages = await Promise.all(range(pdf.numPages).map((index) => pdf.getPage(index + 1)));
+  return Promise.all(
+    pages.map(async (page) => {
+      const texts = (await page.getTextContent()).items.flatMap((item) =>
+        "str" in item && item.str.trim() !== "" ? item : [],
+      );
+      const baselines = texts.map(({ transform }) => Number(transform[5])).filter((y) => y > pageMargins.bottom);
+      return {
+        size: page.view.slice(2).map(Math.round),
+        minFontSize: Math.min(...texts.map(({ transform }) => Math.hypot(transform[2], transform[3]))),
+        emptyFraction: Math.min(...baselines) / (page.view[3] ?? 0),
+        brokenUnits: texts.filter(({ str }) => /(?:\d|req)\/$/.test(str)).map(({ str }) => str),
+      };
+    }),
+  );
+}
+
+async function expectFourPages(document: ReportDocument, paper: PaperSize) {
+  const read = await readPdf(await writePdf(document, { paper }));
+  const pages = await measurePages(read);
+  const name = `${document.title} on ${paper}`;
+  expect.soft(pages.length, name).toBeLessThanOrEqual(4);
+  expect.soft(pages[0]?.size, name).toEqual({ a4: [595, 842], letter: [612, 792] }[paper]);
+  expect.soft(Math.min(...pages.map(({ minFontSize }) => minFontSize)), name).toBeGreaterThanOrEqual(6.995);
+  expect.soft(Math.max(0, ...pages.slice(0, -1).map(({ emptyFraction }) => emptyFraction)), name).toBeLessThan(1 / 3);
+  expect
+    .soft(
+      pages.flatMap(({ brokenUnits }) => brokenUnits),
+      name,
+    )
+    .toEqual([]);
+  const actions =
+    document.blocks[document.blocks.findIndex((block) => block.type === "heading" && block.id === "top-actions") + 1];
+  for (const text of textsOf(actions))
+    expect.soft(alphanumerics(read.pages[0] ?? ""), name).toContain(alphanumerics(text));
+  return read.pages;
+}
+
+test.each(bySize({ small: ["url-shortener", "microservices-platform"], full: templates.map(({ id }) => id) }))(
+  "the report for %s has at most four filled pages, no text below 7 pt, and its actions on page one",
+  async (id) => {
+    const document = buildReport(reportContextOf(await templateDesign(id), { date: "2026-12-22" }));
+    await expectFourPages(document, "a4");
+    expect(await findMissingText(document, await expectFourPages(document, "letter"))).toEqual([]);
+  },
+);
+
+test("a report with long names, many journeys, and long goals still fits on four pages", async () => {
+  const design = await templateDesign("microservices-platform");
+  const long = (name = "") => `${name} of the regional order fulfillment and inventory reconciliation platform`;
+  const journeys = [...design.journeys.values()].flatMap((journey) =>
+    range(4).map((index) => ({ ...journey, id: `${journey.id}-${index}`, name: long(`${journey.name} ${index}`) })),
+  );
+  const crowded = {
+    ...design,
+    about: {
+      summary: long().repeat(20),
+      goals: range(50).map(() => long()),
+      openQuestions: range(50).map(() => long()),
+    },
+    nodes: new Map([...design.nodes].map(([id, node]) => [id, { ...node, name: long(node.name) }])),
+    journeys: new Map(journeys.map((journey) => [journey.id, journey])),
+  };
+  await expectFourPages(buildReport(reportContextOf(crowded, { date: "2026-12-22" })), "letter");
+});
+
+test("PDF, HTML, and Markdown have the same text for designs with unusual names", async () => {
+  for (const design of sampleOf([manyScriptsDesign(), ...hostileNames.map(hostileDesign)], 16)) {
+    const document = buildReport(contextOf(design));
     const { pages } = await readPdf(await writePdf(document));
-    expect.soft(pages[1], design.name).toMatch(/^1\. Context/);
     expect.soft(await findMissingText(document, pages), design.name).toEqual([]);
   }
 });
 
-test("the PDF has tags, an outline, page numbers, and links, and the same text as HTML and Markdown", async () => {
+test("the full PDF has tags, an outline, page numbers, and links, and the same text as HTML and Markdown", async () => {
   const design = await templateDesign("url-shortener");
-  const document = buildReport(contextWithOutages(design));
-  const { pdf, pages } = await readPdf(await writePdf(document));
+  const document = buildReport(contextWithOutages(design), { isFull: true });
+  const read = await readPdf(await writePdf(document));
+  const { pdf, pages } = read;
+  for (const { minFontSize } of await measurePages(read)) expect(minFontSize).toBeGreaterThanOrEqual(6.995);
   expect(await (await pdf.getPage(1)).getStructTree()).toMatchObject({
     role: "Root",
     children: [{ role: "Document" }],
@@ -90,17 +170,14 @@ test("the PDF has tags, an outline, page numbers, and links, and the same text a
   );
   expect(top?.items.map(({ title }) => title).slice(0, sections.length)).toEqual(sections);
   for (const [at, page] of pages.entries()) expect(page).toContain(`Page ${at + 1} of ${pages.length}`);
-  expect(pages.findIndex((page) => /^(?:Diagram|Appendix)/.test(page))).toBeLessThanOrEqual(6);
-  const appendix = pages.findIndex((page) => page.startsWith("Appendix"));
+  const appendix = pages.findIndex((page) => /^Appendix$/m.test(page));
   const [link] = await (await pdf.getPage(appendix + 1)).getAnnotations();
   const [target] = typeof link.dest === "string" ? ((await pdf.getDestination(link.dest)) ?? []) : link.dest;
-  expect(pages[await pdf.getPageIndex(target)]).toContain("A. Assumptions");
+  expect(pages[await pdf.getPageIndex(target)]).toContain("A. Assumption details");
   expect(new TextDecoder().decode((await pdf.getAttachments())["design.plimsoll.json"].content)).toBe(
     printDesignFile(design),
   );
-  for (const { name = "" } of design.nodes.values())
-    expect(stripWhitespace(pages[0] ?? "")).toContain(stripWhitespace(name));
-  expect(pages[appendix - 1]).toMatch(/^Diagram under stress\s+At max throughput.*Failure of Link cache.*Down/s);
+  expect(pages.join("")).toMatch(/Diagram under stress\s+At max throughput.*Failure of Link cache/s);
   expect(await findMissingText(document, pages)).toEqual([]);
 });
 

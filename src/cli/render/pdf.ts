@@ -1,5 +1,6 @@
 import { once } from "#src/core/util/once.ts";
 import type { ReportDocument } from "#src/io/report/document.ts";
+import { defaultPaperSize, type PaperSize } from "#src/io/report/page-layout.ts";
 import { writeTypst } from "#src/io/report/write-typst.ts";
 import { loadFontsFor } from "./fonts.ts";
 import { readOptionalWasm } from "./optional-package.ts";
@@ -15,10 +16,19 @@ const typst = once(async () => {
 /** The Typst option value that requests diagnostics as lines of text. */
 const TEXT_DIAGNOSTICS = 2;
 
+interface PdfOptions {
+  readonly paper?: PaperSize | undefined;
+  /** Files with fallback fonts. */
+  readonly fonts?: readonly string[] | undefined;
+}
+
 /** Renders a document as a reproducible, tagged PDF. The compiler can access only the files passed to it. */
-export async function writePdf(document: ReportDocument, fonts?: readonly string[]): Promise<Uint8Array> {
+export async function writePdf(
+  document: ReportDocument,
+  { paper = defaultPaperSize, fonts }: PdfOptions = {},
+): Promise<Uint8Array> {
   const builder = new (await typst())();
-  const { source, files } = writeTypst(document);
+  const { source, files } = writeTypst(document, paper);
   builder.set_dummy_access_model();
   for (const font of await loadFontsFor([source, ...files.values()].join(""), fonts)) await builder.add_raw_font(font);
   const compiler = await builder.build();

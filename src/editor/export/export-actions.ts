@@ -6,7 +6,7 @@ import { fileName } from "#src/editor/shared/file-name.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { describeExportError } from "./describe-export-error.ts";
 
-type Exporters = typeof import("./export-files.ts");
+type Exporters = typeof import("./export-files.ts") & typeof import("./export-report.ts");
 
 /** Returns the export, copy, and share actions. The exporters load on first use. */
 export function exportActions(session: Session): readonly Action[] {
@@ -15,7 +15,8 @@ export function exportActions(session: Session): readonly Action[] {
 
   async function run(write: (exporters: Exporters, state: SessionState) => string | Promise<string>): Promise<void> {
     try {
-      const message = await write(await import("./export-files.ts"), session.store.getState());
+      const [files, reports] = await Promise.all([import("./export-files.ts"), import("./export-report.ts")]);
+      const message = await write({ ...files, ...reports }, session.store.getState());
       if (message !== "") session.notify("info", message);
     } catch (error) {
       session.notify("problem", describeExportError(error));
@@ -134,7 +135,7 @@ export function exportActions(session: Session): readonly Action[] {
       shortcuts: [],
       keywords: ["export", "clipboard", "review", "mermaid", "verdict"],
       disabledReason: requireAnalysis,
-      run: () => void run((exporters, state) => exporters.copySummary(state)),
+      run: () => void run((exporters) => exporters.copySummary(session)),
     },
     {
       id: "export-copy-github",

@@ -1,43 +1,29 @@
 import { catalog } from "#library/catalog.ts";
-import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
-import { measuredTargetsOf } from "#src/core/calibration/targets.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { fileName } from "#src/editor/shared/file-name.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
-import { showPrintPage } from "#src/editor/shared/print-preview.ts";
 import { type ImagePreferences, preferences } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { toFencedBlock, writeMermaid } from "#src/io/formats/mermaid/write.ts";
 import { embedInPng } from "#src/io/png-design.ts";
-import { buildReport, buildSummary } from "#src/io/report/build-report.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
-import type { ReportDocument } from "#src/io/report/document.ts";
 import { table } from "#src/io/report/document.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
-import { writeFragment, writeHtml } from "#src/io/report/write-html.ts";
-import { writeMarkdown } from "#src/io/report/write-markdown.ts";
+import { writeFragment } from "#src/io/report/write-html.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
-import {
-  isReportPending,
-  reportContextOf,
-  shownLogos,
-  startReportAnalyses,
-  waitForReport,
-  waitForState,
-} from "./report-context.ts";
+import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
 
 /** The message to show after an export, or an empty string for no message. */
-type ExportMessage = string;
+export type ExportMessage = string;
 
 type State = Pick<SessionState, "design" | "report" | "metricsVisibility">;
 
@@ -57,28 +43,6 @@ export async function downloadPng(session: Session, scale: number): Promise<Expo
   const bytes = embedInPng(new Uint8Array(await image.png.arrayBuffer()), printDesignFile(design));
   download(fileName(design.name, "png"), new Blob([new Uint8Array(bytes)], { type: "image/png" }));
   return describeDownscale(image, scale);
-}
-
-export async function downloadMarkdownReport(session: Session): Promise<ExportMessage> {
-  const result = buildCurrentReport(await waitForReport(session), await withMeasurements(session));
-  if (result === null) return "";
-  download(fileName(result.document.title, "md"), writeMarkdown(result.document), "text/markdown");
-  return result.missing;
-}
-
-export async function downloadHtmlReport(session: Session): Promise<ExportMessage> {
-  const result = buildCurrentReport(await waitForReport(session), await withMeasurements(session));
-  if (result === null) return "";
-  download(fileName(result.document.title, "html"), await writeHtml(result.document), "text/html");
-  return result.missing;
-}
-
-/** Copies the verdict, the diagram as a flowchart, three metrics, and three risks. */
-export async function copySummary(state: SessionState): Promise<ExportMessage> {
-  const result = buildCurrentReport(state, buildSummary);
-  if (result === null) return "";
-  await copyTextAndHtml(writeMarkdown(result.document), writeFragment(result.document.blocks));
-  return "Copied the summary as Markdown.";
 }
 
 /** Copies the verdict and one line per component, for chats and LLM prompts. */
@@ -118,55 +82,16 @@ function cellText(cell: HTMLElement): string {
   return escapeFormula(text.replace(/[\s"]+/g, " ").trim());
 }
 
-function copyTextAndHtml(text: string, html: string): Promise<void> {
+/** Takes promises, because some browsers allow clipboard writes only shortly after a click. */
+export function copyTextAndHtml(text: string | Promise<string>, html: string | Promise<string>): Promise<void> {
   const formats = Object.entries({ "text/plain": text, "text/html": html });
   return requireClipboard().write([
-    new ClipboardItem(Object.fromEntries(formats.map(([type, content]) => [type, new Blob([content], { type })]))),
-  ]);
-}
-
-/** Shows the report immediately with the available results, and prints it after the remaining analyses finish. */
-export async function printReport(session: Session): Promise<ExportMessage> {
-  const first = buildCurrentReport(
-    await waitForState(session, ({ reportRevision, modelRevision }) => reportRevision === modelRevision),
-  );
-  if (first === null) return "Can't create a report because this design can't be analyzed.";
-  startReportAnalyses(session);
-  showPrintPage(
-    first.document,
-    Promise.all([waitForState(session, (state) => !isReportPending(state)), withMeasurements(session)]).then(
-      ([state, build]) => (buildCurrentReport(state, build) ?? first).document,
+    new ClipboardItem(
+      Object.fromEntries(
+        formats.map(([type, content]) => [type, Promise.resolve(content).then((value) => new Blob([value], { type }))]),
+      ),
     ),
-  );
-  return "";
-}
-
-/** Predicts the design's measurements in a worker, and returns a report builder that includes them. */
-async function withMeasurements(session: Session): Promise<typeof buildReport> {
-  const { design } = session.store.getState();
-  const port = measuredTargetsOf(design).length === 0 ? null : uiStore(session).get(calibrationPortSlice);
-  const measured = (await port?.compareAll(design)) ?? [];
-  return (context) => buildReport({ ...context, measured });
-}
-
-/** Builds a report from the results so far. `missing` describes the results that aren't ready. */
-function buildCurrentReport(
-  state: SessionState,
-  build: typeof buildReport = buildReport,
-): { readonly document: ReportDocument; readonly missing: ExportMessage } | null {
-  const context = reportContextOf(state);
-  if (context === null) return null;
-  const pending = [
-    ...(context.whatIf === null ? ["failure analysis"] : []),
-    ...(context.certainty === null && hasRanges(state.design) ? ["uncertainty intervals"] : []),
-  ];
-  return {
-    document: build(context),
-    missing:
-      pending.length === 0
-        ? ""
-        : `The report omits results that are still being computed: ${pending.join(" and ")}. Export it again in a moment.`,
-  };
+  ]);
 }
 
 export async function copyPng(session: Session): Promise<ExportMessage> {

@@ -29,6 +29,8 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     design,
     catalog,
     report: withOfferedFixes(report, backing?.suggestedFixes ?? {}),
+    actions: backing?.actions ?? undefined,
+    curve: state.curve ?? undefined,
     certainty,
     keyAssumptions: backing?.deciding ?? [],
     verdictChanges: backing?.verdictChanges ?? {},
@@ -39,47 +41,60 @@ export function reportContextOf(state: SessionState): ReportContext | null {
   };
 }
 
-/** Starts the background analyses that the report still needs. */
-export function startReportAnalyses(session: Session): void {
+/** Starts the only slow analysis that page one needs, unless its result is current. */
+export function startTopActions(session: Session): void {
+  const state = session.store.getState();
+  if (currentSupportingAnalysis(state)?.suggestedFixes != null) return;
+  session.startBackgroundAnalysis({
+    type: "backing",
+    load: state.load,
+    supposed: state.whatIfEffects,
+    withFixes: true,
+  });
+}
+
+/** Starts the analyses that the report still needs. Call the returned function when the report is no longer needed. */
+export function startReportAnalyses(session: Session, isFull: boolean): () => void {
   const state = session.store.getState();
   const { load, whatIfEffects, design } = state;
   const context = reportContextOf(state);
-  if (context?.whatIf == null || state.whatIf.result?.isComplete !== true)
+  startTopActions(session);
+  if (isFull && (context?.whatIf == null || state.whatIf.result?.isComplete !== true))
     session.startBackgroundAnalysis({ type: "what-if", load, supposed: whatIfEffects });
-  if (context?.certainty == null && hasRanges(design)) session.startBackgroundAnalysis({ type: "certainty", load });
-  if (currentSupportingAnalysis(state)?.suggestedFixes == null)
-    session.startBackgroundAnalysis({ type: "backing", load, supposed: whatIfEffects, withFixes: true });
+  if (isFull && context?.certainty == null && hasRanges(design))
+    session.startBackgroundAnalysis({ type: "certainty", load });
+  return session.subscribeToCurve();
+}
+
+/** Names the slow analyses that the report is still waiting for. */
+export function listPendingAnalyses(state: SessionState, isFull: boolean): readonly string[] {
+  const isPending = {
+    "top actions": state.backing.progress !== null,
+    "latency chart": state.curve === null && state.report !== null && state.analysisFailure === null,
+    "failure analysis": isFull && state.whatIf.progress !== null,
+    "uncertainty intervals": isFull && state.certainty.progress !== null,
+  };
+  return Object.entries(isPending).flatMap(([name, value]) => (value ? name : []));
 }
 
 /** Returns true while any result in the report is still being computed. */
-export function isReportPending({
-  whatIf,
-  certainty,
-  backing,
-  pendingRiskChecks,
-  report,
-  reportRevision,
-  modelRevision,
-}: SessionState): boolean {
-  const isAnalysisRunning = whatIf.progress !== null || certainty.progress !== null || backing.progress !== null;
+export function isReportPending(state: SessionState, isFull: boolean): boolean {
   return (
-    isAnalysisRunning ||
-    pendingRiskChecks > 0 ||
-    reportRevision !== modelRevision ||
-    report?.isMaxLoadWithinTargetsPending === true
+    listPendingAnalyses(state, isFull).length > 0 ||
+    state.pendingRiskChecks > 0 ||
+    state.reportRevision !== state.modelRevision ||
+    state.report?.isMaxLoadWithinTargetsPending === true
   );
 }
 
-/** Maximum wait for report results. Any longer, and the download would appear to have failed. */
-const maxWaitMs = 8000;
-
 /** Resolves with the session state after all report results are ready, or with partial results after `maxWaitMs`. */
-export async function waitForReport(session: Session): Promise<SessionState> {
-  startReportAnalyses(session);
+export async function waitForReport(session: Session, isFull: boolean, maxWaitMs?: number): Promise<SessionState> {
+  const release = startReportAnalyses(session, isFull);
   await Promise.race([
-    waitForState(session, (state) => !isReportPending(state)),
-    new Promise((resolve) => setTimeout(resolve, maxWaitMs)),
+    waitForState(session, (state) => !isReportPending(state, isFull)),
+    ...(maxWaitMs === undefined ? [] : [new Promise((resolve) => setTimeout(resolve, maxWaitMs))]),
   ]);
+  release();
   return session.store.getState();
 }
 

@@ -1,11 +1,11 @@
 import { ArrowLeft, Printer } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
+import { useStore } from "zustand";
 import { closePrintPage, type PrintPreviewState } from "#src/editor/shared/print-preview.ts";
+import { ReportOptions } from "#src/editor/shared/report-options.tsx";
+import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
-import { splitSummary } from "#src/io/report/document.ts";
-import { isLandscape } from "#src/io/report/report-diagram.ts";
 import { blockStyle, pageStyle } from "#src/io/report/report-style.ts";
 import { colorProperties } from "#src/io/svg/palette.ts";
 import styles from "./print-page.module.css";
@@ -19,11 +19,12 @@ function createStyleSheet(rules: string): CSSStyleSheet {
 }
 
 /** Shows the print preview. The report renders in a shadow DOM to isolate its styles from the app's. */
-export function PrintPage({ document: { title, blocks }, isLoading }: PrintPreviewState) {
+export function PrintPage({ document: { title, blocks }, isLoading, rebuild }: PrintPreviewState) {
   const dialog = useRef<HTMLDialogElement>(null);
   const host = useRef<HTMLDivElement>(null);
   const [paper, setPaper] = useState<ShadowRoot | null>(null);
-  const [withAppendix, setWithAppendix] = useState(true);
+  const paperSize = useStore(preferences, ({ report }) => report.paper);
+  const shouldOpenDialog = useRef(true);
   useLayoutEffect(() => {
     const [dialogElement, root] = [
       dialog.current,
@@ -41,8 +42,7 @@ export function PrintPage({ document: { title, blocks }, isLoading }: PrintPrevi
       dialogElement.close();
     };
   }, []);
-  // Named pages don't work inside a modal dialog, so a wide diagram turns every page, not only the first.
-  const pageRules = `${pageStyle(title)}${isLandscape(splitSummary(blocks).summary) ? "@page{size:A4 landscape}" : ""}`;
+  const pageRules = pageStyle(title, paperSize);
   useEffect(() => {
     // Browsers use the document title as the PDF file name.
     const [previousTitle, pageSheet] = [document.title, createStyleSheet(pageRules)];
@@ -54,15 +54,16 @@ export function PrintPage({ document: { title, blocks }, isLoading }: PrintPrevi
     };
   }, [title, pageRules]);
   useEffect(() => {
-    if (paper === null || isLoading) return;
+    if (paper === null || isLoading || !shouldOpenDialog.current) return;
     const timer = setInterval(() => {
       if (![...paper.querySelectorAll("img")].every(({ src, complete }) => src !== "" && complete)) return;
       clearInterval(timer);
+      // After the user changes an option, they choose when to print.
+      shouldOpenDialog.current = false;
       window.print();
     }, 200);
     return () => clearInterval(timer);
   }, [paper, isLoading]);
-  const body = blocks.filter(({ type }) => type !== "appendix");
   return createPortal(
     <dialog
       ref={dialog}
@@ -76,9 +77,7 @@ export function PrintPage({ document: { title, blocks }, isLoading }: PrintPrevi
           Back
         </Button>
         <p role="status">{isLoading ? "Some metrics are still being computed" : ""}</p>
-        {body.length < blocks.length && (
-          <SwitchField label="Include appendix" checked={withAppendix} onChange={setWithAppendix} />
-        )}
+        <ReportOptions hasFullReport={rebuild !== undefined} onFullChange={rebuild} />
         <Button variant="primary" icon={<Printer />} onClick={() => window.print()}>
           Print or save as PDF
         </Button>
@@ -87,7 +86,7 @@ export function PrintPage({ document: { title, blocks }, isLoading }: PrintPrevi
       {paper !== null &&
         createPortal(
           <main>
-            <PrintView blocks={withAppendix ? blocks : body} />
+            <PrintView blocks={blocks} />
           </main>,
           paper,
         )}

@@ -1,5 +1,6 @@
 import { createStore } from "zustand/vanilla";
 import type { Color } from "#src/core/design/document.ts";
+import type { PaperSize } from "#src/io/report/page-layout.ts";
 import type { ImageBackground, ImageTheme } from "#src/io/svg/image-options.ts";
 
 export interface ImagePreferences {
@@ -20,15 +21,32 @@ export const defaultImagePreferences: ImagePreferences = {
   hasJourney: true,
 };
 
+interface ReportPreferences {
+  readonly isFull: boolean;
+  readonly paper: PaperSize;
+}
+
+/** Matches the locales of the main countries that use Letter paper. */
+const letterLocale = /-(?:US|CA|MX|PH|CL|CO)\b/;
+
 interface Preferences {
   /** Null selects the default pen color. */
   readonly penColor: Color | null;
   readonly image: ImagePreferences;
+  readonly report: ReportPreferences;
 }
 
 /** A global store, so that preferences carry over to the next design. They reset when the page reloads. */
-export const preferences = createStore<Preferences>(() => ({ penColor: null, image: defaultImagePreferences }));
+export const preferences = createStore<Preferences>(() => ({
+  penColor: null,
+  image: defaultImagePreferences,
+  report: { isFull: false, paper: letterLocale.test(globalThis.navigator?.language ?? "") ? "letter" : "a4" },
+}));
 
 export function setImagePreferences(changes: Partial<ImagePreferences>): void {
   preferences.setState(({ image }) => ({ image: { ...image, ...changes } }));
+}
+
+export function setReportPreferences(changes: Partial<ReportPreferences>): void {
+  preferences.setState(({ report }) => ({ report: { ...report, ...changes } }));
 }

@@ -1,6 +1,7 @@
 import type { Fix } from "#src/core/results/finding.ts";
-import { severityTitles } from "#src/core/results/finding.ts";
-import type { Block, KeyRisk } from "./document.ts";
+import { type Severity, severityTitles } from "#src/core/results/finding.ts";
+import type { DiagramPalette } from "../svg/palette.ts";
+import type { Tone } from "./document.ts";
 
 /** Formats a fix, labeling it as a mitigation if the risk remains. Returns an empty string if there's no fix. */
 export function formatFix(fix: Fix | null): string {
@@ -8,7 +9,17 @@ export function formatFix(fix: Fix | null): string {
   return fix.mitigation === undefined ? `Fix: ${fix.title}.` : `Mitigation: ${fix.title}. ${fix.mitigation}`;
 }
 
-/** Formats the title and fix that every report writer shows around a risk's impact. */
+export interface KeyRisk {
+  readonly severity: Severity;
+  readonly title: string;
+  readonly impact: string;
+  /** The fix or mitigation, with its label. Empty if none is known. */
+  readonly fix: string;
+  /** General advice, shown if no single fix is known. */
+  readonly prevention?: string;
+}
+
+/** Formats the title and fix to show around a risk's impact. */
 export function formatRiskText({ severity, title, fix, prevention = "" }: KeyRisk): {
   readonly title: string;
   readonly fix: string;
@@ -20,20 +31,21 @@ export function formatRiskText({ severity, title, fix, prevention = "" }: KeyRis
   };
 }
 
-/** The opacity of each bar segment, from left to right. */
-const segmentOpacities = [1, 0.65, 0.4, 0.2];
-const percent = (fraction: number): string => `${Math.min(100, 100 * fraction || 0).toFixed(1)}%`;
+export const toneColors = {
+  met: "data",
+  near: "nearText",
+  missed: "overText",
+  info: "muted",
+} as const satisfies Record<Tone, keyof DiagramPalette>;
 
-/** Computes each bar's length relative to the longest ("62.5%"), its segments, and its legend. */
-export function layoutBars({ items }: Extract<Block, { type: "bars" }>) {
-  const maxValue = Math.max(...items.map(({ value }) => value).filter(Number.isFinite), Number.MIN_VALUE);
-  return items.map(({ segments = [{ share: 1, label: "" }], ...item }) => ({
-    ...item,
-    share: percent(item.value / maxValue),
-    pieces: segments.map(({ share }, index) => ({ share: percent(share), ink: segmentOpacities[index] ?? 0.2 })),
-    legend: segments.map(({ label }) => label).join(" · "),
-  }));
-}
+/** Formats a fraction as a CSS or Typst length of at most 100%. */
+export const toPercentLength = (fraction: number): string => `${Math.min(100, 100 * fraction || 0).toFixed(1)}%`;
+
+/**
+ * Matches the part of a unit that has a slash, as in "150/s", "req/s", and "$40/month". A line could otherwise break
+ * after the slash. The pattern is valid in both JavaScript and Typst.
+ */
+export const slashUnitPattern = String.raw`[+$]*[A-Za-z0-9.,]{1,12}/(?:s|min|h|day|month|year)\b`;
 
 const rtlLetter = String.raw`[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]`;
 

@@ -1,93 +1,100 @@
-import { beforeAll, describe, expect, test } from "vitest";
-import type { Design } from "#src/core/design/document.ts";
+import { describe, expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { openRisks } from "#src/core/findings/open-risks.ts";
 import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { findMalformedRows } from "#tests/support/io/markdown.ts";
 import { contextOf, contextWithOutages, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { escapeMarkdown } from "../markdown-text.ts";
+import { openFile } from "../open-file.ts";
 import { templates } from "../templates/templates.ts";
 import { buildReport } from "./build-report.ts";
-import type { Block, Blocks } from "./document.ts";
-import type { ReportContext } from "./report-context.ts";
+import { type Blocks, richCell } from "./document.ts";
 
-const reportFor = (design: Design) => reportMarkdown(contextOf(design));
+const full = { isFull: true };
+const reportFor = (design: Design, options = {}) =>
+  reportMarkdown(contextOf(design), options).replaceAll(/[\u00a0\u202f]/g, " ");
+const rowsOf = (blocks: Blocks) =>
+  blocks.flatMap((block) =>
+    block.type === "table" ? block.rows.map((row) => row.map((cell) => richCell(cell).text)) : [],
+  );
 
-/** Returns the visible text of the blocks, excluding images and appendixes. */
-const textsOf = (blocks: Blocks): readonly string[] => blocks.flatMap(textsOfBlock);
-
-function textsOfBlock(block: Block): readonly string[] {
-  switch (block.type) {
-    case "heading":
-      return [block.text];
-    case "text":
-      return block.runs.map(({ text }) => text);
-    case "list":
-      return block.items.flat().map(({ text }) => text);
-    case "figures":
-      return block.items.flatMap(({ value, label, explanation }) => [value, label, explanation]);
-    case "risks":
-      return block.items.flatMap(({ title, impact, fix }) => [title, impact, fix]);
-    case "bars":
-      return block.items.flatMap(({ label, text }) => [label, text]);
-    case "table":
-      return [...block.columns.map(({ title }) => title), ...block.rows.flat()];
-    case "pictures":
-    case "appendix":
-      return [];
-  }
+function withJourneys(design: Design, changes: Partial<Journey>): Design {
+  return {
+    ...design,
+    journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ...changes }])),
+  };
 }
 
-const countWords = (blocks: Blocks) => textsOf(blocks).join(" ").split(/\s+/).length;
-
 describe("the report's first page", () => {
-  test("shows the peak load and max throughput", async () => {
-    const [title, , line, , verdict] = reportFor(await templateDesign("url-shortener")).split("\n");
+  test("passes a design that meets its SLOs, names its first limit, and shows the editor's tiles", async () => {
+    const design = await templateDesign("url-shortener");
+    const [title, , line, , verdict] = reportFor(design).split("\n");
     expect(title).toBe("# URL shortener");
     expect(line).toMatch(/^2026-12-22 · 1× peak load · design [\da-f]{8} · Plimsoll \d+\.\d+\.\d+$/);
     expect(verdict).toBe(
-      "**Meets all 4 SLOs at peak load (38,200\u00a0req/s). Max throughput: 70,100\u00a0req/s (1.83× peak), set by the latency SLO of Follow a link. Bottleneck: Redirect API.**",
+      "**PASS: Meets all 4 SLOs at peak load (38,200 req/s).** First limit: the latency SLO of Follow a link, at 1.83× peak load. Bottleneck: Redirect API.",
+    );
+    expect(reportFor(design)).toMatch(
+      /\| Max throughput \| p99 latency \| Availability \| Monthly cost \|\n.*\n\| 70,100 req\/s \| /,
     );
   });
 
-  test("names the saturated component or the worst SLO miss", async () => {
+  test("fails a design with a saturated component or a missed SLO, and states the miss only on page one", async () => {
     const design = await templateDesign("url-shortener");
-    const withRate = (ratePerSecond: number): Design => ({
-      ...design,
-      journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ratePerSecond }])),
-    });
     // Two journeys at 100,000 req/s each exceed the Redirect API's capacity of 64,000 req/s.
-    expect(reportFor(withRate(100_000))).toMatch(
-      /\*\*Overloaded at peak load \(200,000\sreq\/s\): .* is saturated\. Max throughput: [\d,]+\sreq\/s \(0\.\d+× peak\), .*\*\*/u,
+    expect(reportFor(withJourneys(design, { ratePerSecond: 100_000 }))).toMatch(
+      /\*\*FAIL: Overloaded at peak load \(200,000 req\/s\): .* is saturated\.\*\* First limit: .*, at 0\.\d+× peak load/,
     );
-    const strict: Design = {
-      ...design,
-      journeys: new Map(
-        [...design.journeys].map(([id, journey]) => [id, { ...journey, latencyTargets: [{ percentile: 99, ms: 5 }] }]),
-      ),
-    };
-    expect(reportFor(strict)).toMatch(
-      /\*\*Misses 2 of 4 SLOs at .*: p99 latency of Shorten a link is .* \(SLO: 5\sms\)\. No load meets .*\*\*/u,
+    const strict = reportFor(withJourneys(design, { latencyTargets: [{ percentile: 99, ms: 5 }] }));
+    expect(strict).toMatch(
+      /\*\*FAIL: Misses 2 of 4 SLOs at .*: p99 latency of Shorten a link is .* \(SLO: 5 ms\)\.\*\* No load meets/,
     );
+    expect(strict).toMatch(
+      /\| Shorten a link \| [\d,]+ req\/s \| p99 ≤ 5 ms \| [\d.]+ ms \| ≥ 99\.\d+% \| 99\.\d+% \| Missed \|/,
+    );
+    expect(strict).not.toContain("misses its p99 latency SLO");
   });
 
-  test("reports that an empty design has no request rate and no SLOs", () => {
+  test("doesn't fail a design that's overloaded only at an assumed capacity", () => {
+    const sketch = openFile("a.line.txt", new TextEncoder().encode("users 90000/s -> app -> postgres"), kindDirectory);
+    if (!sketch.ok) throw new Error("Expected a design");
+    expect(reportFor(sketch.value)).toContain("**AT RISK: May be overloaded");
+  });
+
+  test("gives no verdict for an empty design", () => {
     const markdown = reportFor(emptyDesign("Nothing yet"));
-    expect(markdown).toContain("No request rate is set");
-    expect(markdown).toContain("The design has no SLOs");
+    expect(markdown).toContain("NO VERDICT: No request rate is set");
     expect(findMalformedRows(markdown)).toEqual([]);
+  });
+
+  test("numbers the top actions, and the risk table refers to them", async () => {
+    const context = contextOf(await templateDesign("url-shortener"));
+    const riskKeys = openRisks(context.report.risks).slice(0, 1).map(findingKey);
+    const action = { title: "Add a standby", benefit: "Saves 2 h/year", monthlyCost: 120, edits: [] };
+    const markdown = reportMarkdown({
+      ...context,
+      actions: [
+        { ...action, riskKeys: [] },
+        { ...action, riskKeys },
+      ],
+    });
+    expect(markdown).toContain("| 2 | Add a standby | Saves 2 h/year | \\+$120/month |");
+    expect(markdown.match(/See action \d/g)).toEqual(["See action 2"]);
   });
 });
 
-test("the report body stays within 1,800 words, groups identical components, and lists each source once", async () => {
-  const { blocks } = buildReport(contextWithOutages(await drawnShardsDesign()));
-  expect(countWords(blocks)).toBeLessThanOrEqual(1800);
-  const tables = blocks.flatMap((block) => (block.type === "table" ? block.rows : []));
-  expect(tables.filter(([name]) => name === "4 × Links")).not.toEqual([]);
-  expect(tables.filter(([name = ""]) => /^Links \d of 4$/.test(name))).toEqual([]);
+test("the report groups identical components, and the full report lists each source once", async () => {
+  const { blocks } = buildReport(contextWithOutages(await drawnShardsDesign()), full);
+  const names = rowsOf(blocks).map(([name = ""]) => name);
+  expect(names).toContain("4 × Links");
+  expect(names.filter((name) => /^Links \d of 4$/.test(name))).toEqual([]);
   const [assumptions] = blocks.flatMap((block) =>
-    block.type === "appendix" && block.title === "A. Assumptions" ? [block.blocks] : [],
+    block.type === "appendix" && block.title === "A. Assumption details" ? [block.blocks] : [],
   );
   const sources = assumptions?.flatMap((block) => (block.type === "list" ? block.items.flat() : [])) ?? [];
   expect(sources.length).toBeGreaterThan(10);
@@ -95,52 +102,48 @@ test("the report body stays within 1,800 words, groups identical components, and
 });
 
 test("report tables avoid false precision, group identical shards, and omit estimates for absent components", async () => {
-  const { blocks } = buildReport(contextWithOutages(await drawnShardsDesign()));
+  const { blocks } = buildReport(contextWithOutages(await drawnShardsDesign()), full);
   const all = blocks.flatMap((block) => (block.type === "appendix" ? block.blocks : block));
-  const cells = all.flatMap((block) => (block.type === "table" ? block.rows.flat() : []));
+  const cells = rowsOf(all).flat();
   expect(cells.filter((cell) => /^Links \d of 4/.test(cell))).toEqual([]);
   expect(cells.filter((cell) => /\d\sns|(?<![\d.])\d(?:\.\d+)?\sµs|99\.9*[0-8]\d+%/.test(cell))).toEqual([]);
   expect(cells.join()).not.toMatch(/Bloom|random ID/);
 });
 
-test("the report shows error budget use, latency and cost breakdowns, and risk prevention", async () => {
-  const markdown = reportFor(await drawnShardsDesign()).replaceAll(/[\u00a0\u202f]/g, " ");
+test("the full report shows error budget use, and latency and cost breakdowns", async () => {
+  const markdown = reportFor(await drawnShardsDesign(), full);
   // A 99.9% SLO allows downtime of 0.1% of 365.25 days, or 8.8 h.
   expect(markdown).toMatch(/\| at least 99\.9% \| 99\.98% \| met \| 14% \(7\d min of 8\.8 h per year\) \|/);
   // The browser's network hop takes 20 ms of about 28 ms.
-  expect(markdown).toMatch(/- Follow a link: 2\d\.\d ms \(network 7\d% · /);
-  expect(markdown).toContain("SLO allows 8.8 h. Main cause: 4 × Links.");
-  expect(markdown).toContain("The largest cost is 4 × Links, at 93% of the total, mostly for database storage.");
-  expect(markdown).toMatch(/^1\. \*\*.* Prevention: /m);
+  expect(markdown).toMatch(/- Follow a link: mean 2\d\.\d ms \(Network 7\d% · /);
+  expect(markdown).toMatch(/\| 4 × Links \| \$[\d,]+ \| 93% \| database storage \|/);
 });
 
-test("the report shows the diagram at max throughput and after the worst outage, and adds an overview if it's large", async () => {
-  const imagesOf = (context: ReportContext) =>
-    buildReport(context).blocks.flatMap((block) =>
-      block.type === "pictures" ? [...block.items, ...(block.others ?? [])] : [],
-    );
-  const design = await drawnShardsDesign();
-  const [designed, limit, without] = imagesOf(contextWithOutages(design));
-  expect(designed?.overview).toBeUndefined();
-  expect(limit?.alt).toBe("At max throughput. Limited by the latency SLO of Follow a link.");
-  expect(without?.alt).toBe("Failure of Link cache. Saturated: 4 × Links.");
-  expect(without?.svg.match(/>Down</g)).toHaveLength(1);
-  const nodes = new Map(design.nodes).set("far", { id: "far", kind: "service", position: { x: 2000, y: 0 } });
-  const [large] = imagesOf(contextOf({ ...design, nodes }));
-  expect(large?.overview).toMatch(/font-size="22"[^>]*>Redirect API</);
-  expect(large?.overview).not.toContain("p99");
+test("only the full report shows the diagram at max throughput and after the worst outage", async () => {
+  const context = contextWithOutages(await drawnShardsDesign());
+  const imagesOf = (options = {}) =>
+    buildReport(context, options).blocks.flatMap((block) => (block.type === "pictures" ? block.items : []));
+  expect(imagesOf()).toHaveLength(1);
+  expect(
+    imagesOf(full)
+      .slice(-2)
+      .map(({ alt }) => alt),
+  ).toEqual([
+    "At max throughput. Limited by the latency SLO of Follow a link.",
+    "Failure of Link cache. Saturated: 4 × Links.",
+  ]);
 });
 
 test("the report estimates rates and storage from the requirements", async () => {
-  const markdown = reportFor(await templateDesign("url-shortener"));
+  const markdown = reportFor(await templateDesign("url-shortener"), full);
   // Peak rate: 100,000,000 users × 11 requests/day / 86,400 s × peak factor 3. Total storage: 100,000,000 records/day ×
   // 500 B × 1,825 days × 3 replicas.
-  expect(markdown).toContain("| Peak rate | 38,200/s | journeys total 38,200\u00a0req/s | average rate × peak");
-  expect(markdown).toContain("| Total storage | 274\u00a0TB |");
+  expect(markdown).toContain("| Peak rate | 38,200/s | journeys total 38,200 req/s | average rate × peak");
+  expect(markdown).toContain("| Total storage | 274 TB |");
 });
 
 test.each(hostileNames)("the name %j doesn't break tables or inject markup", (name) => {
-  const markdown = reportFor(hostileDesign(name));
+  const markdown = reportFor(hostileDesign(name), full);
   expect(findMalformedRows(markdown)).toEqual([]);
   const withoutMarkup = markdown
     .replace(/```mermaid\n[\s\S]*?\n```/g, "")
@@ -149,36 +152,15 @@ test.each(hostileNames)("the name %j doesn't break tables or inject markup", (na
   for (const line of withoutMarkup.split("\n")) expect(line).not.toMatch(/^\s*(?:#{4,}|```|>|={3,}$)/);
 });
 
-describe.each(sampleOf(templates, 3).map(({ id }) => id))("the report for the template %s", (id) => {
-  let design: Design;
-  let context: ReportContext;
-  beforeAll(async () => {
-    design = await templateDesign(id);
-    context = contextOf(design);
-  });
-
-  test("has a verdict of at most 30 words, three metrics, and at most three risks on its first page", () => {
-    const { blocks } = buildReport(context);
-    const page = blocks.slice(
-      0,
-      blocks.findIndex((block) => block.type === "heading" && block.level === 2),
-    );
-    const [verdict] = page.filter((block) => block.type === "text" && block.as === "verdict");
-    expect(verdict).toBeDefined();
-    expect(countWords(verdict === undefined ? [] : [verdict])).toBeLessThanOrEqual(30);
-    expect(page.flatMap((block) => (block.type === "figures" ? block.items : []))).toHaveLength(3);
-    const risks = page.flatMap((block) => (block.type === "risks" ? block.items : []));
-    expect(risks.length).toBeLessThanOrEqual(3);
-    expect(new Set(risks.map(({ title }) => title)).size).toBe(risks.length);
-    expect(page.filter(({ type }) => type === "pictures")).toHaveLength(1);
-  });
-
-  test("includes the reason for every component", () => {
-    const markdown = reportMarkdown(context);
+test.each(sampleOf(templates, 3).map(({ id }) => id))(
+  "the full report for %s has every component's reason",
+  async (id) => {
+    const design = await templateDesign(id);
+    const markdown = reportMarkdown(contextOf(design), full);
     expect(findMalformedRows(markdown)).toEqual([]);
     for (const { reason } of design.nodes.values()) {
       if (reason !== undefined) expect(markdown).toContain(escapeMarkdown(reason));
     }
     expect(markdown).not.toMatch(/undefined|NaN|Infinity|\[object/);
-  });
-});
+  },
+);

@@ -1,5 +1,6 @@
-import type { Severity } from "#src/core/results/finding.ts";
+import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import type { Column } from "../markdown-text.ts";
+import type { DiagramPalette } from "../svg/palette.ts";
 
 /** A report as plain data, with no markup in its text. Writers depend only on blocks, not on designs. */
 export interface ReportDocument {
@@ -15,71 +16,84 @@ export interface Run {
   readonly isStrong?: true;
 }
 
-/** A headline metric of the report. */
-export interface KeyMetric {
-  readonly value: string;
+/** How a result compares with its target. `info` means that it has none. */
+export type Tone = MetricTile["status"];
+
+/** One of the four key metrics. */
+export interface Tile {
   readonly label: string;
+  readonly value: string;
+  readonly unit: string;
   readonly explanation: string;
-  /** The metric's formula. HTML reports show it in an expandable element. */
-  readonly formula?: string;
+  readonly tone: Tone;
 }
 
-export interface KeyRisk {
-  readonly severity: Severity;
-  readonly title: string;
-  readonly impact: string;
-  /** The fix or mitigation, with its label. Empty if none is known. */
-  readonly fix: string;
-  /** General advice, shown if no single fix is known. */
-  readonly prevention?: string;
-}
-
-export interface ReportDiagram {
-  readonly name: string;
+export interface ReportImage {
   readonly svg: string;
+  readonly alt: string;
+  /** The printed size in points. Without it, the image is scaled to fit the page. */
+  readonly width?: number;
+  readonly height?: number;
+}
+
+export interface ReportDiagram extends ReportImage {
+  readonly name: string;
   /** The diagram as a Mermaid flowchart, for viewers that can't show inline images. */
   readonly flowchart: string;
-  readonly alt: string;
-  /** A simplified SVG with only names and gauges, used if the full diagram doesn't fit the page. */
-  readonly overview?: string;
 }
 
+/** A bar that's divided into segments, from left to right. Their fractions sum to 1. */
 export interface Bar {
   readonly label: string;
-  readonly value: number;
   readonly text: string;
-  /** The bar's segments, from left to right. Their fractions sum to 1. */
-  readonly segments?: readonly { readonly share: number; readonly label: string }[];
+  readonly segments: readonly {
+    readonly fraction: number;
+    readonly label: string;
+    readonly color: keyof DiagramPalette;
+  }[];
+}
+
+export interface RichCell {
+  readonly text: string;
+  readonly isStrong?: boolean;
+  readonly tone?: Tone;
+  /** Smaller text below `text`. */
+  readonly note?: string;
+  /** Draws a bar beside the text, filled to this fraction. */
+  readonly meter?: number;
+}
+
+export type Cell = string | RichCell;
+
+export interface TableBlock {
+  readonly type: "table";
+  readonly columns: readonly Column[];
+  readonly rows: readonly (readonly Cell[])[];
+  /** Each column's fraction of the page width. By default, widths follow the content. */
+  readonly widths?: readonly number[];
+  /** For each row, the anchor IDs that components in the diagram use to link to it. */
+  readonly anchors?: readonly (readonly string[])[];
 }
 
 export type Block =
   | { readonly type: "heading"; readonly level: 1 | 2 | 3; readonly id: string; readonly text: string }
   | { readonly type: "text"; readonly runs: readonly Run[]; readonly as?: "subtitle" | "verdict" }
   | { readonly type: "list"; readonly items: readonly (readonly Run[])[] }
-  | { readonly type: "figures"; readonly items: readonly KeyMetric[] }
-  | { readonly type: "risks"; readonly items: readonly KeyRisk[] }
-  /** Diagrams of one design in several states. One state is shown at a time. */
+  /** A banner. `label` is one or two words, such as "Pass". */
   | {
-      readonly type: "pictures";
-      readonly items: readonly ReportDiagram[];
-      /**
-       * Additional diagrams, such as the design under stress. They're selectable on screen, printed after the sections,
-       * and omitted from Markdown.
-       */
-      readonly others?: readonly ReportDiagram[];
+      readonly type: "verdict";
+      readonly tone: Tone;
+      readonly label: string;
+      readonly text: string;
+      readonly detail: string;
     }
-  | {
-      readonly type: "bars";
-      readonly title: string;
-      readonly items: readonly Bar[];
-    }
-  | {
-      readonly type: "table";
-      readonly columns: readonly Column[];
-      readonly rows: readonly (readonly string[])[];
-      /** For each row, the anchor IDs that components in the diagram use to link to it. */
-      readonly anchors?: readonly (readonly string[])[];
-    }
+  | { readonly type: "tiles"; readonly items: readonly Tile[] }
+  /** Diagrams of one design in several states. An HTML report shows one state at a time. */
+  | { readonly type: "pictures"; readonly items: readonly ReportDiagram[] }
+  /** Markdown shows `data` instead of the image. */
+  | { readonly type: "chart"; readonly image: ReportImage; readonly data: Blocks }
+  | { readonly type: "bars"; readonly items: readonly Bar[] }
+  | TableBlock
   /** Reference material, collapsed by default. */
   | { readonly type: "appendix"; readonly id: string; readonly title: string; readonly blocks: readonly Block[] };
 
@@ -110,21 +124,43 @@ export function list(items: readonly (string | readonly (string | Run)[])[]): Bl
   return [{ type: "list", items: items.map((item) => (typeof item === "string" ? [item] : item).map(runOf)) }];
 }
 
+export const richCell = (cell: Cell = ""): RichCell => (typeof cell === "string" ? { text: cell } : cell);
+
 /**
  * Creates a table, or no block if there are no rows. Drops empty columns and detects numeric columns from their cells.
  */
-export function table(head: readonly string[], rows: readonly (readonly string[])[]): Blocks {
+export function table(head: readonly string[], rows: readonly (readonly Cell[])[]): readonly TableBlock[] {
+  const isNumeric = (index: number) => rows.every((row) => isAmount(richCell(row[index]).text));
+  return sizedTable(
+    head.map((title, index) => [title, 1, isNumeric(index) ? "number" : "text"]),
+    rows,
+  ).map(({ widths: _, ...block }) => block);
+}
+
+/** Like `table`, but each column has a relative width and an alignment. */
+export function sizedTable(
+  head: readonly (readonly [title: string, width: number, kind?: Column["kind"]])[],
+  rows: readonly (readonly Cell[])[],
+): readonly TableBlock[] {
   if (rows.length === 0) return [];
-  const filled = head.flatMap((title, index) =>
-    rows.some((row) => (row[index] ?? "") !== "") ? [{ title, at: index }] : [],
+  const filled = head.flatMap(([title, width, kind = "text"], index) =>
+    rows.some((row) => richCell(row[index]).text !== "") ? [{ title, width, kind, index }] : [],
   );
-  const columns = filled.map(
-    ({ title, at: index }): Column => ({
-      title,
-      kind: rows.every((row) => isAmount(row[index] ?? "")) ? "number" : "text",
-    }),
-  );
-  return [{ type: "table", columns, rows: rows.map((row) => filled.map(({ at: index }) => row[index] ?? "")) }];
+  const totalWidth = filled.reduce((sum, { width }) => sum + width, 0);
+  return [
+    {
+      type: "table",
+      columns: filled.map(({ title, kind }) => ({ title, kind })),
+      widths: filled.map(({ width }) => width / totalWidth),
+      rows: rows.map((row) => filled.map(({ index }) => row[index] ?? "")),
+    },
+  ];
+}
+
+/** Creates small, muted text that explains a table or a chart, or no block if all sentences are empty. */
+export function caption(...sentences: readonly string[]): Blocks {
+  const content = sentences.filter((sentence) => sentence !== "").join(" ");
+  return content === "" ? [] : [lead("subtitle", content)];
 }
 
 /** Returns true for a number with an optional unit, or a placeholder: "38,200/s", "12 days", "–". */
@@ -142,10 +178,4 @@ function slugify(title: string): string {
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, "-")
     .replace(/^-|-$/g, "");
-}
-
-/** Splits a report's blocks into the summary page, which ends at the first section, and the rest. */
-export function splitSummary(blocks: Blocks): { readonly summary: Blocks; readonly rest: Blocks } {
-  const end = blocks.findIndex((block) => block.type === "appendix" || (block.type === "heading" && block.level === 2));
-  return end < 0 ? { summary: blocks, rest: [] } : { summary: blocks.slice(0, end), rest: blocks.slice(end) };
 }

@@ -4,7 +4,9 @@ import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensit
 import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { TopAction } from "#src/core/findings/top-actions.ts";
+import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
+import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { Logos } from "../logos/find-logo.ts";
 
@@ -13,6 +15,12 @@ export interface ReportContext {
   readonly design: Design;
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
+  /** Absent if they weren't computed. */
+  readonly actions?: readonly TopAction[] | undefined;
+  /** Absent if it wasn't computed. */
+  readonly curve?: readonly LoadCurvePoint[] | undefined;
+  /** Absent if it wasn't computed. See `hasScalingPlan`. */
+  readonly scalingPlan?: ScalingPlan | undefined;
   /** The sensitivity analysis. Null if the design has no ranges. */
   readonly certainty: SensitivityResult | null;
   /** The default values that most affect whether the design meets its SLOs. Absent if they weren't computed. */
@@ -33,3 +41,6 @@ export interface ReportContext {
   /** The product logos for diagrams. Without them, components show their type's glyph. */
   readonly logos?: Logos | undefined;
 }
+
+/** Returns how many of a table's usual number of rows to show. The full report shows more, and a crowded one fewer. */
+export type RowLimit = (usualCount: number) => number;

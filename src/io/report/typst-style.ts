@@ -1,67 +1,91 @@
 import { palettes } from "../svg/palette.ts";
+import { slashUnitPattern } from "./block-format.ts";
+import { fontSizes, lineHeight, type PaperSize, pageMargins } from "./page-layout.ts";
 
 const colors = Object.entries(palettes.light).map(([name, color]) => `${name}: rgb("${color}")`);
+const { title, heading, verdict, metric, body, table, note } = fontSizes;
 
-/** The PDF report's Typst styles, with one function per block type. */
-export const typstStyle = `
-#let colour = (${colors.join(", ")})
-#let quiet(body) = text(size: 8pt, fill: colour.muted, body)
-#set text(font: ("Inter", "DejaVu Sans"), size: 9pt, fill: colour.ink, lang: "en", features: (calt: 0))
+/** Inter's baseline is this far below the middle of a line, in em. */
+const baselineOffset = 0.364;
+const descent = (lineHeight / 2 - baselineOffset).toFixed(3);
+
+/** Returns the PDF's Typst styles, with one function per block type. Lines and spacing match `report-style.ts`. */
+export const typstStyle = (paper: PaperSize, hasAttachment: boolean): string => `
+#let palette = (${colors.join(", ")})
+#let quiet(body) = text(size: ${note}pt, fill: palette.muted, body)
+#set text(
+  font: ("Inter", "DejaVu Sans"), size: ${body}pt, fill: palette.ink, lang: "en", features: (calt: 0),
+  top-edge: ${(lineHeight / 2 + baselineOffset).toFixed(3)}em, bottom-edge: -${descent}em,
+)
 #set strong(delta: 200)
-#set par(leading: 0.6em, spacing: 1.1em)
-#set list(spacing: 0.8em)
-#set page(paper: "a4", margin: (x: 15mm, y: 16mm), footer: context quiet[
-  #document.title #h(1fr) Page #counter(page).display() of #counter(page).final().first()
-])
-#show heading: set text(weight: 600, size: 9.5pt)
-#show heading: set block(above: 1.6em, below: 0.8em)
-#show heading.where(level: 1): set text(size: 20pt)
-#show heading.where(level: 2): set text(size: 13pt)
+#set par(leading: 0pt, spacing: 6pt)
+#set list(spacing: 3pt)
+#set page(
+  paper: "${paper === "letter" ? "us-letter" : paper}",
+  margin: (x: ${pageMargins.side[paper]}pt, top: ${pageMargins.top}pt, bottom: ${pageMargins.bottom}pt),
+  footer: context quiet(grid(columns: (1fr, auto), gutter: 12pt, block(height: ${lineHeight}em, clip: true, document.title), [
+    ${hasAttachment ? "Design file attached ·" : ""} Page #counter(page).display() of #counter(page).final().first()
+  ])),
+)
+#show regex(${JSON.stringify(slashUnitPattern)}): it => box(baseline: ${descent}em, it)
+#show heading: set text(weight: 600, size: ${body}pt)
+#show heading: set block(above: 10pt, below: 4pt)
+#show heading.where(level: 1): set text(size: ${title}pt)
+#show heading.where(level: 1): set block(below: 0pt)
+#show heading.where(level: 2): set text(size: ${heading}pt)
+#show heading.where(level: 2): set block(above: 14pt)
 #let subtitle(body) = par(quiet(body))
-#let verdict(body) = block(above: 1.6em, below: 1.4em, par(text(size: 12.5pt, body)))
-#let figures(..items) = grid(
-  columns: items.pos().map(_ => 1fr), gutter: 6pt, inset: 8pt, fill: colour.canvas,
-  ..items.pos().map(((value, what, why)) => [#text(size: 16pt, weight: 600, value) \\ #what \\ #quiet(why)]),
+#let verdict(body) = par(text(size: ${verdict}pt, body))
+#let banner(color, label, headline, detail) = block(
+  width: 100%, above: 8pt, inset: (x: 10pt, y: 8pt), radius: 5pt, fill: color.lighten(92%), breakable: false,
+  grid(
+    columns: (auto, 1fr), gutter: 10pt, align: horizon,
+    block(inset: (x: 8pt, y: 4pt), radius: 3pt, fill: color, text(size: ${verdict}pt, weight: 600, fill: white, upper(label))),
+    [#text(size: ${verdict}pt, weight: 600, headline)#if detail != "" [\\ #detail]],
+  ),
 )
-#let risk(grave, title, impact, fix) = block(
-  breakable: false, inset: (left: 8pt, y: 2pt), stroke: (left: 2pt + if grave { colour.over } else { colour.near }),
-  [#strong(title) #impact #if fix != "" [\\ #quiet(fix)]],
-)
-// On a landscape page, the risks are side by side to leave height for the diagram.
-#let risks(..items) = layout(area => grid(
-  columns: if area.width > 200mm { items.pos().map(_ => 1fr) } else { 1fr }, gutter: 10pt, ..items,
-))
-#let bars(title, ..items) = block(breakable: items.pos().len() > 12, {
-  subtitle(title)
-  grid(columns: (26%, 1fr, auto), gutter: 6pt, align: (left, left, right), ..items.pos().map(
-    ((label, share, words, legend, pieces)) => (label, {
-      block(width: share, radius: 2pt, clip: true, below: 4pt, stack(dir: ltr, ..pieces.map(
-        ((width, ink)) => rect(width: width, height: 6pt, fill: colour.load.transparentize(100% - ink * 100%)),
-      )))
-      if legend != "" { quiet(legend) }
-    }, words),
-  ).flatten())
+#let tiles(..items) = layout(area => {
+  let count = items.pos().len()
+  let tile(height, (label, value, unit, explanation, color)) = block(
+    width: (area.width - (count - 1) * 6pt) / count, height: height, inset: (x: 8pt, y: 6.5pt), radius: 5pt, stroke: 0.75pt + palette.line,
+    [#quiet(label) \\ #text(size: ${metric}pt, weight: 600, value) #unit \\ #text(size: ${note}pt, fill: color, explanation)],
+  )
+  let height = calc.max(..items.pos().map(item => measure(tile(auto, item)).height))
+  grid(columns: count, gutter: 6pt, ..items.pos().map(item => tile(height, item)))
 })
-#let rows(widths, sides, head, ..cells) = {
-  set text(size: if head.len() > 7 { 7pt } else { 8pt })
-  // Allow page breaks in cells only if a cell might be taller than a page.
-  set table.cell(breakable: cells.pos().any(cell => cell.len() > 900))
+#let bar(label, value, ..segments) = block(breakable: false, {
+  set text(size: ${table}pt)
+  grid(columns: (1fr, auto), gutter: 8pt, strong(label), value)
+  if segments.pos().len() > 0 {
+    block(width: 100%, radius: 2pt, clip: true, spacing: 2pt, stack(dir: ltr, ..segments.pos().map(
+      ((width, color, _)) => rect(width: width, height: 7pt, fill: color, stroke: (right: 1.5pt + white)),
+    )))
+    quiet(segments.pos().map(((_, color, name)) => [#box(width: 5pt, height: 5pt, radius: 1pt, fill: color)~#name]).join(h(10pt)))
+  }
+})
+#let cell(body, note, is-strong, color, meter) = {
+  if color != none { text(weight: 600, fill: color, body) } else if is-strong { strong(body) } else { body }
+  if meter != none {
+    h(5pt)
+    box(width: 44pt, height: 5pt, radius: 2pt, clip: true, fill: palette.track, align(left, rect(
+      width: meter, height: 5pt, fill: if color == none { palette.load } else { color },
+    )))
+  }
+  if note != "" [\\ #quiet(note)]
+}
+#let rows(widths, sides, is-breakable, head, ..cells) = {
+  set text(size: if head.len() > 7 { ${note}pt } else { ${table}pt })
+  set table.cell(breakable: is-breakable)
   block(table(
-    columns: widths, align: sides, inset: (left: 0pt, right: 9pt, y: 3.5pt), stroke: (x: none, top: none, bottom: 0.5pt + colour.line),
-    table.header(..head.map(title => text(weight: 600, fill: colour.muted, title))), ..cells,
+    columns: widths, align: (x, y) => sides.at(x) + if y == 0 { bottom } else { top },
+    inset: (x, _) => (
+      left: if x > 0 and sides.at(x) == left and sides.at(x - 1) == right { 8pt } else { 0pt },
+      right: if x + 1 == head.len() { 0pt } else { 8pt },
+      y: 3pt,
+    ),
+    stroke: (x: none, top: none, bottom: 0.5pt + palette.line),
+    table.header(..head.map(title => quiet(text(weight: 600, title)))), ..cells,
   ))
 }
-#let drawing(file, alt, width, height, room) = layout(area => align(center, image(
-  file, alt: alt, width: calc.min(area.width, width * 0.7pt, room * width / height),
-)))
-// The diagram fills the page height that the text doesn't use.
-#let first-page(landscape, body) = {
-  let (width, height) = if landscape { (267mm, 175mm) } else { (180mm, 262mm) }
-  let fitted = context {
-    let text-height = measure(body(1mm), width: width).height
-    body(calc.max(40mm, calc.min(170mm, height - text-height)))
-  }
-  if landscape { page(flipped: true, fitted) } else { fitted }
-}
-#let room = 150mm
+#let drawing(file, alt, width) = align(center, image(file, alt: alt, width: width))
 `;

@@ -11,7 +11,7 @@ test("the HTML report is one file under 300 kB with no scripts or external resou
   const design = await templateDesign("url-shortener");
   const page = await writeHtml(buildReport(contextOf(design)));
   expect(page.length).toBeLessThan(300_000);
-  expect(page).not.toMatch(/<script|<link|<iframe|\ssrc=|\son\w+=|url\((?!data:font)/i);
+  expect(page).not.toMatch(/<script|<link|<iframe|\ssrc=|\son\w+=|url\((?!data:font|#)/i);
   expect(page).toContain("default-src 'none'");
   const opened = openFile("report.html", new TextEncoder().encode(page), kindDirectory);
   expect(opened.ok && printDesignFile(opened.value)).toBe(printDesignFile(design));
@@ -19,7 +19,9 @@ test("the HTML report is one file under 300 kB with no scripts or external resou
 
 test.each(hostileNames)("the name %j doesn't inject HTML", async (name) => {
   const [hostile, plain] = await Promise.all(
-    [name, "API"].map(async (designName) => writeHtml(buildReport(contextOf(hostileDesign(designName))))),
+    [name, "API"].map(async (designName) =>
+      writeHtml(buildReport(contextOf(hostileDesign(designName)), { isFull: true })),
+    ),
   );
   const tagsOf = (page = "") =>
     new Set(

@@ -3,17 +3,10 @@ import { readFromSvg } from "../embedded-design.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
 import { escapeXml } from "../svg/svg-text.ts";
-import { formatRiskText, layoutBars, rightToLeftRun } from "./block-format.ts";
-import {
-  type Block,
-  type Blocks,
-  type ReportDiagram,
-  type ReportDocument,
-  type Run,
-  splitSummary,
-} from "./document.ts";
-import { summaryClassOf } from "./report-diagram.ts";
-import { blockStyle, pageStyle, themeStyle } from "./report-style.ts";
+import type { Blocks, ReportDiagram, ReportDocument, ReportImage } from "./document.ts";
+import { type HtmlNode, toHtmlNodes } from "./html-nodes.ts";
+import { defaultPaperSize, type PaperSize } from "./page-layout.ts";
+import { blockStyle, pageStyle, points, themeStyle } from "./report-style.ts";
 
 /** The Content Security Policy blocks all scripts and network requests. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; img-src data:";
@@ -21,8 +14,8 @@ const policy = "default-src 'none'; style-src 'unsafe-inline'; font-src data:; i
 const footnote = "This file contains the design. Drop it into Plimsoll to edit it.";
 
 /** Writes a report as a self-contained HTML page with an embedded font and no scripts. */
-export async function writeHtml(report: ReportDocument): Promise<string> {
-  const body = linkDiagramToRows(renderBody(report.blocks));
+export async function writeHtml(report: ReportDocument, paper: PaperSize = defaultPaperSize): Promise<string> {
+  const body = linkDiagramToRows(renderBlocks(report.blocks));
   const faces = await Promise.all(([400, 600] as const).map((weight) => buildFontFace(body + footnote, weight)));
   return [
     "<!doctype html>",
@@ -30,8 +23,8 @@ export async function writeHtml(report: ReportDocument): Promise<string> {
     '<head><meta charset="utf-8">',
     `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
     '<meta name="viewport" content="width=device-width">',
-    `<title>${escapeText(report.title, "plain")}</title>`,
-    `<style>${faces.join("")}${themeStyle}${pageStyle(report.title)}${blockStyle}</style></head>`,
+    `<title>${escapeXml(report.title)}</title>`,
+    `<style>${faces.join("")}${themeStyle}${pageStyle(report.title, paper)}${blockStyle}</style></head>`,
     `<body><main>`,
     body,
     "</main>",
@@ -47,24 +40,19 @@ async function buildFontFace(body: string, weight: 400 | 600): Promise<string> {
     : `@font-face{font-family:Inter;font-weight:${weight};src:url(data:font/woff;base64,${toBase64(font)}) format("woff")}`;
 }
 
-const renderBlocks = (blocks: Blocks): string => blocks.map(renderBlock).join("\n");
-
-function renderBody(blocks: Blocks): string {
-  const { summary, rest } = splitSummary(blocks);
-  const summaryClass = summaryClassOf(summary);
-  if (summaryClass === undefined) return renderBlocks(blocks);
-  const summaryHtml = summary.map((block) =>
-    block.type === "pictures" ? renderSummaryDiagrams(block) : renderBlock(block),
-  );
-  return `<div class="${summaryClass}">${summaryHtml.join("\n")}</div>\n${renderBlocks(rest)}`;
-}
-
-/** On paper, the summary shows the design's own diagram, with large names if the full cards would be too small. */
-function renderSummaryDiagrams({ items, others = [] }: Extract<Block, { type: "pictures" }>): string {
-  const { overview, alt = "" } = items[0] ?? {};
-  const screen = renderDiagrams([...items, ...others], (index) => index > 0 || overview !== undefined);
-  if (overview === undefined) return screen;
-  return `${screen}<figure class="print-only" aria-label="${escapeXml(alt)}">${asGroup(overview, "print")}</figure>`;
+function renderBlocks(blocks: Blocks): string {
+  let imageCount = 0;
+  function render(node: HtmlNode): string {
+    if (typeof node === "string") return escapeXml(node);
+    if ("image" in node) return renderImage(node.image, imageCount++);
+    if ("diagrams" in node) return renderDiagrams(node.diagrams, (diagram) => renderImage(diagram, imageCount++));
+    const { tag, attributes, style, children } = node;
+    const css = Object.entries(style).map(([name, value]) => `${name}:${value}`);
+    const all = Object.entries({ ...attributes, ...(css.length > 0 && { style: css.join(";") }) });
+    const attributeText = all.map(([name, value]) => ` ${name}="${escapeXml(value)}"`).join("");
+    return `<${tag}${attributeText}>${children.map(render).join("")}</${tag}>`;
+  }
+  return toHtmlNodes(blocks, "screen").map(render).join("\n");
 }
 
 /**
@@ -79,91 +67,34 @@ function linkDiagramToRows(body: string): string {
 
 /** Writes HTML for the clipboard. Omits diagrams and styles, because document editors paste only text and tables. */
 export const writeFragment = (blocks: Blocks): string =>
-  renderBlocks(blocks.filter(({ type }) => type !== "pictures")).replace(/<details class="how">.*?<\/details>/gs, "");
-
-function renderBlock(block: Block): string {
-  switch (block.type) {
-    case "heading":
-      return `<h${block.level} id="${escapeXml(block.id)}">${escapeText(block.text)}</h${block.level}>`;
-    case "text":
-      return `<p${block.as === undefined ? "" : ` class="${block.as}"`}>${renderRuns(block.runs)}</p>`;
-    case "list":
-      return `<ul>${block.items.map((runs) => `<li>${renderRuns(runs)}</li>`).join("")}</ul>`;
-    case "figures":
-      return `<ul class="figures">${block.items
-        .map(({ value, label, explanation, formula }) => {
-          const formulaDetails =
-            formula === undefined
-              ? ""
-              : `<details class="how"><summary>Formula</summary>${escapeText(formula)}</details>`;
-          return `<li><b>${escapeText(value)}</b> ${escapeText(label)} <span>${escapeText(explanation)}</span>${formulaDetails}</li>`;
-        })
-        .join("")}</ul>`;
-    case "risks":
-      return `<ol class="risks">${block.items
-        .map((risk) => {
-          const { title, fix } = formatRiskText(risk);
-          const fixHtml = fix === "" ? "" : `<br><i>${escapeText(fix)}</i>`;
-          return `<li class="${risk.severity}"><strong>${escapeText(title)}</strong> ${escapeText(risk.impact)}${fixHtml}</li>`;
-        })
-        .join("")}</ol>`;
-    case "pictures":
-      return renderDiagrams([...block.items, ...(block.others ?? [])]);
-    case "bars": {
-      const bars = layoutBars(block).map(({ label, share, text, pieces, legend }) => {
-        const inside = pieces.map((piece) => `<i style="width:${piece.share};opacity:${piece.ink}"></i>`).join("");
-        return `<tr><td>${escapeText(label)}</td><td><div style="width:${share}">${inside}</div>${escapeText(legend)}</td><td class="number">${escapeText(text)}</td></tr>`;
-      });
-      return `<table class="bars"><caption class="subtitle">${escapeText(block.title)}</caption><tbody>${bars.join("")}</tbody></table>`;
-    }
-    case "table":
-      return renderTable(block);
-    case "appendix":
-      return `<details class="appendix" id="${block.id}"><summary>${escapeText(block.title)}</summary>${renderBlocks(block.blocks)}</details>`;
-  }
-}
-
-const renderRuns = (runs: readonly Run[]): string =>
-  runs
-    .map(({ text, isStrong }) => (isStrong === true ? `<strong>${escapeText(text)}</strong>` : escapeText(text)))
-    .join("");
-
-/** Escapes text and isolates right-to-left runs. Otherwise, an Arabic name would reorder its sentence's punctuation. */
-function escapeText(text: string, kind: "plain" | "isolated" = "isolated"): string {
-  const escaped = escapeXml(text);
-  return kind === "plain" ? escaped : escaped.replace(rightToLeftRun, "<bdi>$&</bdi>");
-}
-
-function renderTable({ columns, rows, anchors = [] }: Extract<Block, { type: "table" }>): string {
-  const kind = (index: number) => (columns[index]?.kind === "number" ? ' class="number"' : "");
-  const head = columns.map(({ title }, index) => `<th scope="col"${kind(index)}>${escapeText(title)}</th>`).join("");
-  const body = rows.map((cells, row) => {
-    const anchorSpans = (anchors[row] ?? []).map((anchor) => `<span id="${escapeXml(anchor)}"></span>`).join("");
-    return `<tr>${cells.map((cell, index) => `<td${kind(index)}>${index === 0 ? anchorSpans : ""}${escapeText(cell)}</td>`).join("")}</tr>`;
-  });
-  const label = escapeXml(columns.map(({ title }) => title).join(", "));
-  return `<div class="scroll" role="group" tabindex="0" aria-label="${label}"><table><thead><tr>${head}</tr></thead><tbody>${body.join("\n")}</tbody></table></div>`;
-}
+  renderBlocks(
+    blocks.flatMap((block) => (block.type === "pictures" ? [] : block.type === "chart" ? block.data : block)),
+  );
 
 /**
  * Sets the SVG's role to "group", because it can contain links. Also makes its IDs unique, because the patterns
  * and gradients of a hidden SVG don't render.
  */
-const asGroup = (svg: string, suffix: number | string): string =>
-  svg
+function renderImage({ svg, alt, width }: ReportImage, index: number): string {
+  const inline = svg
     .trim()
     .replace(' role="img">', ' role="group">')
-    .replace(/(?: id="|="url\(#|href="#)[\w-]+/g, `$&-${suffix}`);
+    .replace(/(?: id="|="url\(#|href="#)[\w-]+/g, `$&-${index}`);
+  const size = width === undefined ? "" : ` class="sized" style="--width:${points(width)}"`;
+  return `<figure${size} aria-label="${escapeXml(alt)}">${inline}</figure>`;
+}
 
-/** Shows one diagram at a time, selected with radio buttons and CSS. */
-function renderDiagrams(diagrams: readonly ReportDiagram[], isScreenOnly = (_index: number) => false): string {
-  const renderDiagram = ({ svg, alt }: ReportDiagram, index: number) =>
-    `<figure class="picture-${index}${isScreenOnly(index) ? " screen-only" : ""}" aria-label="${escapeXml(alt)}">${asGroup(svg, index)}</figure>`;
-  if (diagrams.length < 2) return diagrams.map(renderDiagram).join("");
+/** On screen, shows one diagram at a time, selected with radio buttons and CSS. In print, shows all of them. */
+function renderDiagrams(diagrams: readonly ReportDiagram[], render: (diagram: ReportDiagram) => string): string {
+  if (diagrams.length < 2) return diagrams.map(render).join("");
   const choices = diagrams.map(
     ({ name }, index) =>
-      `<label><input type="radio" name="picture" id="picture-${index}"${index === 0 ? " checked" : ""}>${escapeText(name)}</label>`,
+      `<label><input type="radio" name="picture" id="picture-${index}"${index === 0 ? " checked" : ""}>${escapeXml(name)}</label>`,
   );
   const rules = diagrams.map((_, index) => `main:has(#picture-${index}:not(:checked)) .picture-${index}{display:none}`);
-  return `<style>@media screen{${rules.join("")}}</style><fieldset class="choice" aria-label="Diagram state">${choices.join("")}</fieldset>${diagrams.map(renderDiagram).join("")}`;
+  const plates = diagrams.map(
+    (diagram, index) =>
+      `<div class="plate picture-${index}"><h3 class="print-only">${escapeXml(diagram.name)}</h3>${render(diagram)}</div>`,
+  );
+  return `<style>@media screen{${rules.join("")}}</style><fieldset class="choice" aria-label="Diagram state">${choices.join("")}</fieldset>${plates.join("")}`;
 }

@@ -1,6 +1,13 @@
 import { escapeInlineMarkdown, escapeMarkdown, markdownTable } from "../markdown-text.ts";
-import { formatRiskText, layoutBars } from "./block-format.ts";
-import type { Block, Blocks, ReportDiagram, ReportDocument, Run } from "./document.ts";
+import {
+  type Block,
+  type Blocks,
+  type Cell,
+  type ReportDiagram,
+  type ReportDocument,
+  type Run,
+  richCell,
+} from "./document.ts";
 
 type Lines = readonly string[];
 
@@ -34,16 +41,17 @@ function renderBlock(
       ];
     case "list":
       return block.items.map((runs) => `- ${renderRuns(runs)}`);
-    case "figures":
-      return block.items.map(
-        ({ value, label, explanation }) =>
-          `- **${escapeMarkdown(value)}** ${escapeMarkdown(label)}. ${escapeMarkdown(explanation)}`,
+    case "verdict":
+      return [
+        `**${escapeMarkdown(`${block.label.toUpperCase()}: ${block.text}`)}** ${escapeInlineMarkdown(block.detail)}`.trimEnd(),
+      ];
+    case "tiles":
+      return markdownTable(
+        block.items.map(({ label }) => ({ title: label, kind: "text" })),
+        [block.items.map(({ value, unit }) => `${value} ${unit}`), block.items.map(({ explanation }) => explanation)],
       );
-    case "risks":
-      return block.items.map((risk, index) => {
-        const { title, fix } = formatRiskText(risk);
-        return `${index + 1}. **${escapeMarkdown(title)}** ${escapeMarkdown(risk.impact)} ${escapeMarkdown(fix)}`.trimEnd();
-      });
+    case "chart":
+      return [write(block.data)];
     case "pictures":
       return block.items.flatMap((diagram) => [
         ...(block.items.length > 1 ? [`**${escapeMarkdown(diagram.name)}**`, ""] : []),
@@ -51,15 +59,15 @@ function renderBlock(
         "",
       ]);
     case "bars":
-      return [
-        `${escapeMarkdown(block.title)}:`,
-        "",
-        ...layoutBars(block).map(
-          ({ label, text, legend }) => `- ${escapeMarkdown(`${label}: ${text}${legend === "" ? "" : ` (${legend})`}`)}`,
-        ),
-      ];
+      return block.items.map(({ label, text, segments }) => {
+        const legend = segments.map((segment) => segment.label).join(" · ");
+        return `- ${escapeMarkdown(`${label}: ${text}${legend === "" ? "" : ` (${legend})`}`)}`;
+      });
     case "table":
-      return markdownTable(block.columns, block.rows);
+      return markdownTable(
+        block.columns,
+        block.rows.map((row) => row.map(formatCell)),
+      );
     case "appendix":
       return [
         "<details>",
@@ -70,6 +78,11 @@ function renderBlock(
         "</details>",
       ];
   }
+}
+
+function formatCell(cell: Cell): string {
+  const { text, note = "" } = richCell(cell);
+  return note === "" ? text : `${text.replace(/\.$/, "")}. ${note}`;
 }
 
 function renderRuns(runs: readonly Run[]): string {

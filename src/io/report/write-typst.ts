@@ -1,79 +1,64 @@
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { readSvgSize } from "../image-size.ts";
-import { formatRiskText, layoutBars, rightToLeftRun } from "./block-format.ts";
+import { rightToLeftRun, toneColors, toPercentLength } from "./block-format.ts";
 import {
   type Block,
   type Blocks,
-  type ReportDiagram,
+  type Cell,
   type ReportDocument,
+  type ReportImage,
   type Run,
-  splitSummary,
+  richCell,
+  type TableBlock,
 } from "./document.ts";
-import { isLandscape, isLegible, toOverview, toPrintSvg, withOverviewDiagrams } from "./report-diagram.ts";
+import { type PaperSize, textArea } from "./page-layout.ts";
+import { toPrintSvg } from "./report-diagram.ts";
 import { typstStyle } from "./typst-style.ts";
+
+/** The height limit in points of an image that has no printed size. */
+const maxImageHeight = 420;
 
 /**
  * Writes a report as Typst source, along with the files that it references. All text is written as string literals, so
  * it can't inject markup or code.
  */
-export function writeTypst({ title, writtenOn, blocks }: ReportDocument): {
-  source: string;
-  files: ReadonlyMap<string, string>;
-} {
+export function writeTypst(
+  { title, writtenOn, blocks }: ReportDocument,
+  paper: PaperSize,
+): { source: string; files: ReadonlyMap<string, string> } {
   const files = new Map<string, string>();
-  const draw: Draw = (diagram, maxHeight) => {
+  const draw: Draw = (image) => {
     const name = `drawing-${files.size}.svg`;
-    const { width, height } = readSvgSize(diagram.svg);
-    files.set(name, toPrintSvg(diagram));
-    return `#drawing("${name}", ${toStringLiteral(diagram.alt)}, ${width}, ${height}, ${maxHeight})`;
+    const { width, height } = readSvgSize(image.svg);
+    files.set(name, toPrintSvg(image));
+    const printedWidth = image.width ?? Math.min(textArea.width, 0.7 * width, (maxImageHeight * width) / height);
+    return `#drawing("${name}", ${toStringLiteral(image.alt)}, ${printedWidth.toFixed(2)}pt)`;
   };
   const [year, month, day] = writtenOn.split("-").map(Number);
-  const { summary: first, rest } = splitSummary(blocks);
-  const appendix = rest.filter(({ type }) => type === "appendix");
-  const [diagram] = first.flatMap((block) => (block.type === "pictures" ? block.items : []));
+  const appendix = blocks.filter(({ type }) => type === "appendix");
+  const [diagram] = blocks.flatMap((block) => (block.type === "pictures" ? block.items : []));
   const design = diagram === undefined ? null : readFromSvg(diagram.svg);
   if (design !== null) files.set("design.plimsoll.json", design);
   const source = [
     `#set document(title: ${toStringLiteral(title)}, date: datetime(year: ${year}, month: ${month}, day: ${day}))`,
-    typstStyle,
-    `#first-page(${isLandscape(first)}, room => [${renderBlocks(first.map(withOverviewDiagrams), draw)}])`,
-    diagram === undefined ? "" : "#pagebreak(weak: true)",
-    renderBlocks(
-      rest.filter(({ type }) => type !== "appendix"),
-      draw,
-    ),
-    diagram === undefined ? "" : renderFullPageDiagram(diagram, draw),
-    renderStressPages(first, draw),
-    appendix.length === 0
-      ? ""
-      : '#pagebreak(weak: true)\n#heading(level: 2, "Appendix")\n#outline(title: none, target: <appendix>, indent: 0pt)',
+    typstStyle(paper, design !== null),
     design === null
       ? ""
-      : '#pdf.attach("design.plimsoll.json", relationship: "source", mime-type: "application/json", description: "Design file")\n#subtitle("The design file is attached to this PDF.")',
+      : '#pdf.attach("design.plimsoll.json", relationship: "source", mime-type: "application/json", description: "Design file")',
+    renderBlocks(
+      blocks.filter(({ type }) => type !== "appendix"),
+      draw,
+    ),
+    appendix.length === 0
+      ? ""
+      : '#heading(level: 2, "Appendix")\n#outline(title: none, target: <appendix>, indent: 0pt)',
     renderBlocks(appendix, draw),
   ].join("\n\n");
   return { source, files };
 }
 
-type Draw = (diagram: ReportDiagram, maxHeight: string) => string;
-
-/** Renders the diagrams of the design under high load or failure, two per page. */
-function renderStressPages(first: Blocks, draw: Draw): string {
-  const images = first
-    .flatMap((block) => (block.type === "pictures" ? (block.others ?? []) : []))
-    .map(
-      (other) =>
-        `#block(breakable: false, width: 100%)[#heading(level: 3, ${toStringLiteral(other.name)})${draw(toOverview(other), "116mm")}]`,
-    );
-  return images.length === 0 ? "" : `#page[#heading(level: 2, "Diagram under stress")\n${images.join("\n")}]`;
-}
-
-function renderFullPageDiagram(diagram: ReportDiagram, draw: Draw): string {
-  const { width, height } = readSvgSize(diagram.svg);
-  if (isLegible(diagram.svg)) return "";
-  return `#page(flipped: ${width > height})[#heading(level: 2, "Diagram")\n${draw(diagram, width > height ? "165mm" : "250mm")}]`;
-}
+type Draw = (image: ReportImage) => string;
 
 const renderBlocks = (blocks: Blocks, draw: Draw): string =>
   blocks.map((block) => renderBlock(block, draw)).join("\n\n");
@@ -86,48 +71,64 @@ function renderBlock(block: Block, draw: Draw): string {
       return `#${block.as ?? "par"}(${content(block.runs)})`;
     case "list":
       return `#list(${block.items.map(content).join(", ")})`;
-    case "figures":
-      return `#figures(${block.items.map(({ value, label, explanation }) => `(${toStringLiterals([value, label, explanation])})`).join(", ")})`;
-    case "risks":
-      return `#risks(${block.items
-        .map((risk) => {
-          const { title, fix } = formatRiskText(risk);
-          return `risk(${risk.severity === "critical" || risk.severity === "high"}, ${toStringLiterals([title, risk.impact, fix])})`;
-        })
+    case "verdict":
+      return `#banner(palette.${toneColors[block.tone]}, ${toStringLiterals([block.label, block.text, block.detail])})`;
+    case "tiles":
+      return `#tiles(${block.items
+        .map(
+          ({ label, value, unit, explanation, tone }) =>
+            `(${toStringLiterals([label, value, unit, explanation])} palette.${toneColors[tone]})`,
+        )
         .join(", ")})`;
     case "pictures":
       return block.items
         .map(
           (diagram) =>
-            `${block.items.length > 1 ? `#heading(level: 3, ${toStringLiteral(diagram.name)})` : ""}${draw(diagram, "room")}`,
+            `${block.items.length > 1 ? `#heading(level: 3, ${toStringLiteral(diagram.name)})` : ""}${draw(diagram)}`,
         )
         .join("\n");
+    case "chart":
+      return draw(block.image);
     case "bars":
-      return `#bars(${toStringLiteral(block.title)}, ${layoutBars(block)
-        .map(({ label, share, text, legend, pieces }) => {
-          const inside = pieces.map((piece) => `(${piece.share}, ${piece.ink}),`).join("");
-          return `(${toStringLiteral(label)}, ${share}, ${toStringLiterals([text, legend])} (${inside}))`;
+      return block.items
+        .map(({ label, text, segments }) => {
+          const pieces = segments.map(
+            (segment) =>
+              `(${toPercentLength(segment.fraction)}, palette.${segment.color}, ${toStringLiteral(segment.label)})`,
+          );
+          return `#bar(${toStringLiterals([label, text])} ${pieces.join(", ")})`;
         })
-        .join(", ")})`;
+        .join("\n");
     case "table": {
       const alignments = block.columns.map(({ kind }) => (kind === "number" ? "right," : "left,")).join("");
-      return `#rows((${computeColumnWidths(block).join(",")},), (${alignments}), (${toStringLiterals(block.columns.map(({ title }) => title))}),\n${block.rows.map(toStringLiterals).join("\n")})`;
+      const widths = (block.widths ?? computeColumnWidths(block)).map((width) => `${width.toFixed(3)}fr,`).join("");
+      // Allow page breaks in cells only if a cell might be taller than a page.
+      const isBreakable = block.rows.some((row) => row.some((cell) => richCell(cell).text.length > 900));
+      const rows = block.rows.map((row) => row.map((cell) => `${renderCell(cell)},`).join(""));
+      return `#rows((${widths}), (${alignments}), ${isBreakable}, (${toStringLiterals(block.columns.map(({ title }) => title))}),\n${rows.join("\n")})`;
     }
     case "appendix":
       return `#heading(level: 2, ${toStringLiteral(block.title)}) <appendix>\n\n${renderBlocks(block.blocks, draw)}`;
   }
 }
 
-const charsPerLine = 125;
+function renderCell(cell: Cell): string {
+  if (typeof cell === "string") return toStringLiteral(cell);
+  const { text, note = "", isStrong = false, tone, meter } = cell;
+  const color = tone === undefined ? "none" : `palette.${toneColors[tone]}`;
+  return `cell(${toStringLiterals([text, note])} ${isStrong}, ${color}, ${meter === undefined ? "none" : toPercentLength(meter)})`;
+}
+
+const charsPerLine = 115;
 
 /**
- * Computes column widths. Uses automatic widths if the table fits on one line. Otherwise, each column gets its longest
- * word, and longer text gets more of the remaining width.
+ * Computes relative column widths. If the rows don't fit on one line, each column gets its longest word, and longer
+ * text gets more of the remaining width.
  */
-function computeColumnWidths({ columns, rows }: Extract<Block, { type: "table" }>): readonly string[] {
+function computeColumnWidths({ columns, rows }: TableBlock): readonly number[] {
   const longest = (texts: readonly string[]) => texts.reduce((max, { length }) => Math.max(max, length + 3), 0);
   const measured = columns.map(({ title }, index) => {
-    const cells = rows.map((row) => row[index] ?? "");
+    const cells = rows.map((row) => richCell(row[index]).text);
     return {
       whole: longest([title, ...cells]),
       cell: longest(cells),
@@ -135,12 +136,10 @@ function computeColumnWidths({ columns, rows }: Extract<Block, { type: "table" }
     };
   });
   const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
-  if (sum(measured.map(({ whole }) => whole)) <= charsPerLine) return columns.map(() => "auto");
+  if (sum(measured.map(({ whole }) => whole)) <= charsPerLine) return measured.map(({ whole }) => whole);
   const spareWidth = Math.max(0, charsPerLine - sum(measured.map(({ word }) => word)));
   const weights = measured.map(({ cell, word }) => Math.max(0.1, cell - word) ** 0.7);
-  return measured.map(
-    ({ word }, index) => `${(word + (spareWidth * (weights[index] ?? 0)) / sum(weights)).toFixed(1)}fr`,
-  );
+  return measured.map(({ word }, index) => word + (spareWidth * (weights[index] ?? 0)) / sum(weights));
 }
 
 const content = (runs: readonly Run[]): string =>

@@ -37,13 +37,13 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   name: 'Title of the design, used in the editor, reports, and exports. Default: "Untitled design".',
 
   about: "Background information that reports show before the metrics.",
-  "about.summary": "Overview for the report's Context section. Blank lines separate paragraphs.",
+  "about.summary": "Overview below the report title. In the full report, blank lines separate paragraphs.",
   "about.status": 'Free-form review status, such as "Draft", shown below the report title.',
   "about.authors": "Author names, shown below the report title.",
-  "about.reviewers": "Reviewer names, shown in the report's Context section.",
+  "about.reviewers": "Reviewer names, shown in the report.",
   "about.goals": "Goals of the design, one per entry.",
   "about.nonGoals": "Topics that are out of scope, one per entry.",
-  "about.openQuestions": "Unresolved questions, listed in the report's Open questions section.",
+  "about.openQuestions": "Unresolved questions, listed in the report.",
 
   requirements: "Expected traffic, data volume, and SLOs. Journeys without a rate derive it from these values.",
   ...Object.fromEntries(Object.entries(requirementDescriptions).map(([key, text]) => [`requirements.${key}`, text])),
@@ -172,7 +172,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "scenarios.effects.atMs": "Start time of the effect in a simulation, in milliseconds. Default: 0.",
   "scenarios.effects.forMs": "Duration of the effect, in milliseconds. Default: until the simulation ends.",
 
-  decisions: "Architecture decision records and accepted risks, listed in the report's Decisions section.",
+  decisions: "Architecture decision records and accepted risks, listed in the full report's Decisions section.",
   "decisions.id": "Unique ID of the decision.",
   "decisions.title": "Short title of the decision. Default: its ID.",
   "decisions.text": "The decision itself. For an accepted risk, the reason for accepting it.",
@@ -188,14 +188,14 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "decisions.accepts.at": "IDs of the affected components, connections, or journeys, in any order.",
 
   entities:
-    "Types of records that the system stores, listed in the report's Data model section. They affect no metric.",
+    "Types of records that the system stores, listed in the full report's Data model section. They affect no metric.",
   "entities.id": "Unique ID that endpoints use to refer to the entity.",
   "entities.name": "Display name of the entity. Default: its ID.",
   "entities.key": 'Primary key, such as "userId" or "(conversationId, sequence)".',
   "entities.fields": "The other fields, one per entry.",
   "entities.store": "ID of the component that stores the entity. Default: unassigned.",
 
-  endpoints: "Operations of the system's API, listed in the report's API section. They affect no metric.",
+  endpoints: "Operations of the system's API, listed in the full report's API section. They affect no metric.",
   "endpoints.id": "Unique ID of the endpoint.",
   "endpoints.method": "HTTP method, RPC, or EVENT for a WebSocket message, queue message, or scheduled trigger.",
   "endpoints.path": "URL path, or the name of the RPC or event.",

@@ -104,7 +104,7 @@ describe("the list of guesses", () => {
     expect(guesses).toContainEqual(expect.objectContaining({ rules: ["side-effect"], values: { condition: "write" } }));
     const lines = formatGuesses(analyzeGuesses(solvedStateOf(design, {})), 2, "Use --all.");
     expect(lines).toContain("  1 more. Use --all.");
-    const report = buildReport(reportContextOf(design, { date: "2026-01-01" }, () => null));
+    const report = buildReport(reportContextOf(design, { date: "2026-01-01" }), { isFull: true });
     expect(JSON.stringify(report)).toContain("has a side effect");
   });
 });

@@ -3,7 +3,7 @@ import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { type WhatIfOptions, whatIf } from "#src/core/what-if/what-if.ts";
-import { buildReport } from "#src/io/report/build-report.ts";
+import { buildReport, type ReportOptions } from "#src/io/report/build-report.ts";
 import type { Blocks } from "#src/io/report/document.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
@@ -34,6 +34,6 @@ export function markdownOf(blocks: Blocks): string {
   return writeMarkdown({ title: "", writtenOn: "", blocks }).replaceAll(/[\u00a0\u202f]/g, " ");
 }
 
-export function reportMarkdown(context: ReportContext): string {
-  return writeMarkdown(buildReport(context));
+export function reportMarkdown(context: ReportContext, options: ReportOptions = {}): string {
+  return writeMarkdown(buildReport(context, options));
 }

@@ -1,9 +1,12 @@
 import { useEffect, useState } from "react";
+import { useStore } from "zustand";
 import { setMetadata } from "#src/core/design/commands/set-metadata.ts";
 import type { DesignMetadata } from "#src/core/design/design-metadata.ts";
+import { ReportOptions } from "#src/editor/shared/report-options.tsx";
+import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
-import { copySummary, downloadHtmlReport, downloadMarkdownReport, printReport } from "../export-files.ts";
+import { copySummary, downloadHtmlReport, downloadMarkdownReport, printReport } from "../export-report.ts";
 import { isReportPending, startReportAnalyses } from "../report-context.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
@@ -35,10 +38,11 @@ export function ReportTab() {
   const [design] = useState(session.store.getState().design);
   const about = useSession((state) => state.design.about);
   const isAnalyzed = useSession((state) => state.report !== null);
-  const statusNote = useSession(isReportPending)
-    ? "Failure analysis is still running."
+  const isFull = useStore(preferences, ({ report }) => report.isFull);
+  const statusNote = useSession((state) => isReportPending(state, isFull))
+    ? "Some results are still being computed."
     : "All fields are optional and are saved with the design.";
-  useEffect(() => startReportAnalyses(session), [session]);
+  useEffect(() => startReportAnalyses(session, isFull), [session, isFull]);
   return (
     <>
       <DiagramPreview design={design} withVerdict />
@@ -61,11 +65,12 @@ export function ReportTab() {
           />
         ))}
       </div>
+      <ReportOptions hasFullReport />
       <ShareButtons
         note={isAnalyzed ? statusNote : "The design isn't analyzed yet."}
         disabled={!isAnalyzed}
         handlers={{
-          "Copy summary": copySummary,
+          "Copy summary": () => copySummary(session),
           Markdown: () => downloadMarkdownReport(session),
           "Print or save as PDF": () => printReport(session),
           "Download HTML": () => downloadHtmlReport(session),

@@ -35,7 +35,7 @@ const builtInTabs: readonly ShareTab[] = [
     Icon: Image,
     Page: ImageTab,
   },
-  { id: "report", title: "Report", description: "A one-page summary with evidence", Icon: FileText, Page: ReportTab },
+  { id: "report", title: "Report", description: "Four pages to forward", Icon: FileText, Page: ReportTab },
   { id: "file", title: "Design file", description: "The complete, editable design", Icon: File, Page: FileTab },
   {
     id: "tools",

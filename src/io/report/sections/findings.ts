@@ -1,9 +1,55 @@
-import { openHints, openRisks, riskSections, riskSectionTitles } from "#src/core/findings/open-risks.ts";
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import {
+  formatRiskCount,
+  openHints,
+  openRisks,
+  riskSections,
+  riskSectionTitles,
+} from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { formatFix } from "../block-format.ts";
-import { type Blocks, heading, list, type Run, strong } from "../document.ts";
-import type { ReportContext } from "../report-context.ts";
+import { type Blocks, caption, heading, list, type Run, sizedTable, strong, text } from "../document.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
+
+const severityTones = { critical: "missed", high: "missed", medium: "near", low: "info" } as const;
+
+/** Lists the most severe open risks. If a top action addresses a risk, the row refers to that action. */
+export function riskSection(
+  { report, actions = [] }: Pick<ReportContext, "report" | "actions">,
+  limit: RowLimit,
+): Blocks {
+  const risks = openRisks(report.risks);
+  // Page one already shows the missed SLOs.
+  const candidates = risks.filter(({ rule }) => !rule.startsWith("target."));
+  if (candidates.length === 0)
+    return [heading(2, "Risks"), ...text(risks.length === 0 ? "No open risks." : "None besides the missed SLOs.")];
+  const shown = candidates.slice(0, limit(8));
+  const remedyOf = (risk: Risk): string => {
+    const index = actions.findIndex(({ riskKeys }) => riskKeys.includes(findingKey(risk)));
+    return index >= 0 ? `See action ${index + 1}.` : risk.prevention;
+  };
+  return [
+    heading(2, "Risks"),
+    ...sizedTable(
+      [
+        ["Severity", 46],
+        ["Risk", 280],
+        ["Prevention", 184],
+      ],
+      shown.map((risk) => [
+        { text: severityTitles[risk.severity], tone: severityTones[risk.severity] },
+        { text: risk.title, isStrong: true, note: risk.impact },
+        remedyOf(risk),
+      ]),
+    ),
+    ...caption(
+      shown.length === candidates.length
+        ? ""
+        : `The appendix of the full report has all ${formatRiskCount(risks.length)}.`,
+    ),
+  ];
+}
 
 /** Lists all open risks as the Risks tab does, with detection, response, and prevention. Hints come last. */
 export function findingAppendix({ report }: Pick<ReportContext, "report">): Blocks {

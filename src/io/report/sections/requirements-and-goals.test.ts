@@ -8,8 +8,14 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { contextOf, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
 
-test("the report shows the author's metadata in the matching sections", () => {
-  const [first, ...sections] = reportMarkdown(contextOf(manyScriptsDesign())).split(/^## \d+\. /m);
+test("the default report shows the author's summary on page one, and the goals and open questions at the end", () => {
+  const [first, ...sections] = reportMarkdown(contextOf(manyScriptsDesign())).split(/^## /m);
+  expect(first).toContain("five markets");
+  expect(sections.at(-1)).toMatch(/^Scope.*Goals:\*\* One checkout.*Returns.*Who is on call\?.*Noa/s);
+});
+
+test("the full report shows the author's metadata in the matching sections", () => {
+  const [first, ...sections] = reportMarkdown(contextOf(manyScriptsDesign()), { isFull: true }).split(/^## /m);
   const section = (title: string) => sections.find((one) => one.startsWith(title));
   expect(first).toContain("In review · Aiko, Omar · 2026-12-22");
   expect(section("Context")).toMatch(/five markets.*Reviewers: Noa.*Goals\n\n- One checkout.*Non-goals\n\n- Returns/s);

@@ -1,7 +1,9 @@
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
-import { type Blocks, heading, list, table, text } from "../document.ts";
-import type { ReportContext } from "../report-context.ts";
+import { type Blocks, heading, list, strong, table, text } from "../document.ts";
+import { fontSizes, textArea } from "../page-layout.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
 import { sizingRows } from "./estimates.ts";
 
 /** Shows the design's summary, requirements, goals, and non-goals. */
@@ -23,4 +25,15 @@ export function contextSection(context: ReportContext): Blocks {
     ...titledList("Goals", goals),
     ...titledList("Non-goals", nonGoals),
   ];
+}
+
+/** Shows the author's goals, non-goals, open questions, and reviewers in one row each. The full report doesn't shorten them. */
+export function scopeSection({ design }: ReportContext, limit: RowLimit): Blocks {
+  const { goals = [], nonGoals = [], openQuestions = [], reviewers = [] } = design.about ?? {};
+  const entries = { Goals: goals, "Non-goals": nonGoals, "Open questions": openQuestions, Reviewers: reviewers };
+  const items = Object.entries(entries).flatMap(([title, values]) => {
+    const content = truncateToWidth(values.join(" · "), { size: fontSizes.body }, limit(4) * textArea.width);
+    return content === "" ? [] : [[strong(`${title}:`), ` ${content}`]];
+  });
+  return items.length === 0 ? [] : [heading(2, "Scope"), ...list(items)];
 }

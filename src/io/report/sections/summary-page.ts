@@ -1,4 +1,3 @@
-import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/downtime.ts";
 import { formatRiskCount, openRisks } from "#src/core/findings/open-risks.ts";
@@ -9,65 +8,26 @@ import { costMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { designMetrics } from "#src/core/metrics/definitions/design-metrics.ts";
 import type { DynamicText, MetricDefinition } from "#src/core/metrics/definitions/metric-definition.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
-import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatLimitCause, formatLoadLimit, upperBoundPrefix } from "#src/core/metrics/format-verdict.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
-import { checksum } from "#src/core/util/checksum.ts";
-import { capitalize, formatDurationMs, formatMoney, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { capitalize, formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { describeEffect } from "#src/core/what-if/format-effect.ts";
-import manifest from "../../../../package.json" with { type: "json" };
-import { formatFix } from "../block-format.ts";
-import { type Blocks, heading, type KeyMetric, type KeyRisk, lead, strong, text } from "../document.ts";
+import { formatFix, type KeyRisk } from "../block-format.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
-import { buildReportDiagram, buildStressDiagrams } from "../report-diagram.ts";
 import { costGroups } from "./costs.ts";
-import { keyAssumptionLine } from "./key-assumptions.ts";
-import { verdictOf } from "./verdict.ts";
 
 const maxRisks = 3;
 const minutesPerYear = periodDays.year * 24 * 60;
 
-/** Builds the summary page: the verdict, the diagram, three headline metrics, and the top three risks. */
-export function summaryPage(context: ReportContext): Blocks {
-  const { design, whatIfEffects } = context;
-  const risks = keyRisks(context);
-  return [
-    heading(1, design.name, "top"),
-    lead("subtitle", subtitleOf(context)),
-    ...(whatIfEffects.length === 0
-      ? []
-      : text(
-          strong(`What if: ${whatIfEffects.map((effect) => describeEffect(design, effect)).join("; ")}.`),
-          " All metrics below are for this scenario.",
-        )),
-    lead("verdict", verdictOf(context)),
-    ...describeRefinement(design, context.report)
-      .slice(0, 1)
-      .flatMap((sentence) => text(sentence)),
-    ...keyAssumptionLine(context),
-    { type: "pictures", items: [buildReportDiagram(context, "As designed")], others: buildStressDiagrams(context) },
-    { type: "figures", items: keyMetrics(context) },
-    ...text(strong(formatKeyRisksTitle(context))),
-    ...(risks.length === 0 ? [] : [{ type: "risks", items: risks } as const]),
-  ];
+interface KeyMetric {
+  readonly value: string;
+  readonly label: string;
+  readonly explanation: string;
+  readonly formula?: string;
 }
 
-function subtitleOf({ design, report, writtenOn }: ReportContext): string {
-  const { status = "", authors = [] } = design.about ?? {};
-  return [
-    status,
-    authors.join(", "),
-    writtenOn,
-    `${formatMultiple(report.load)} peak load`,
-    `design ${checksum(printDesignFile(design)).slice(-8)}`,
-    `Plimsoll ${manifest.version}`,
-  ]
-    .filter((content) => content !== "")
-    .join(" · ");
-}
-
+/** Describes max throughput, downtime, and cost in sentences, with their formulas. */
 export function keyMetrics(context: ReportContext): readonly KeyMetric[] {
   const { report } = context;
   function describeFormula<Row>({ formula, substituted = "" }: MetricDefinition<Row>, row: Row): string {

@@ -3,10 +3,24 @@ import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/downtime.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
-import { formatHeadline, formatSloValues, sloMetric, sloUsage } from "#src/core/metrics/format-verdict.ts";
+import {
+  formatHeadline,
+  formatLimitCause,
+  formatOutcome,
+  formatSloValues,
+  isCollapseAssumed,
+  isOverloadAssumed,
+  missedSlos,
+  sloMetric,
+  sloUsage,
+  upperBoundPrefix,
+} from "#src/core/metrics/format-verdict.ts";
+import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import type { Block, Tone } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /** One row of the SLO table. */
@@ -78,4 +92,40 @@ export function verdictOf(context: Pick<ReportContext, "design" | "report">): st
   const bottleneck = isNamed ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
   const omitted = report.omitted === undefined ? "" : ` ${formatOmissions(design, report.omitted)}`;
   return `${formatHeadline(design, report, formatLoad(report))}${bottleneck}${omitted}`;
+}
+
+/** Builds the banner that says whether the design passes, and what fails first as its load grows. */
+export function verdictBanner(context: Pick<ReportContext, "design" | "report">): Block {
+  const { design, report } = context;
+  if (formatTraffic(report) === "" || report.isUnsolved === true)
+    return { type: "verdict", tone: "info", label: "No verdict", text: verdictOf(context), detail: "" };
+  const tone = verdictTone(context);
+  const omitted = report.omitted === undefined ? "" : formatOmissions(design, report.omitted);
+  return {
+    type: "verdict",
+    tone,
+    label: { met: "Pass", near: "At risk", missed: "Fail", info: "No verdict" }[tone],
+    text: formatOutcome(design, report, formatLoad(report)),
+    detail: `${describeFirstLimit(context)} ${omitted}`.trim(),
+  };
+}
+
+/** A failure that depends only on an assumed capacity is a reason to check that capacity, not a known failure. */
+function verdictTone({ design, report }: Pick<ReportContext, "design" | "report">): Tone {
+  const { verdict, loadLimit, load } = report;
+  if (verdict.passed) return verdict.slos.length === 0 && (loadLimit?.load ?? load) < load ? "near" : "met";
+  if (verdict.unboundedLoopEdge !== undefined) return "missed";
+  if (verdict.overloaded) return isOverloadAssumed(design, report) ? "near" : "missed";
+  if (verdict.collapse !== undefined) return isCollapseAssumed(design, report) ? "near" : "missed";
+  return missedSlos(verdict).length === 0 ? "info" : "missed";
+}
+
+function describeFirstLimit({ design, report }: Pick<ReportContext, "design" | "report">): string {
+  const [{ loadLimit, breaksFirst }, maxLoad] = [report, maxLoadOf(report)];
+  if (loadLimit === null || maxLoad === null) return "";
+  const cause = formatLimitCause(design, report, loadLimit);
+  const [first] = breaksFirst;
+  const bottleneck = first === undefined || first === loadLimit.node ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
+  if (maxLoad === 0) return `No load meets ${cause}.${bottleneck}`;
+  return `First limit: ${cause}, at ${upperBoundPrefix(report)}${formatLimit(maxLoad)} peak load.${bottleneck}`;
 }

@@ -1,0 +1,88 @@
+import { measuredTargetsOf } from "#src/core/calibration/targets.ts";
+import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
+import { download } from "#src/editor/shared/download.ts";
+import { fileName } from "#src/editor/shared/file-name.ts";
+import { showPrintPage } from "#src/editor/shared/print-preview.ts";
+import { preferences } from "#src/editor/ui-store/preferences.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { buildReport, buildSummary } from "#src/io/report/build-report.ts";
+import type { ReportDocument } from "#src/io/report/document.ts";
+import { writeFragment, writeHtml } from "#src/io/report/write-html.ts";
+import { writeMarkdown } from "#src/io/report/write-markdown.ts";
+import { copyTextAndHtml, type ExportMessage } from "./export-files.ts";
+import {
+  listPendingAnalyses,
+  reportContextOf,
+  startTopActions,
+  waitForReport,
+  waitForState,
+} from "./report-context.ts";
+
+/** Maximum wait for a download's results. Any longer, and the download would appear to have failed. */
+const maxDownloadWaitMs = 12_000;
+
+export const downloadMarkdownReport = (session: Session): Promise<ExportMessage> =>
+  downloadReport(session, "md", "text/markdown", writeMarkdown);
+
+export const downloadHtmlReport = (session: Session): Promise<ExportMessage> =>
+  downloadReport(session, "html", "text/html", (document) => writeHtml(document, preferences.getState().report.paper));
+
+async function downloadReport(
+  session: Session,
+  extension: string,
+  type: string,
+  write: (document: ReportDocument) => string | Promise<string>,
+): Promise<ExportMessage> {
+  const { isFull } = preferences.getState().report;
+  const { document, pending } = await buildFinishedReport(session, isFull, maxDownloadWaitMs);
+  if (document === null) return "";
+  download(fileName(document.title, extension), await write(document), type);
+  return pending.length === 0
+    ? ""
+    : `The report omits results that are still being computed: ${joinWithAnd(pending)}. Export it again in a moment.`;
+}
+
+/** Copies page one of the report, with the diagram as a flowchart. */
+export async function copySummary(session: Session): Promise<ExportMessage> {
+  const initial = reportContextOf(session.store.getState());
+  if (initial === null) return "";
+  startTopActions(session);
+  const summary = waitForState(session, ({ backing }) => backing.progress === null).then((state) =>
+    buildSummary(reportContextOf(state) ?? initial),
+  );
+  await copyTextAndHtml(
+    summary.then((document) => writeMarkdown(document)),
+    summary.then(({ blocks }) => writeFragment(blocks)),
+  );
+  return "Copied the summary as Markdown.";
+}
+
+/** Shows the report immediately with the available results, and prints it after the remaining analyses finish. */
+export async function printReport(session: Session): Promise<ExportMessage> {
+  const { isFull } = preferences.getState().report;
+  const context = reportContextOf(
+    await waitForState(session, ({ reportRevision, modelRevision }) => reportRevision === modelRevision),
+  );
+  if (context === null) return "Can't create a report because this design can't be analyzed.";
+  const first = buildReport(context, { isFull });
+  const finished = buildFinishedReport(session, isFull).then(({ document }) => document ?? first);
+  showPrintPage(first, finished, () => void printReport(session));
+  return "";
+}
+
+/** `pending` names the analyses that didn't finish within `maxWaitMs`. */
+async function buildFinishedReport(session: Session, isFull: boolean, maxWaitMs?: number) {
+  const { design } = session.store.getState();
+  const port = measuredTargetsOf(design).length > 0 ? uiStore(session).get(calibrationPortSlice) : null;
+  const [state, measured = []] = await Promise.all([
+    waitForReport(session, isFull, maxWaitMs),
+    port?.compareAll(design),
+  ]);
+  const context = reportContextOf(state);
+  return {
+    document: context && buildReport({ ...context, measured }, { isFull }),
+    pending: listPendingAnalyses(state, isFull),
+  };
+}

@@ -1,0 +1,41 @@
+import { useStore } from "zustand";
+import { preferences, setReportPreferences } from "#src/editor/ui-store/preferences.ts";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { paperSizes, paperTitles } from "#src/io/report/page-layout.ts";
+import styles from "./report-options.module.css";
+
+const paperOptions = paperSizes.map((value) => ({ value, label: paperTitles[value] }));
+
+interface ReportOptionsProps {
+  /** False for a document that has only one form, such as an interview report. */
+  readonly hasFullReport: boolean;
+  readonly onFullChange?: (() => void) | undefined;
+}
+
+export function ReportOptions({ hasFullReport, onFullChange }: ReportOptionsProps) {
+  const { isFull, paper } = useStore(preferences, ({ report }) => report);
+  return (
+    <div className={styles["options"]}>
+      <div>
+        <span aria-hidden="true">Paper</span>
+        <SegmentedControl
+          label="Paper"
+          value={paper}
+          options={paperOptions}
+          onChange={(size) => setReportPreferences({ paper: size })}
+        />
+      </div>
+      {hasFullReport && (
+        <SwitchField
+          label="Full report"
+          checked={isFull}
+          onChange={(checked) => {
+            setReportPreferences({ isFull: checked });
+            onFullChange?.();
+          }}
+        />
+      )}
+    </div>
+  );
+}

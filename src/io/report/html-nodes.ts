@@ -1,0 +1,152 @@
+import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
+import { rightToLeftRun, slashUnitPattern, toPercentLength } from "./block-format.ts";
+import {
+  type Bar,
+  type Block,
+  type Blocks,
+  type Cell,
+  type ReportDiagram,
+  type ReportImage,
+  type Run,
+  richCell,
+  type TableBlock,
+} from "./document.ts";
+
+/** Strings are plain text. Each writer embeds images in its own way. */
+export type HtmlNode =
+  | string
+  | HtmlElement
+  | { readonly image: ReportImage }
+  | { readonly diagrams: readonly ReportDiagram[] };
+
+interface HtmlElement {
+  readonly tag: string;
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly style: Readonly<Record<string, string>>;
+  readonly children: readonly HtmlNode[];
+}
+
+/**
+ * Converts blocks to the elements that both the HTML report and the editor's print view show. On `screen`, appendices
+ * are collapsed and wide tables scroll.
+ */
+export function toHtmlNodes(blocks: Blocks, medium: "screen" | "paper"): readonly HtmlNode[] {
+  return blocks.map((block) => toHtmlNode(block, medium));
+}
+
+/** `selector` is a tag name, optionally followed by a period and class names. */
+function element(
+  selector: string,
+  children: readonly HtmlNode[],
+  attributes: HtmlElement["attributes"] = {},
+  style: HtmlElement["style"] = {},
+): HtmlElement {
+  const [tag = "", className = ""] = selector.split(".");
+  return { tag, attributes: { ...(className !== "" && { class: className }), ...attributes }, style, children };
+}
+
+const slashUnit = new RegExp(`(${slashUnitPattern})`);
+
+/** Keeps units on one line, and isolates right-to-left runs so that they don't reorder their sentence's punctuation. */
+function inline(text: string): readonly HtmlNode[] {
+  const wrapMatches = (content: string, pattern: RegExp, selector: string): readonly HtmlNode[] =>
+    content.split(pattern).map((piece, index) => (index % 2 === 0 ? piece : element(selector, [piece])));
+  return wrapMatches(withNoBreakNumbers(text), rightToLeftRun, "bdi").flatMap((node) =>
+    typeof node === "string" ? wrapMatches(node, slashUnit, "span.unit") : node,
+  );
+}
+
+const inlineRuns = (runs: readonly Run[]): readonly HtmlNode[] =>
+  runs.flatMap(({ text, isStrong }) => (isStrong === true ? element("strong", inline(text)) : inline(text)));
+
+function toHtmlNode(block: Block, medium: "screen" | "paper"): HtmlNode {
+  switch (block.type) {
+    case "heading":
+      return element(`h${block.level}`, inline(block.text), { id: block.id });
+    case "text":
+      return element(`p.${block.as ?? ""}`, inlineRuns(block.runs));
+    case "list":
+      return element(
+        "ul",
+        block.items.map((runs) => element("li", inlineRuns(runs))),
+      );
+    case "verdict":
+      return element(`p.banner ${block.tone}`, [
+        element("b", [block.label]),
+        " ",
+        element("span", [element("strong", inline(block.text)), " ", ...inline(block.detail)]),
+      ]);
+    case "tiles":
+      return element(
+        "ul.tiles",
+        block.items.map(({ label, value, unit, explanation, tone }) =>
+          element(`li.${tone}`, [
+            element("small", inline(label)),
+            " ",
+            element("b", inline(value)),
+            ...inline(` ${unit} `),
+            element("small", inline(explanation)),
+          ]),
+        ),
+      );
+    case "pictures":
+      return { diagrams: block.items };
+    case "chart":
+      return { image: block.image };
+    case "bars":
+      return element("ul.bars", block.items.map(barElement));
+    case "table": {
+      const label = block.columns.map(({ title }) => title).join(", ");
+      const scrollable = medium === "screen" ? { role: "group", tabindex: "0", "aria-label": label } : {};
+      return element("div.scroll", [tableElement(block)], scrollable);
+    }
+    case "appendix": {
+      const [container, title] = medium === "screen" ? ["details", "summary"] : ["section", "h2"];
+      const children = [element(title, inline(block.title)), ...toHtmlNodes(block.blocks, medium)];
+      return element(`${container}.appendix`, children, { id: block.id });
+    }
+  }
+}
+
+function barElement({ label, text, segments }: Bar): HtmlNode {
+  const pieces = segments.map(({ fraction, color }) =>
+    element("i", [], {}, { width: toPercentLength(fraction), background: `var(--${color})` }),
+  );
+  const legend = segments.flatMap((segment) => [
+    element("span", [element("i", [], {}, { background: `var(--${segment.color})` }), ...inline(segment.label)]),
+    " ",
+  ]);
+  return element("li", [
+    element("p", [element("strong", inline(label)), " ", element("span", inline(text))]),
+    ...(segments.length === 0 ? [] : [element("div", pieces), element("small", legend)]),
+  ]);
+}
+
+function tableElement({ columns, rows, widths, anchors = [] }: TableBlock): HtmlNode {
+  const head = columns.map(({ title, kind }, index) =>
+    element(`th.${kind}`, inline(title), { scope: "col" }, widths && { width: toPercentLength(widths[index] ?? 0) }),
+  );
+  const body = rows.map((cells, row) => {
+    const targets = (anchors[row] ?? []).map((id) => element("span", [], { id }));
+    return element(
+      "tr",
+      cells.map((cell, index) =>
+        element(`td.${columns[index]?.kind}`, [...(index === 0 ? targets : []), ...cellContent(cell)]),
+      ),
+    );
+  });
+  return element(widths === undefined ? "table" : "table.sized", [
+    element("thead", [element("tr", head)]),
+    element("tbody", body),
+  ]);
+}
+
+function cellContent(cell: Cell): readonly HtmlNode[] {
+  const { text, note = "", isStrong = false, tone, meter } = richCell(cell);
+  const bar = meter === undefined ? [] : [element("i", [], {}, { width: toPercentLength(meter) })];
+  return [
+    ...(isStrong || tone !== undefined ? [element(`strong.${tone ?? ""}`, inline(text))] : inline(text)),
+    ...bar.map((fill) => element(`span.meter ${tone ?? ""}`, [fill])),
+    ...(note === "" ? [] : [" ", element("small", inline(note))]),
+  ];
+}

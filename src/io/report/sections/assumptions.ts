@@ -1,0 +1,58 @@
+import { verdictNote } from "#src/core/assumptions/guess.ts";
+import { groupGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
+import { describeKeyAssumption } from "#src/core/assumptions/sensitivity/describe-key-assumption.ts";
+import { availabilityCaveat } from "#src/core/metrics/availability-text.ts";
+import { describeCostBasis, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
+import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { type Blocks, caption, heading, list, sizedTable, strong } from "../document.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
+
+/** Lists the defaults and guesses that matter most, and what the metrics leave out. */
+export function assumptionSection(context: ReportContext, limit: RowLimit): Blocks {
+  const { design, catalog, report, keyAssumptions = [], verdictChanges = {}, scalingPlan } = context;
+  if (report.journeys.length === 0) return [];
+  const defaults = keyAssumptions.flatMap((found) => describeKeyAssumption(design, catalog, found) ?? []);
+  const guesses = groupGuesses(reportGuesses(design, report, verdictChanges)).rows.toSorted(
+    (a, b) => Number(b.changesVerdict) - Number(a.changesVerdict),
+  );
+  const shownGuesses = guesses.slice(0, limit(5));
+  const otherCount = guesses.length - shownGuesses.length;
+  const planned = new Set(scalingPlan?.steps.flatMap(({ change }) => change.moves.flatMap((move) => move.assumptions)));
+  const model = [
+    "Results are steady-state predictions of a queueing model.",
+    ...describeRefinement(design, report).slice(0, limit(2)),
+  ];
+  const cost =
+    report.cost.monthlyTotal === null ? [] : [describeCostBasis(report), formatCostExclusions(design, report)];
+  const notes = [
+    ["Scaling plan", [...planned].slice(0, limit(6))],
+    ["Model", [...model, ...report.warnings.slice(0, limit(2))]],
+    ["Availability", [availabilityCaveat]],
+    ["Cost", cost],
+  ] as const;
+  return [
+    heading(2, "Assumptions"),
+    ...sizedTable(
+      [
+        ["Not set in the design", 165],
+        ["Assumed", 95],
+        ["Why it matters", 250],
+      ],
+      [
+        ...defaults.map(({ title, value, outcome }) => [title, value, outcome]),
+        ...shownGuesses.map(({ subject, label, effect, reason, changesVerdict }) => [
+          subject,
+          label,
+          `${effect === "" ? reason : `${effect}.`}${changesVerdict === true ? ` ${verdictNote}.` : ""}`,
+        ]),
+      ],
+    ),
+    ...caption(otherCount > 0 ? `The appendix of the full report has ${formatCount(otherCount)} more.` : ""),
+    ...list(
+      notes.flatMap(([topic, sentences]) =>
+        sentences.length === 0 ? [] : [[strong(`${topic}:`), ` ${sentences.join(" ").trim()}`]],
+      ),
+    ),
+  ];
+}

@@ -1,0 +1,68 @@
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
+import { bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";
+import { groupIdenticalNodes } from "../group-identical-nodes.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
+import { nodeAnchors } from "../report-diagram.ts";
+
+/** Enough components to fill the table after identical ones are merged. */
+const maxCandidates = 200;
+
+/** Lists components in the order in which they saturate. Identical components share a row. */
+export function bottleneckSection({ design, catalog, report }: ReportContext, limit: RowLimit): Blocks {
+  const metrics = new Map(report.nodes.map((node) => [node.id, node]));
+  const groups = groupIdenticalNodes(
+    bottleneckRows(design, report, maxCandidates).map((row) => {
+      const [record, node] = [design.nodes.get(ownerId(row.id)), metrics.get(row.id)];
+      const kind = catalog.get(record?.kind ?? "");
+      const { instances = null, instancesNeeded = null, residenceMs } = node ?? {};
+      return {
+        ...row,
+        size: record === undefined || kind === undefined ? "" : nodeCaption(record, kind, instances),
+        needed: (instancesNeeded ?? 0) > (instances ?? Number.POSITIVE_INFINITY) ? formatCount(instancesNeeded) : "",
+        p99Ms: residenceMs?.p99 ?? null,
+      };
+    }),
+  );
+  if (groups.length === 0) return [];
+  const shown = groups.slice(0, limit(6));
+  const next = groups[shown.length]?.row;
+  const anchorOf = nodeAnchors(design);
+  const anchors = shown.map(({ all }) => all.flatMap(({ id }) => anchorOf.get(ownerId(id)) ?? []));
+  return [
+    heading(2, "Bottlenecks"),
+    ...sizedTable(
+      [
+        ["Component", 135],
+        ["Size", 125],
+        ["Utilization", 88, "number"],
+        ["p99 latency", 58, "number"],
+        ["Saturates at total traffic", 100, "number"],
+        [`Instances for ${formatUtilization(utilizationTarget)}`, 78, "number"],
+      ],
+      shown.map(({ name, row }) => [
+        name,
+        row.size,
+        utilizationCell(row.utilization),
+        row.p99Ms === null ? NO_VALUE : formatCompactDuration(row.p99Ms),
+        formatMaxRateOf(row.saturatesAtPerSecond),
+        row.needed,
+      ]),
+    ).map((block) => ({ ...block, anchors })),
+    ...caption(
+      // The verdict already names the load limit.
+      ...describeBottlenecks(design, { ...report, loadLimit: null }, shown.length),
+      next === undefined ? "" : `No other component saturates below ${formatMaxRateOf(next.saturatesAtPerSecond)}.`,
+    ),
+  ];
+}
+
+function utilizationCell(utilization: number): Cell {
+  const cell = { text: formatUtilization(utilization), meter: utilization };
+  return utilization > utilizationTarget ? { ...cell, tone: utilization >= 1 ? "missed" : "near" } : cell;
+}

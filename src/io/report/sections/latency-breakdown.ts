@@ -1,0 +1,74 @@
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { type Bar, type Blocks, caption, heading } from "../document.ts";
+import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
+import { rankJourneys } from "./slos.ts";
+
+type Color = Bar["segments"][number]["color"];
+
+const componentColors: readonly Color[] = [
+  "load",
+  "nearTag",
+  "data",
+  "messaging",
+  "traffic",
+  "compute",
+  "cacheTile",
+  "near",
+];
+const maxSegments = 4;
+const minFraction = 0.01;
+
+/** Shows where each journey spends its mean latency. A component keeps its color from one journey to the next. */
+export function latencyBreakdownSection(context: ReportContext, limit: RowLimit): Blocks {
+  const journeys = rankJourneys(context).filter(({ journey }) => journey.offeredPerSecond > 0);
+  const colors = new Map<string, Color>();
+  const items = journeys.slice(0, limit(6)).flatMap(({ journey }) => latencyBar(context, journey, colors) ?? []);
+  if (items.length === 0) return [];
+  const otherCount = journeys.length - limit(6);
+  return [
+    heading(2, "Latency breakdown"),
+    { type: "bars", items },
+    ...caption(otherCount > 0 ? `The appendix of the full report has ${formatCount(otherCount)} more.` : ""),
+  ];
+}
+
+function latencyBar({ design }: ReportContext, journey: JourneyReport, colors: Map<string, Color>): Bar | null {
+  const { breakdown, latencyMs } = journey;
+  const label = journeyName(design, journey.id);
+  const unbounded = breakdown.flatMap(({ node, waitMs }) => (waitMs === null ? nodeName(design, node) : []));
+  if (unbounded.length > 0)
+    return { label, text: `Unbounded queueing at ${formatNameList(unbounded, 2)}`, segments: [] };
+  const nodeTimes = breakdown.map(({ node, serviceMs, waitMs }) => ({
+    id: node,
+    name: nodeName(design, node),
+    ms: serviceMs + (waitMs ?? 0),
+  }));
+  const network = { name: "Network", ms: breakdown.reduce((sum, { networkMs }) => sum + networkMs, 0) };
+  const times = [
+    ...groupIdenticalNodes(nodeTimes).map(({ name, count, row }) => ({ name, ms: count * row.ms })),
+    network,
+  ].sort((a, b) => b.ms - a.ms);
+  const totalMs = times.reduce((sum, { ms }) => sum + ms, 0);
+  if (totalMs === 0 || latencyMs.mean === null) return null;
+  const named = times.slice(0, maxSegments).filter(({ ms }) => ms / totalMs >= minFraction);
+  const other = { name: "Other", ms: named.reduce((remaining, { ms }) => remaining - ms, totalMs) };
+  const used = new Set<Color>();
+  const segments = [...named, ...(other.ms / totalMs >= minFraction ? [other] : [])].map((time) => {
+    const color = time === network ? "edge" : time === other ? "containerLine" : pickColor(time.name, colors, used);
+    const fraction = time.ms / totalMs;
+    return { fraction, color, label: `${time.name} ${formatPercent(fraction, { digits: 2 })}` };
+  });
+  return { label, text: `mean ${formatDurationMs(latencyMs.mean)}`, segments };
+}
+
+/** Colors repeat if there are many components, but never within one bar. */
+function pickColor(name: string, colors: Map<string, Color>, used: Set<Color>): Color {
+  const preferred = colors.get(name) ?? componentColors[colors.size % componentColors.length] ?? "load";
+  const color = [preferred, ...componentColors].find((each) => !used.has(each)) ?? preferred;
+  colors.set(name, preferred);
+  used.add(color);
+  return color;
+}

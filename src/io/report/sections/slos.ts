@@ -1,0 +1,81 @@
+import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { formatSloValues, sloMetric, sloUsage, sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { formatCount, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { formatCompactAvailability } from "#src/core/util/format-compact.ts";
+import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
+import type { ReportContext } from "../report-context.ts";
+
+interface RankedJourney {
+  readonly journey: JourneyReport;
+  /** Worst first. */
+  readonly slos: readonly SloResult[];
+}
+
+/** Returns the journeys in the order of every table and chart: those that fail first, then by SLO use and traffic. */
+export function rankJourneys({ report }: Pick<ReportContext, "report">): readonly RankedJourney[] {
+  const slosByJourney = new Map<string, SloResult[]>();
+  for (const slo of sortWorstFirst(report.verdict.slos)) {
+    if (slo.type !== "budget") slosByJourney.set(slo.journey, [...(slosByJourney.get(slo.journey) ?? []), slo]);
+  }
+  const badness = ({ journey, slos: [worst] }: RankedJourney): number => {
+    if (journey.saturated) return Number.POSITIVE_INFINITY;
+    return worst === undefined || journey.offeredPerSecond === 0 ? 0 : sloUsage(worst);
+  };
+  return report.journeys
+    .map((journey) => ({ journey, slos: slosByJourney.get(journey.id) ?? [] }))
+    .sort((a, b) => badness(b) - badness(a) || b.journey.offeredPerSecond - a.journey.offeredPerSecond);
+}
+
+/** Compares each journey's SLOs with their predictions. A journey with several latency SLOs shows the tightest. */
+export function sloSection(context: ReportContext, maxRows: number): Blocks {
+  const ranked = rankJourneys(context);
+  if (ranked.length === 0) return [];
+  const others = ranked.slice(maxRows);
+  const failingCount = others.filter((row) => statusOf(row).tone === "missed").length;
+  const othersStatus = failingCount === 0 ? "no SLO is missed" : `${formatCount(failingCount)} failing`;
+  return [
+    heading(2, "SLOs"),
+    ...sizedTable(
+      [
+        ["Journey", 118],
+        ["Traffic", 66, "number"],
+        ["Latency SLO", 74, "number"],
+        ["Predicted", 66, "number"],
+        ["Availability SLO", 70, "number"],
+        ["Predicted", 60, "number"],
+        ["Status", 60],
+      ],
+      ranked.slice(0, maxRows).map((row) => sloRow(context, row)),
+    ),
+    ...caption(others.length === 0 ? "" : `Other journeys: ${formatCount(others.length)} (${othersStatus}).`),
+  ];
+}
+
+function sloRow({ design }: ReportContext, row: RankedJourney): readonly Cell[] {
+  const { journey, slos } = row;
+  const [latency, availability] = ["latency", "availability"].map((wanted) => slos.find(({ type }) => type === wanted));
+  const predicted = (slo: SloResult): Cell =>
+    slo.met || !isEvaluated(slo) ? formatSloValues(slo).actual : { text: formatSloValues(slo).actual, tone: "missed" };
+  const { p99 } = journey.latencyMs;
+  const p99Text = p99 !== null ? `p99 ${formatDurationMs(p99)}` : journey.saturated ? "unbounded" : NO_VALUE;
+  return [
+    journeyName(design, journey.id),
+    formatRateOf(journey.offeredPerSecond),
+    ...(latency === undefined
+      ? ["none", p99Text]
+      : [`${sloMetric(latency).replace(" latency", "")} ≤ ${formatSloValues(latency).target}`, predicted(latency)]),
+    ...(availability === undefined
+      ? ["none", formatCompactAvailability(journey.answeredRatio)]
+      : [`≥ ${formatSloValues(availability).target}`, predicted(availability)]),
+    statusOf(row),
+  ];
+}
+
+function statusOf({ journey, slos }: RankedJourney): RichCell {
+  if (slos.some((slo) => !slo.met && isEvaluated(slo))) return { text: "Missed", tone: "missed" };
+  if (slos.length === 0) return { text: journey.saturated ? "Overloaded" : "No SLO" };
+  return slos.every(isEvaluated) ? { text: "Met", tone: "met" } : { text: "Unknown" };
+}
