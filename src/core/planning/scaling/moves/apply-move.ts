@@ -1,10 +1,7 @@
-import { kindDirectory } from "#library/catalog.ts";
 import { compileDesign } from "#src/core/compile/compile-design.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import type { Move } from "./move.ts";
 import { MoveContext } from "./move-context.ts";
@@ -35,14 +32,4 @@ export function applyMove(design: Design, catalog: Catalog, move: Move, amount?:
   const changed = proposal.apply(design, amount);
   if (changed.nodes.size > limits.nodes || changed.edges.size > limits.edges) return null;
   return changed === design ? design : pinGuesses(changed);
-}
-
-/** Gives the components that moves added a free position. A design without a layout stays without one. */
-export function placeAddedNodes(original: Design, changed: Design): Design {
-  const added = [...changed.nodes.values()].filter(({ id, position }) => !original.nodes.has(id) && !position);
-  if (added.length === 0 || [...original.nodes.values()].every(({ position }) => position === undefined))
-    return changed;
-  const options = { isContainer: kindDirectory.isContainer, isAsync: () => false };
-  const placed = moveNodes(changed, placeNewNodes(changed, new Set(added.map(({ id }) => id)), options));
-  return placed.ok ? placed.value : changed;
 }

@@ -1,7 +1,7 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { accessEdges, containerFor, guardingCaches, isDatabase, leadsToStores } from "./data-access.ts";
+import { accessEdges, containerFor, entryOf, guardingCaches, isDatabase, leadsToStores } from "./data-access.ts";
 import { addCompanion, callsOnlyFor, companionName, connect, updateEdge } from "./graph-edits.ts";
 import { isRead, isWrite, journeysOf, type MoveContext, type Propose, recordsPerSecond } from "./move-context.ts";
 
@@ -33,23 +33,25 @@ export const proposeCache: Propose = (context, database) => {
   const readers = [...new Set(readEdges.flatMap(readersOver))];
   const strong = readers.filter(({ consistency }) => consistency === "strong");
   const cached = readers.filter((journey) => !strong.includes(journey));
-  const name = context.nameOf(database);
-  if (recordsPerSecond(flows.filter(({ journey }) => cached.includes(journey))) === 0)
-    return strong.length === 0 ? null : `A cache can return stale data, and ${context.describeConsistency(strong)}.`;
+  const entry = entryOf(context, database);
+  const name = context.nameOf(entry);
   const readFraction = recordsPerSecond(flows.filter(isRead)) / recordsPerSecond(flows);
   if (readFraction < minReadFraction)
     return `${formatPercent(1 - readFraction)} of calls to ${name} are writes, which a cache doesn't absorb.`;
+  if (recordsPerSecond(flows.filter(({ journey }) => cached.includes(journey))) === 0)
+    return strong.length === 0 ? null : `A cache can return stale data, and ${context.describeConsistency(strong)}.`;
   // If every write invalidates its key, a read can hit only if the key's previous request was also a read.
   const assumedHitRatio = Math.min(
     assumedHitRatios[queryKinds.has(database.kind.id) ? "queries" : "lookups"],
     Math.floor(readFraction * 20 + 1e-9) / 20,
   );
   return {
+    assumedHitRatio,
     describe: () => ({
       title: `Add a cache in front of ${name}`,
       tradeOff: `Reads can be stale, and every write must invalidate the cache. If the cache fails or starts cold, ${name} gets all reads at once.`,
       assumptions: [
-        `${companionName(context.compiled.resolved.design, database.node, "cache")} has a hit ratio of ${formatPercent(assumedHitRatio)}.`,
+        `${companionName(context.compiled.resolved.design, entry.node, "cache")} has a hit ratio of ${formatPercent(assumedHitRatio)}.`,
         ...(strong.length > 0
           ? [`Reads bypass the cache if they must be current: ${context.describeConsistency(strong)}.`]
           : []),
@@ -57,8 +59,8 @@ export const proposeCache: Propose = (context, database) => {
     }),
     apply(original, hitRatio = assumedHitRatio) {
       const settings = { ...cacheSettings, hitRatio };
-      const parent = containerFor(context, database);
-      const added = addCompanion(original, database.node, { kind: "cache", noun: "cache", settings, parent });
+      const parent = containerFor(context, entry);
+      const added = addCompanion(original, entry.node, { kind: "cache", noun: "cache", settings, parent });
       let { design } = added;
       for (const caller of new Set(edges.map(({ source }) => source))) {
         const calls = edges.filter(({ source }) => source === caller);

@@ -11,7 +11,7 @@ const assumedHitRatios = { files: 0.9, pages: 0.5 };
 /** The provider scales a CDN, so its capacity shouldn't end a plan. The service time is the default 10 ms. */
 const cdnSettings = { concurrency: 10_000, capacityPerSecond: 1_000_000, promisedAvailability: 0.9999 };
 
-const fileNames = tokenize("static asset image photo picture thumbnail avatar video audio media tile download");
+const fileNames = tokenize("static asset image photo thumbnail avatar video audio media tile download");
 const pageNames = tokenize("frontend website site blog cms wordpress storefront");
 
 /** Adds a CDN between clients and a component that serves them files or pages. */
@@ -31,6 +31,7 @@ export const proposeCdn: Propose = (context, origin) => {
   const journeys = [...new Set(routed.map(({ journey }) => journey))];
   const content = journeys.every((journey) => contentOf(context, origin, journey) === "files") ? "files" : "pages";
   return {
+    assumedHitRatio: assumedHitRatios[content],
     describe: () => ({
       title: `Add a CDN in front of ${context.nameOf(origin)}`,
       tradeOff:

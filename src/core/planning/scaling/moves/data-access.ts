@@ -18,8 +18,12 @@ export function isSingleThreaded({ settings }: ResolvedNode): boolean {
 }
 
 /** Whether calls to a node end at data stores, directly or through routers such as poolers. */
-export function leadsToStores({ outgoing }: ResolvedDesign, node: ResolvedNode): boolean {
-  return storesBehind(node, ({ index }) => (outgoing[index] ?? []).map(({ target }) => target)) !== null;
+export function leadsToStores(resolved: ResolvedDesign, node: ResolvedNode): boolean {
+  return storesReachedFrom(resolved, node) !== null;
+}
+
+export function storesReachedFrom({ outgoing }: ResolvedDesign, node: ResolvedNode): readonly ResolvedNode[] | null {
+  return storesBehind(node, ({ index }) => (outgoing[index] ?? []).map(({ target }) => target));
 }
 
 /** Returns the edges over which clients call a database or its replicas. An edge can end at a router in front of it. */
@@ -35,6 +39,13 @@ export function accessEdges(context: MoveContext, database: ResolvedNode): reado
     }
   }
   return edges.sort((first, second) => first.index - second.index);
+}
+
+/** Returns the router that spreads a database's calls over it and its peers, or else the database. */
+export function entryOf(context: MoveContext, database: ResolvedNode): ResolvedNode {
+  const isShared = (router: ResolvedNode): boolean =>
+    (storesReachedFrom(context.compiled.resolved, router) ?? []).filter(isDatabase).length > 1;
+  return accessEdges(context, database).find(({ target }) => isShared(target))?.target ?? database;
 }
 
 /** Returns the IDs of the caches whose outcome decides whether any journey makes a call. */

@@ -19,14 +19,16 @@ export const proposeReadReplicas: Propose = (context, database) => {
   if (!hasTopology(database) || settings["instances"] !== 1) return null;
   const replicas = replicasOf(context.compiled.resolved, database);
   if (replicas.some((replica) => context.flowsAt(replica).some(isRead))) return null;
-  const reads = accessEdges(context, database).flatMap((edge) => context.flowsOver(edge).filter(isRead));
-  if (recordsPerSecond(reads) === 0) return null;
+  const flows = accessEdges(context, database).flatMap((edge) => context.flowsOver(edge));
+  const reads = flows.filter(isRead);
+  const name = context.nameOf(database);
+  if (recordsPerSecond(flows) === 0) return null;
+  if (recordsPerSecond(reads) === 0) return `All calls to ${name} are writes, and each replica applies every write.`;
   const isLagging = settings["replication"] !== "synchronous";
   const demanding = isLagging ? journeysOf(reads).filter((journey) => !isEventual(journey)) : [];
   if (demanding.some(({ consistency }) => consistency === "strong"))
     return `A replica can return stale data, and ${context.describeConsistency(demanding)}.`;
   const idle = replicas.filter((replica) => replica.settings["failoverOnly"] !== true);
-  const name = context.nameOf(database);
   return {
     describe: () => ({
       title: idle.length > 0 ? `Send reads to the replicas of ${name}` : `Add read replicas to ${name}`,

@@ -11,7 +11,7 @@ import { isSingleThreaded } from "./data-access.ts";
  * vCPU counts of a general-purpose machine family, such as m5. Larger machines exist, but the assumption that capacity
  * grows in proportion to vCPUs is already optimistic at this size.
  */
-const standardSizes = [2, 4, 8, 16, 32, 48, 64, 96];
+export const standardSizes = [2, 4, 8, 16, 32, 48, 64, 96];
 
 /** Returns a node's vCPUs per instance, or the cores of a shared machine. 0 if it has neither. */
 export function currentMachineSize({ kind, rawSettings, settings }: ResolvedNode): number {

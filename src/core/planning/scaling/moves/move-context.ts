@@ -19,6 +19,8 @@ export interface Flow {
 
 /** A move that the design allows. */
 export interface Proposal {
+  /** Set if the move adds a cache or a CDN. */
+  readonly assumedHitRatio?: number;
   describe(): MoveDescription;
   /** `amount` is a hit ratio or a count. It defaults to the assumed hit ratio or the smallest count. */
   apply(design: Design, amount?: number): Design;

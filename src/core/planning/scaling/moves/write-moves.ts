@@ -1,7 +1,8 @@
+import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
-import { accessEdges, containerFor, guardingCaches, isDatabase, isUsageBilled } from "./data-access.ts";
+import { accessEdges, containerFor, entryOf, guardingCaches, isDatabase, isUsageBilled } from "./data-access.ts";
 import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
 import {
   type Flow,
@@ -48,7 +49,7 @@ export const proposeQueue: Propose = (context, database) => {
   if (queued === null || typeof queued === "string") return queued;
   return {
     describe: () => ({
-      title: `Queue writes to ${context.nameOf(database)}`,
+      title: `Queue writes to ${context.nameOf(entryOf(context, database))}`,
       tradeOff: describeQueueTradeOff(context, queued),
       assumptions: [describeQueueAssumption(context, queued)],
     }),
@@ -59,6 +60,11 @@ export const proposeQueue: Propose = (context, database) => {
 /** Batches the writes that no user waits for. It first moves the other writes behind a queue, if the design allows it. */
 export const proposeBatching: Propose = (context, database) => {
   if (!batchKinds.has(database.kind.id) || isUsageBilled(database)) return null;
+  // A change stream has an event per record, but the model would send it one per batch and understate its load.
+  const publishesChanges = context
+    .outgoing(database)
+    .some((edge) => edge.target.kind.role !== "replica" && context.flowsOver(edge).some(isWrite));
+  if (publishesChanges) return null;
   const consumers = accessEdges(context, database).filter((edge) => {
     const writes = context.flowsOver(edge).filter(isWrite);
     const isUnbatched = (flow: Flow): boolean => flow.records === 1 && !waitsFor(context, flow.journey, edge);
@@ -68,7 +74,7 @@ export const proposeBatching: Propose = (context, database) => {
   const queued = typeof found === "string" ? null : found;
   if (consumers.length === 0 && queued === null)
     return typeof found === "string" ? `Batching needs a queue. ${found}` : null;
-  const name = context.nameOf(database);
+  const name = context.nameOf(entryOf(context, database));
   return {
     describe: () => ({
       title: queued === null ? `Batch writes to ${name}` : `Queue writes to ${name} and apply them in batches`,
@@ -78,6 +84,9 @@ export const proposeBatching: Propose = (context, database) => {
           : describeQueueTradeOff(context, queued),
       assumptions: [
         `A batch of ${batch.size} writes costs ${name} as much as ${batch.work} single writes.`,
+        ...(replicasOf(context.compiled.resolved, database).length > 0
+          ? ["A replica applies a batch for the cost of one write."]
+          : []),
         ...(queued === null ? [] : [describeQueueAssumption(context, queued)]),
       ],
     }),
@@ -169,14 +178,15 @@ function addQueue(
 ): Design {
   const [first] = edges;
   if (first === undefined) return original;
-  const parent = containerFor(context, database);
-  const queue = addCompanion(original, database.node, {
+  const entry = entryOf(context, database);
+  const parent = containerFor(context, entry);
+  const queue = addCompanion(original, entry.node, {
     kind: "queue",
     noun: "write queue",
     settings: queueSettings,
     parent,
   });
-  const writer = addCompanion(queue.design, database.node, {
+  const writer = addCompanion(queue.design, entry.node, {
     kind: "worker",
     noun: "writer",
     settings: writerSettings,

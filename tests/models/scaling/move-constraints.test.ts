@@ -1,0 +1,117 @@
+import { expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
+import { connectionUsage } from "#src/core/planning/scaling/moves/connection-limits.ts";
+import { describeMove } from "#src/core/planning/scaling/moves/describe-move.ts";
+import { explainLimit, isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
+import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
+import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
+import { machineSettingsFor } from "#src/core/planning/scaling/moves/machine-size.ts";
+import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+function unwrap<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
+  return outcome.ok ? outcome.value : expect.unreachable(JSON.stringify(outcome));
+}
+
+/** 400 reads and 100 writes per second at a database that handles 1,000 of either. */
+function forum({ read = {}, write = {}, db = {}, app = {} } = {}): Design {
+  const file = {
+    format: "plimsoll",
+    version: 1,
+    name: "Forum",
+    nodes: [
+      { id: "users", kind: "client" },
+      { id: "app", kind: "service", settings: { instances: 4, ...app } },
+      {
+        id: "db",
+        kind: "relational-database",
+        settings: { capacityPerSecond: 1000, latencyMs: 8, writeWork: 1, ...db },
+      },
+    ],
+    edges: [
+      { id: "in", source: "users", target: "app" },
+      { id: "query", source: "app", target: "db" },
+    ],
+    journeys: [
+      { id: "read", name: "Browse", source: "users", ratePerSecond: 400, ...read },
+      { id: "write", name: "Post", source: "users", ratePerSecond: 100, operation: "write", ...write },
+    ],
+  };
+  return unwrap(readDesignFile(JSON.stringify(file), kindDirectory));
+}
+
+const analyze = (design: Design) => unwrap(prepareAnalysis(design, catalog));
+const apply = (design: Design, ...types: readonly MoveType[]) =>
+  types.reduce(
+    (changed, type) => applyMove(changed, catalog, { type, node: "db" }) ?? expect.unreachable(type),
+    design,
+  );
+const utilizationOf = (design: Design, id = "db") =>
+  loadsAt(analyze(design), 1).parts.find((node) => node.id === id)?.offeredUtilization;
+
+function describe(design: Design, type: MoveType) {
+  const { compiled, prepared } = analyze(design);
+  return describeMove(compiled, prepared, { type, node: "db" });
+}
+
+test.each<[MoveType[], number]>([
+  [["cache"], 0.2 * 400 + 100],
+  [["read-replicas"], 400 / 2 + 100],
+  [["shards"], 500 / 2],
+  [["pooler"], 500],
+  [["queue"], 500],
+  [["batching"], 400 + 100 / 4],
+  [["pooler", "batching", "read-replicas", "cache", "shards"], ((0.2 * 400) / 2 + 100 / 4) / 2],
+])("%j leaves the database %d req/s of work", (types, perSecond) => {
+  expect(utilizationOf(apply(forum(), ...types))).toBeCloseTo(perSecond / 1000, 3);
+});
+
+test.each<[MoveType, Parameters<typeof forum>[0], RegExp]>([
+  ["cache", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
+  ["read-replicas", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
+  ["queue", { read: { consistency: "read-your-writes" } }, /Browse requires read-your-writes/],
+  ["batching", { write: { name: "Checkout" } }, /Users must know that the write in Checkout succeeded/],
+  ["cache", { write: { ratePerSecond: 1200 } }, /75% of calls to db are writes/],
+  ["shards", { db: { hotShardShare: 0.95 } }, /shards can't split a hot key/],
+])("%s is ruled out for %j", (type, options, reason) => {
+  const design = forum(options);
+  const { compiled, prepared } = analyze(design);
+  expect(findMoves(compiled, prepared).ruledOut).toContainEqual({
+    type,
+    node: "db",
+    reason: expect.stringMatching(reason),
+  });
+  expect(applyMove(design, catalog, { type, node: "db" })).toBeNull();
+});
+
+test("a queue says that users no longer wait for the write, and a cache lists its hit ratio", () => {
+  for (const type of ["queue", "batching"] as const)
+    expect(describe(forum(), type).tradeOff).toMatch(/^Users no longer wait for the write in Post/);
+  expect(describe(forum(), "cache").assumptions).toEqual(["db cache has a hit ratio of 80%."]);
+});
+
+test("a pooler bounds the connections of a large tier", () => {
+  const design = forum({ app: { instances: 80 } });
+  expect(connectionUsage(analyze(design).compiled)).toEqual([{ node: "db", used: 800, limit: 500, isAssumed: true }]);
+  expect(connectionUsage(analyze(apply(design, "pooler")).compiled)[0]?.used).toBeLessThan(100);
+});
+
+test("twice the vCPUs halve utilization and cost more", () => {
+  const design = forum();
+  const node = analyze(design).compiled.resolved.nodeById.get("db") ?? expect.unreachable();
+  const larger = updateNode(design, "db", machineSettingsFor(node, 16));
+  const costOf = (each: Design) => reportAt(analyze(each), 1).nodes.find(({ id }) => id === "db")?.monthlyCost ?? 0;
+  expect(utilizationOf(larger)).toBeCloseTo(0.25, 6);
+  expect(costOf(larger)).toBeGreaterThan(1.5 * costOf(design));
+});
+
+test("a vendor's quota has no move, and the explanation names it", () => {
+  const { compiled, prepared } = analyze(sketchFrom("users 10/s -> checkout -> stripe"));
+  const vendor = compiled.resolved.nodes.find(isVendorLimit)?.node.id ?? expect.unreachable();
+  expect(findMoves(compiled, prepared).moves.filter(({ node }) => node === vendor)).toEqual([]);
+  expect(explainLimit(compiled, vendor, "rate-limit")).toMatch(/^The vendor of stripe sets its quota of \d/i);
+});
