@@ -23,14 +23,14 @@ test("the guide evaluates a cache for the design, previews its position, and add
   await page.keyboard.type("caching");
   const experiment = guide.getByRole("region", { name: "In this design" });
   await expect(experiment).toContainText("Adding a cache in front of Elasticsearch is recommended");
-  await expect(experiment).toContainText(/cache hits: 16% utilization/);
+  await expect(experiment).toContainText(/cache hits: 40% utilization/);
   await guide.getByRole("button", { name: "2 sources" }).click();
   await expect(guide.getByRole("list", { name: "Sources" })).toContainText("Cache-Aside");
   await expectAccessible(page, "the guide", "[data-region=pane]");
   await experiment.getByRole("button", { name: /^Add to design/ }).hover();
-  await expect(page.locator("[data-ghost]")).toHaveText("Cache");
+  await expect(page.locator("[data-ghost]")).toHaveText("Elasticsearch cache");
   await experiment.getByRole("button", { name: /^Add to design/ }).click();
-  await expect.poll(() => utilization(page, "Elasticsearch")).toBe(16);
+  await expect.poll(() => utilization(page, "Elasticsearch")).toBe(40);
   await expect(page.locator("[data-ghost]")).toHaveCount(0);
   await page.keyboard.press("Control+z");
   await expect(experiment).toContainText("Adding a cache in front of Elasticsearch is recommended");

@@ -3,7 +3,11 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
+import type {
+  ExperimentOptions,
+  OptimizationExperiment,
+  SolvedExperiment,
+} from "#src/core/what-if/optimization-experiment.ts";
 import { applyExperiment } from "#src/features/guide/model/experiments/apply-experiment.ts";
 import {
   explainExperiment,
@@ -22,6 +26,10 @@ function runAll(design: Design, remedy: ExperimentOptions["remedy"], load = 1): 
 }
 
 const best = (...args: Parameters<typeof runAll>) => runAll(...args)[0] ?? expect.unreachable("no experiment ran");
+function solved(...args: Parameters<typeof runAll>): SolvedExperiment {
+  const experiment = best(...args);
+  return experiment.verdict === "ruled-out" ? expect.unreachable(experiment.reason) : experiment;
+}
 const loadsOf = (design: Design) =>
   new Map(loadsAt(unwrap(prepareAnalysis(design, catalog)), 1).parts.map((node) => [node.id, node]));
 
@@ -68,17 +76,20 @@ test.each([
   ["shards", 900 / 2000],
   ["larger", 900 / 2000],
   ["instances", 900 / 4000],
-  ["cdn", (0.1 * 800 + 100) / 2000],
+  ["cdn", (0.5 * 800 + 100) / 2000],
 ] as const)("the %s experiment matches the utilization law", (remedy, utilization) => {
-  expect(best(shop(800, 100), remedy).after.utilization).toBeCloseTo(utilization, 6);
+  expect(solved(shop(800, 100), remedy).after.utilization).toBeCloseTo(utilization, 6);
 });
 
-test("a read-through cache offloads the database as much as a cache-aside one", () => {
-  expect(best(shop(400, 50, { call: { calls: 2 } }), "cache").after.utilization).toBeCloseTo(0.26, 6);
+test("a cache hit skips every query of a read", () => {
+  expect(solved(shop(400, 50, { call: { calls: 2 } }), "cache").after.utilization).toBeCloseTo(0.26, 6);
 });
 
 test("an index eliminates scans and adds work to each write", () => {
-  const { before, after } = best(shop(100, 100, { store: { scanRatio: 0.1, scanWork: 61, indexWork: 0.2 } }), "index");
+  const { before, after } = solved(
+    shop(100, 100, { store: { scanRatio: 0.1, scanWork: 61, indexWork: 0.2 } }),
+    "index",
+  );
   expect(before.utilization).toBeCloseTo(0.8, 6);
   expect(after.utilization).toBeCloseTo(0.22, 6);
 });
@@ -86,9 +97,11 @@ test("an index eliminates scans and adds work to each write", () => {
 test("sharding helps a write-only load, but a cache and replicas don't", () => {
   const design = shop(0, 1500);
   expect(best(design, "shards")).toMatchObject({ verdict: "pays", amount: 4 });
-  expect(best(design, "replicas").verdict).toBe("useless");
-  expect(formatExperimentHeadline(design, best(design, "cache"))).toBe("Adding a cache in front of db doesn't help");
-  expect(explainExperiment(best(design, "cache"))).toMatch(/^utilization is 150%, and all requests are writes/);
+  expect(explainExperiment(best(design, "replicas"))).toMatch(/^All calls to db are writes/);
+  expect(formatExperimentHeadline(design, best(design, "cache"))).toBe(
+    "Adding a cache in front of db doesn't suit this design",
+  );
+  expect(explainExperiment(best(design, "cache"))).toMatch(/^100% of calls to db are writes/);
 });
 
 test("sharding is premature until the load grows", () => {
@@ -97,7 +110,22 @@ test("sharding is premature until the load grows", () => {
 
 test("caches and replicas aren't recommended for strongly consistent reads", () => {
   const design = shop(800, 100, { consistency: "strong" });
-  expect([best(design, "cache").verdict, best(design, "replicas").verdict]).toEqual(["stale", "stale"]);
+  for (const remedy of ["cache", "replicas"] as const)
+    expect(best(design, remedy)).toMatchObject({ verdict: "ruled-out", reason: expect.stringMatching(/strong/) });
+});
+
+test("replicas share table scans instead of eliminating them", () => {
+  const { before, after, amount } = solved(shop(100, 0, { store: { scanRatio: 0.1, scanWork: 101 } }), "replicas");
+  expect(after.utilization).toBeCloseTo(before.utilization / (1 + amount), 6);
+});
+
+test("applying a cache keeps a later rename, and calls the cache before the database", () => {
+  const design = shop(800, 100);
+  const experiment = solved(design, "cache");
+  const renamed = new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name: "Renamed" }]));
+  const { edges } = unwrap(applyExperiment({ ...design, edges: renamed }, experiment));
+  expect([...edges.values()].map(({ target }) => target)).toEqual(["web", "db-cache", "db"]);
+  expect(edges.get("query")).toMatchObject({ name: "Renamed", settings: { of: "db-cache" } });
 });
 
 test.each(templates.filter(({ id }) => ["image-upload", "queue-backlog"].includes(id)))(
@@ -105,13 +133,13 @@ test.each(templates.filter(({ id }) => ["image-upload", "queue-backlog"].include
   async (template) => {
     const design = unwrap(readDesignFile(await template.load(), kindDirectory));
     const before = loadsOf(design);
-    const experiments = runAll(design, "all");
+    const experiments = runAll(design, "all").filter((experiment) => experiment.verdict !== "ruled-out");
     expect(experiments.length).toBeGreaterThan(0);
     for (const experiment of experiments) {
       const after = loadsOf(unwrap(applyExperiment(design, experiment)));
       const sharing = [
         experiment.node,
-        ...experiment.additions.nodes.filter(({ kind }) => kind === "read-replica").map(({ id }) => id),
+        ...(experiment.optimization === "replicas" ? [`${experiment.node}/replicas`] : []),
       ];
       expect(Math.max(...sharing.map((id) => after.get(id)?.offeredUtilization ?? 0))).toBeCloseTo(
         experiment.after.utilization,

@@ -22,23 +22,31 @@ export interface ExperimentMetrics {
   readonly monthlyCost: number | null;
 }
 
-/** The result of applying an optimization to a copy of the design and solving it. */
-export interface OptimizationExperiment {
+interface Experiment {
   readonly optimization: OptimizationId;
   readonly node: string;
   /** The journey that calls the component most often. Null if no journey calls it synchronously. */
   readonly journey: string | null;
-  /**
-   * Whether the optimization helps. `early`: it isn't needed yet, because the component has headroom. `stale`: a
-   * journey that needs the latest write would read stale data.
-   */
-  readonly verdict: "pays" | "early" | "useless" | "stale";
-  readonly isWriteOnly: boolean;
-  /** How much of the optimization to apply. `additions` lists the components that it adds. */
-  readonly amount: number;
-  readonly additions: RecordBatch;
   readonly before: ExperimentMetrics;
+}
+
+/** The result of applying an optimization to a copy of the design and solving it. */
+export interface SolvedExperiment extends Experiment {
+  /** Whether the optimization helps. `early`: it isn't needed yet, because the component has headroom. */
+  readonly verdict: "pays" | "early" | "useless";
+  /** How much of the optimization to apply, such as a replica count. */
+  readonly amount: number;
+  /** The added and changed records. `edgeOrder` has the IDs of all edges, whose order determines call order. */
+  readonly changes: Omit<RecordBatch, "annotations"> & { readonly edgeOrder: readonly string[] };
   readonly after: ExperimentMetrics;
   /** Utilization for each amount of the optimization tried, from none to the largest. */
   readonly curve: readonly { readonly amount: number; readonly utilization: number }[];
 }
+
+/** An optimization that the design doesn't allow, such as a cache for strongly consistent reads. */
+interface RuledOutExperiment extends Experiment {
+  readonly verdict: "ruled-out";
+  readonly reason: string;
+}
+
+export type OptimizationExperiment = SolvedExperiment | RuledOutExperiment;

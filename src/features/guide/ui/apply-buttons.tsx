@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
+import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -32,7 +32,7 @@ export function ApplyExperimentButton({
   experiment,
   isCurrent,
 }: {
-  readonly experiment: OptimizationExperiment;
+  readonly experiment: SolvedExperiment;
   readonly isCurrent: boolean;
 }) {
   const session = useSessionCommands();
@@ -46,7 +46,7 @@ export function ApplyExperimentButton({
     return () => setPreview(session, null);
   }, [session, design, experiment, isPreviewing, canApply]);
   const name = formatExperimentName(design, experiment);
-  const verb = experiment.additions.edges.length === 0 ? "Apply" : "Add to design";
+  const verb = experiment.changes.nodes.every(({ id }) => design.nodes.has(id)) ? "Apply" : "Add to design";
   return (
     <Button
       variant={experiment.verdict === "pays" ? "primary" : "default"}

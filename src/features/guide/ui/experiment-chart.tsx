@@ -1,6 +1,6 @@
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
+import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";
 import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
 import styles from "./experiment-chart.module.css";
@@ -10,7 +10,7 @@ const top = 18;
 const bottom = 88;
 
 /** Plots a component's utilization for each value that an experiment tested, such as each replica count. */
-export function ExperimentChart({ experiment }: { readonly experiment: OptimizationExperiment }) {
+export function ExperimentChart({ experiment }: { readonly experiment: SolvedExperiment }) {
   const { curve, amount, before, after } = experiment;
   const { formatAmount } = optimizations[experiment.optimization];
   const amounts = curve.map((point) => point.amount);

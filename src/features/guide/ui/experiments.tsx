@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from "react";
 import { nodeName } from "#src/core/design/names.ts";
-import { capitalize, formatUtilization } from "#src/core/util/format.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
@@ -104,20 +104,20 @@ export function Experiments({ optimization, examples, fallback }: ExperimentsPro
             </dl>
           </>
         ) : (
-          <p>{capitalize(explainExperiment(best))}</p>
+          <p>{explainExperiment(best)}</p>
         )}
         <div className={styles["buttons"]}>
-          <ApplyExperimentButton experiment={best} isCurrent={isCurrent} />
+          {best.verdict === "ruled-out" ? null : <ApplyExperimentButton experiment={best} isCurrent={isCurrent} />}
           {examples}
         </div>
       </section>
       {whatIfNote}
       {second === undefined ? null : (
         <p>
-          {formatExperimentHeadline(design, second)}: {explainExperiment(second)}
+          {formatExperimentHeadline(design, second)}. {explainExperiment(second)}
         </p>
       )}
-      {helps && optimizations[optimization].assumedAmount !== undefined ? (
+      {helps && optimizations[optimization].isHitRatio ? (
         <p>
           <b>Plan for a cold cache.</b> The hit ratio is an assumption. With an empty cache,{" "}
           {nodeName(design, best.node)} returns to {formatUtilization(best.before.utilization)} utilization.
@@ -135,7 +135,7 @@ function HelpfulOptimizations({
   readonly isCurrent: boolean;
 }) {
   const design = useSession((state) => state.design);
-  const helpful = experiments.filter(({ verdict }) => verdict === "pays");
+  const helpful = experiments.flatMap((experiment) => (experiment.verdict === "pays" ? experiment : []));
   return (
     <section className={styles["card"]} aria-label="In this design" aria-busy={!isCurrent}>
       <h3>
@@ -147,7 +147,7 @@ function HelpfulOptimizations({
           <p>
             <b>{formatExperimentName(design, experiment)}</b>
             <br />
-            {capitalize(explainExperiment(experiment))}
+            {explainExperiment(experiment)}
           </p>
           <ApplyExperimentButton experiment={experiment} isCurrent={isCurrent} />
         </div>

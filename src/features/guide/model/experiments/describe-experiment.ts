@@ -2,14 +2,14 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
+import type { OptimizationExperiment, SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { optimizations } from "./optimizations.ts";
 
 const verdictLabels = {
   pays: "is recommended",
   early: "isn't needed at this load",
   useless: "doesn't help",
-  stale: "would cause stale reads",
+  "ruled-out": "doesn't suit this design",
 };
 
 /** Returns a name such as "Adding a cache in front of Orders". */
@@ -22,26 +22,17 @@ export function formatExperimentHeadline(design: Design, experiment: Optimizatio
   return `${formatExperimentName(design, experiment)} ${isStillOverloaded ? "helps but isn't enough" : verdictLabels[experiment.verdict]}`;
 }
 
-/** Explains an experiment's result, in lowercase so that it can follow a colon. */
-export function explainExperiment({
-  optimization,
-  verdict,
-  before,
-  after,
-  amount,
-  isWriteOnly,
-}: OptimizationExperiment): string {
-  const { formatAmount, mayBeStale } = optimizations[optimization];
-  const currentUtilization = `utilization is ${formatUtilization(before.utilization)}`;
-  if (verdict === "stale") return "a journey that reads this data requires the latest write.";
-  if (verdict === "useless" && mayBeStale && isWriteOnly) return `${currentUtilization}, and all requests are writes.`;
-  return `${currentUtilization} now and ${formatUtilization(after.utilization)} with ${formatAmount(amount)}.`;
+/** Explains an experiment's result in one sentence. */
+export function explainExperiment(experiment: OptimizationExperiment): string {
+  if (experiment.verdict === "ruled-out") return experiment.reason;
+  const { optimization, before, after, amount } = experiment;
+  return `Utilization is ${formatUtilization(before.utilization)} now and ${formatUtilization(after.utilization)} with ${optimizations[optimization].formatAmount(amount)}.`;
 }
 
 /** Returns the changes in the saturation point, p99 latency, and monthly cost. */
 export function describeExperimentEffects(
   design: Design,
-  { before, after, journey }: OptimizationExperiment,
+  { before, after, journey }: SolvedExperiment,
 ): readonly (readonly [what: string, change: string])[] {
   const formatMaxLoad = (load: number | null) => (load === null ? "unlimited" : formatLimit(load));
   const formatLatency = (ms: number | null) => (ms === null ? "unbounded" : formatDurationMs(ms, { digits: 2 }));

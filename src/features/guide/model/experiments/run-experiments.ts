@@ -1,9 +1,10 @@
 import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { loadsAt, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
-import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { Design, Problem } from "#src/core/design/document.ts";
+import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Design, Problem, Table } from "#src/core/design/document.ts";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { MoveContext } from "#src/core/planning/scaling/moves/move-context.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import {
@@ -13,7 +14,7 @@ import {
   type OptimizationId,
   optimizationIds,
 } from "#src/core/what-if/optimization-experiment.ts";
-import type { ExperimentTarget } from "./experiment-target.ts";
+import { type Variants, variantsOf } from "./experiment-variants.ts";
 import { optimizations } from "./optimizations.ts";
 
 /** An optimization is effective if it reduces a metric to at most this fraction of its previous value. */
@@ -21,58 +22,66 @@ const improvementThreshold = 0.8;
 const maxTargets = 3;
 const fastReportOptions = { mayBePending: true, pathsOf: [] };
 
+/** A node that receives traffic. */
+interface Target {
+  readonly node: ResolvedNode;
+  readonly journey: OptimizationExperiment["journey"];
+  readonly metrics: ExperimentMetrics;
+}
+
+interface PlannedExperiment {
+  readonly id: OptimizationId;
+  readonly target: Target;
+  /** A string is the reason that the design rules the optimization out. */
+  readonly variants: Variants | string;
+}
+
 /** Tests optimizations on the nodes with the highest utilization. Returns recommended optimizations first. */
 export function* runExperiments(
   design: Design,
   catalog: Catalog,
-  options: ExperimentOptions,
+  { remedy, load }: ExperimentOptions,
 ): Generator<Progress, Result<readonly OptimizationExperiment[], readonly Problem[]>, undefined> {
   const analysis = prepareAnalysis(design, catalog);
   if (!analysis.ok) return analysis;
-  const targets = findTargets(design, analysis.value, options.load);
-  const [ids, targetLimit] = options.remedy === "all" ? [optimizationIds, 1] : [[options.remedy], maxTargets];
-  const planned = ids.flatMap((id) =>
-    targets
-      .filter(optimizations[id].appliesTo)
-      .slice(0, targetLimit)
-      .map((target) => ({ id, site: target })),
-  );
+  const targets = findTargets(analysis.value, load);
+  const context = new MoveContext(analysis.value.compiled, analysis.value.prepared);
+  const [ids, targetLimit] = remedy === "all" ? [optimizationIds, 1] : [[remedy], maxTargets];
+  const planned = ids.flatMap((id) => {
+    const found: PlannedExperiment[] = [];
+    for (const target of targets) {
+      const { node, metrics } = target;
+      const variants = variantsOf(id, { design, catalog, context, node, utilization: metrics.utilization });
+      if (variants !== null && found.push({ id, target, variants }) === targetLimit) break;
+    }
+    return found;
+  });
   const experiments: OptimizationExperiment[] = [];
-  for (const [done, { id, site: target }] of planned.entries()) {
+  for (const [done, each] of planned.entries()) {
     yield { done, total: planned.length };
-    const experiment = runExperiment(target, id, catalog, options);
+    const experiment = runExperiment(design, catalog, each, load);
     if (experiment !== null) experiments.push(experiment);
   }
   return succeed(experiments.sort((a, b) => Number(b.verdict === "pays") - Number(a.verdict === "pays")));
 }
 
 /** Returns the nodes that receive traffic, highest utilization first. */
-function findTargets(design: Design, analysis: PreparedAnalysis, load: number): readonly ExperimentTarget[] {
+function findTargets(analysis: PreparedAnalysis, load: number): readonly Target[] {
   const report = reportAt(analysis, load, fastReportOptions);
-  const { nodes, edges } = analysis.compiled.resolved;
   const loads = new Map(report.nodes.map((node) => [node.id, node]));
-  const targets = nodes.flatMap((resolvedNode) => {
-    const { id } = resolvedNode.node;
-    const visitors = report.journeys
+  const targets = analysis.compiled.resolved.nodes.flatMap((node) => {
+    const { id } = node.node;
+    const nodeReport = loads.get(id);
+    if (isDerivedId(id) || nodeReport === undefined || nodeReport.arrivalsPerSecond === 0) return [];
+    const [busiest] = report.journeys
       .map((journey) => ({
         id: journey.id,
-        rate: journey.offeredPerSecond * (journey.breakdown.find(({ node }) => node === id)?.visits ?? 0),
+        rate: journey.offeredPerSecond * (journey.breakdown.find((entry) => entry.node === id)?.visits ?? 0),
       }))
       .filter(({ rate }) => rate > 0)
-      .sort((a, b) => b.rate - a.rate)
-      .flatMap((visitor) => design.journeys.get(visitor.id) ?? []);
-    const [journey, nodeReport] = [visitors[0]?.id ?? null, loads.get(id)];
-    if (nodeReport === undefined || nodeReport.arrivalsPerSecond === 0) return [];
-    return {
-      design,
-      resolvedNode,
-      edges,
-      instances: resolvedNode.serving?.instances ?? 1,
-      incomingCalls: edges.filter(({ target, mode }) => target === resolvedNode && mode === "synchronous"),
-      readJourneys: visitors.filter(({ operation }) => operation !== "write"),
-      journey,
-      metrics: extractMetrics(report, journey, nodeReport.offeredUtilization),
-    };
+      .sort((a, b) => b.rate - a.rate);
+    const journey = busiest?.id ?? null;
+    return { node, journey, metrics: extractMetrics(report, journey, nodeReport.offeredUtilization) };
   });
   return targets.sort((a, b) => b.metrics.utilization - a.metrics.utilization);
 }
@@ -88,62 +97,62 @@ function extractMetrics(
 
 /** Returns null if the optimization conflicts with the node's other settings. */
 function runExperiment(
-  target: ExperimentTarget,
-  id: OptimizationId,
+  design: Design,
   catalog: Catalog,
-  { load }: ExperimentOptions,
+  { id, target, variants }: PlannedExperiment,
+  load: number,
 ): OptimizationExperiment | null {
-  const { amounts, assumedAmount, buildChanges } = optimizations[id];
-  const [currentAmount, ...largerAmounts] = amounts(target);
-  const nodeId = target.resolvedNode.node.id;
+  const { node, journey, metrics: before } = target;
+  const common = { optimization: id, node: node.node.id, journey, before };
+  if (typeof variants === "string") return { ...common, verdict: "ruled-out", reason: variants };
+  const [currentAmount = 0, ...largerAmounts] = variants.amounts;
   const candidates = largerAmounts.flatMap((amount) => {
-    const changes = { ...buildChanges(target, amount), journeys: [], annotations: [] };
-    const changed = upsertRecords(target.design, { records: changes, kinds: createKindDirectory(catalog) });
-    const analysis = changed.ok ? prepareAnalysis(changed.value, catalog) : changed;
-    if (!analysis.ok) return [];
-    const loadSharingIds = [
-      nodeId,
-      ...changes.nodes.filter(({ kind }) => kind === "read-replica").map((node) => node.id),
-    ];
-    const loads = loadsAt(analysis.value, load).parts.filter((node) => loadSharingIds.includes(node.id));
-    return {
-      amount,
-      drawn: changes,
-      analysis: analysis.value,
-      utilization: Math.max(...loads.map((node) => node.offeredUtilization)),
-    };
+    const changed = variants.build(amount);
+    const analysis = changed === null ? null : prepareAnalysis(changed, catalog);
+    if (changed === null || !analysis?.ok) return [];
+    return { amount, changed, analysis: analysis.value, utilization: utilizationOf(analysis.value, id, node, load) };
   });
+  const { assumedAmount } = variants;
   const chosen =
     candidates.find(({ amount, utilization }) =>
       assumedAmount === undefined ? utilization <= utilizationTarget : amount === assumedAmount,
     ) ?? candidates.at(-1);
   if (chosen === undefined) return null;
-  const after = extractMetrics(reportAt(chosen.analysis, load, fastReportOptions), target.journey, chosen.utilization);
+  const { nodes, edges, journeys } = chosen.changed;
+  const after = extractMetrics(reportAt(chosen.analysis, load, fastReportOptions), journey, chosen.utilization);
   return {
-    optimization: id,
-    node: nodeId,
-    journey: target.journey,
-    verdict: verdictOf(target, id, after),
-    isWriteOnly: target.journey !== null && target.readJourneys.length === 0,
+    ...common,
+    verdict: verdictOf(id, before, after),
     amount: chosen.amount,
-    additions: chosen.drawn,
-    before: target.metrics,
+    changes: {
+      nodes: changedRecords(design.nodes, nodes),
+      edges: changedRecords(design.edges, edges),
+      journeys: changedRecords(design.journeys, journeys),
+      edgeOrder: [...edges.keys()],
+    },
     after,
     curve: [
-      { amount: currentAmount, utilization: target.metrics.utilization },
+      { amount: currentAmount, utilization: before.utilization },
       ...candidates.map(({ amount, utilization }) => ({ amount, utilization })),
     ],
   };
 }
 
-function verdictOf(
-  { metrics: before, readJourneys }: ExperimentTarget,
-  id: OptimizationId,
-  after: ExperimentMetrics,
-): OptimizationExperiment["verdict"] {
-  const { mayBeStale, reducesLatency } = optimizations[id];
-  if (mayBeStale && readJourneys.some(({ consistency = "eventual" }) => consistency !== "eventual")) return "stale";
+/** Returns a node's utilization. If the experiment moves reads to its replicas, the busiest of them counts too. */
+function utilizationOf(analysis: PreparedAnalysis, id: OptimizationId, { node }: ResolvedNode, load: number): number {
+  const { resolved } = analysis.compiled;
+  const primary = id === "replicas" ? resolved.nodeById.get(node.id) : undefined;
+  const ids = [node.id, ...(primary ? replicasOf(resolved, primary) : []).map((replica) => replica.node.id)];
+  const loads = loadsAt(analysis, load).parts.filter((each) => ids.includes(each.id));
+  return Math.max(...loads.map(({ offeredUtilization }) => offeredUtilization));
+}
+
+function changedRecords<Item extends { readonly id: string }>(before: Table<Item>, after: Table<Item>): Item[] {
+  return [...after.values()].filter((record) => before.get(record.id) !== record);
+}
+
+function verdictOf(id: OptimizationId, before: ExperimentMetrics, after: ExperimentMetrics) {
   if (after.utilization > improvementThreshold * before.utilization) return "useless";
   const isFaster = before.p99Ms !== null && after.p99Ms !== null && after.p99Ms <= improvementThreshold * before.p99Ms;
-  return before.utilization > utilizationTarget || (reducesLatency && isFaster) ? "pays" : "early";
+  return before.utilization > utilizationTarget || (optimizations[id].reducesLatency && isFaster) ? "pays" : "early";
 }
