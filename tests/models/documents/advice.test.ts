@@ -10,15 +10,15 @@ it.each([
   ["structure.saturated", 1500, {}],
   ["node.rejects", 1500, { queueLimit: 50 }],
 ])(
-  "%s recommends sharding, not more instances, for a primary that's saturated by writes",
+  "%s recommends a larger machine or shards, not more instances, for a primary that's saturated by writes",
   (rule, ratePerSecond, more) => {
     const risk = findRisk(
       directDesign([["db", "relational-database", serves(8, 8, more)]], { operation: "write", ratePerSecond }),
       rule,
     );
-    expect(risk?.prevention).toMatch(/Scale up first.*shards for writes. Scale up from 8 to 32 cores/);
+    expect(risk?.prevention).toMatch(/Scale up first.*shards for writes. Scale up from 8 to 32 vCPUs/);
     expect(risk?.response).not.toMatch(/instance/);
-    expect(risk?.fix).toBeNull();
+    expect(risk?.fix?.edit.nodeSettings?.["db"]).toMatchObject({ concurrency: 32, capacityPerSecond: 4000 });
   },
 );
 

@@ -60,9 +60,13 @@ export function redundantSettings({
 } | null {
   // Also replicate the cache, or the new instances would take over some of the keys instead of acting as spares.
   if (role === "cache" && settings["copies"] === 1 && settings["strategy"] === "cache-aside")
-    return { type: "replica", settings: { instances: 2 * instances, copies: 2 } };
+    return { type: "replica", settings: replicatedCacheSettings(instances) };
   if (settings["standbys"] === 0) return { type: "standby", settings: { standbys: 1 } };
   return partitions > 1 ? null : { type: "instance", settings: { instances: 2 } };
+}
+
+export function replicatedCacheSettings(instances: number): Settings {
+  return { instances: 2 * instances, copies: 2 };
 }
 
 /** Returns a fix that adds circuit breakers to incoming calls with retries. An open breaker ends a retry storm. */

@@ -1,19 +1,15 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { scaleOutFix } from "#src/core/component-api/rules/database/scale-out.ts";
 import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
-import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
-import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { describePeakBacklog } from "#src/core/metrics/describe-peak-backlog.ts";
-import { hotShardAdvice } from "#src/core/planning/instances/scalable-nodes.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "../evaluation/item-by-id.ts";
-import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
-import { formatNameList, formatQuantity, numericSetting } from "./rule-helpers.ts";
-import { spreadKeysFix } from "./spread-keys-fix.ts";
+import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+import { capacityRemedy } from "./capacity-remedy.ts";
+import { formatNameList, formatQuantity } from "./rule-helpers.ts";
 
 /**
  * Whether arrivals exceed throughput. A saturated node behind an upstream bottleneck can run at exactly its capacity.
@@ -73,36 +69,6 @@ function isLimitedByServerPool({ compiled }: PreparedAnalysis, report: NodeRepor
 const scalingBlockerOf = (design: DesignFacts, node: NodeReport): string | undefined =>
   (itemById(design.nodes, node.id) ?? { fixedInstances: "It's a single machine." }).fixedInstances;
 
-/** Approximate core count of the largest database machines (not checked against a source). */
-const maxCores = 128;
-
-function describeCapacityFix(design: DesignFacts, node: NodeReport): string {
-  const goal = `keep utilization below ${formatPercent(utilizationTarget)}`;
-  const component = design.nodes.find(({ id }) => id === node.id);
-  const factor = Math.max(node.offeredUtilization, node.unclippedUtilization) / utilizationTarget;
-  // A node that isn't a component is a machine that several components share.
-  if (component === undefined)
-    return `Use ${formatMultiple(factor)} the cores to ${goal}, or move a component to another machine.`;
-  if (spreadKeysFix(design, node.id) !== null) return hotShardAdvice;
-  if (component.role === "replica")
-    return node.instancesNeeded === null
-      ? "Every replica applies every write, so more replicas don't help. Use a larger machine or more shards."
-      : `Run ${formatCount(node.instancesNeeded)} replicas in total to ${goal}.`;
-  if (component.fixedInstances === undefined) return `Run ${formatCount(node.instancesNeeded)} instances to ${goal}.`;
-  const currentCores = numericSetting(component, "concurrency");
-  if (component.isHotShard || !component.kind.endsWith("-database") || currentCores === null || factor <= 1)
-    return component.fixedInstances;
-  const cores = 2 ** Math.ceil(Math.log2(currentCores * factor));
-  return `${component.fixedInstances} ${cores > maxCores ? `Even ${maxCores} cores wouldn't ${goal}` : `Scale up from ${currentCores} to ${cores} cores to ${goal}, if the disks can keep up`}.`;
-}
-
-function moreInstances(design: DesignFacts, { id }: NodeReport): Pick<Finding, "fix"> {
-  const component = design.nodes.find((candidate) => candidate.id === id);
-  if (component === undefined) return {};
-  const fix = spreadKeysFix(design, id) ?? scaleOutFix(component);
-  return fix === null ? addInstancesFix(component) : { fix };
-}
-
 /**
  * At 70% utilization, a 30-slot queue is full less than 0.1% of the time. Shorter queues reject requests even after
  * scaling out.
@@ -133,20 +99,23 @@ const saturated: StructuralRule = {
   waitsForReview: false,
   firesWhen: "A component, or a caller that blocks on it, reaches 100% utilization at the current load.",
   source: "Kleinrock 1975, Queueing Systems I: without spare capacity a queue has no steady state.",
-  check: ({ design, report, nameOf }) => {
+  check: (context) => {
+    const { design, report, nameOf } = context;
     const blockedCallers = blockedCallersByNode(report, nameOf);
     return report.nodes.flatMap((node) => {
       const others = blockedCallers.get(node.id);
       if (node.saturatedBy?.resource === "servers") {
-        return [node.waitsFor === null ? overloadFinding(design, node, nameOf(node.id)) : blockedFinding(node, nameOf)];
+        return [
+          node.waitsFor === null ? overloadFinding(context, node, nameOf(node.id)) : blockedFinding(node, nameOf),
+        ];
       }
-      if (others !== undefined) return [blockingFinding(design, node, nameOf(node.id), others)];
-      return isLimitedByTimeouts(design, node) ? [timeoutFinding(design, node, nameOf(node.id))] : [];
+      if (others !== undefined) return [blockingFinding(context, node, nameOf(node.id), others)];
+      return isLimitedByTimeouts(design, node) ? [timeoutFinding(context, node, nameOf(node.id))] : [];
     });
   },
 };
 
-function overloadFinding(design: DesignFacts, node: NodeReport, name: string): StructuralFinding {
+function overloadFinding(context: StructureContext, node: NodeReport, name: string): StructuralFinding {
   const { overloadMs = 0, drainMs = null, cycleMs = 1 } = node.peakBacklog ?? {};
   const backloggedFraction = drainMs === null ? 1 : (overloadMs + drainMs) / cycleMs;
   return {
@@ -161,9 +130,8 @@ function overloadFinding(design: DesignFacts, node: NodeReport, name: string): S
     },
     impact: describeOverload(node),
     detection: `${name} is at 100% utilization, and its queue is growing.`,
-    response: `Shed load upstream${scalingBlockerOf(design, node) === undefined ? " or add instances" : ""}.`,
-    prevention: describeCapacityFix(design, node),
-    ...moreInstances(design, node),
+    response: `Shed load upstream${scalingBlockerOf(context.design, node) === undefined ? " or add instances" : ""}.`,
+    ...capacityRemedy(context, node),
   };
 }
 
@@ -187,7 +155,7 @@ function describeBacklogGrowth(node: NodeReport): string {
 
 /** Reports a node that blocks its callers. Its own queue stays short because the excess requests queue upstream. */
 function blockingFinding(
-  design: DesignFacts,
+  context: StructureContext,
   node: NodeReport,
   name: string,
   others: readonly string[],
@@ -200,8 +168,7 @@ function blockingFinding(
     impact: `Demand is ${formatMultiple(node.unclippedUtilization)} its capacity. ${formatNameList(others)} ${others.length === 1 ? "blocks" : "block"} on it, so requests queue there${node.peakBacklog === undefined ? " without bound." : `. ${describePeakBacklog(node)}`}`,
     detection: `${name} is near 100% utilization, and all of its callers' threads are busy.`,
     response: "Shed load upstream, or reduce the work on this component.",
-    prevention: describeCapacityFix(design, node),
-    ...moreInstances(design, node),
+    ...capacityRemedy(context, node),
   };
 }
 
@@ -213,7 +180,7 @@ function isLimitedByTimeouts(design: DesignFacts, node: NodeReport): boolean {
   );
 }
 
-function timeoutFinding(design: DesignFacts, node: NodeReport, name: string): StructuralFinding {
+function timeoutFinding(context: StructureContext, node: NodeReport, name: string): StructuralFinding {
   return {
     nodes: [node.id],
     budgetImpact: { lost: 1 - 1 / node.unclippedUtilization, degraded: 1, minutesPerYear: minutesPerAverageYear },
@@ -222,8 +189,7 @@ function timeoutFinding(design: DesignFacts, node: NodeReport, name: string): St
     impact: `Demand is ${formatMultiple(node.unclippedUtilization)} its capacity. Requests queue for ${formatDurationMs(node.waitMs.mean)}, and only caller timeouts limit the queue.`,
     detection: `${name} is near 100% utilization, and calls to it time out.`,
     response: "Shed load upstream, or reduce the work on this component.",
-    prevention: describeCapacityFix(design, node),
-    ...moreInstances(design, node),
+    ...capacityRemedy(context, node),
   };
 }
 
@@ -254,7 +220,8 @@ const rejects: StructuralRule = {
   waitsForReview: false,
   firesWhen: "More than 0.1% of requests are rejected or abandoned in the queue.",
   source: "Kleinrock 1975, Queueing Systems I: loss in a finite queue.",
-  check: ({ analysis, design, report, nameOf }) => {
+  check: (context) => {
+    const { analysis, design, report, nameOf } = context;
     const { down, errorRatio } = analysis.compiled.state;
     // Ignore failures that the scenario injects.
     const fails = (id: string): boolean => down.has(id) || errorRatio.has(id);
@@ -263,6 +230,7 @@ const rejects: StructuralRule = {
       .filter((node) => rejectsNoticeably(node) && !fails(node.id) && !rejectsByEjection(analysis, node))
       .map((node) => {
         const fraction = node.rejectedPerSecond / node.arrivalsPerSecond;
+        const { prevention, fix } = capacityRemedy(context, node);
         return {
           nodes: [node.id],
           budgetImpact: { lost: fraction, minutesPerYear: minutesPerAverageYear },
@@ -280,8 +248,8 @@ const rejects: StructuralRule = {
             : `Throttle the callers${scalingBlockerOf(design, node) === undefined ? " or add instances" : ""}.`,
           prevention: isMostlyRateLimited(node)
             ? `Raise the limit to ${formatRateOf((node.rateLimit?.askedPerSecond ?? 0) / utilizationTarget)} to allow for spikes.`
-            : describeCapacityFix(design, node),
-          ...(hasLongQueue(design, node) && !isMostlyRateLimited(node) ? moreInstances(design, node) : {}),
+            : prevention,
+          ...(fix !== undefined && hasLongQueue(design, node) && !isMostlyRateLimited(node) && { fix }),
         };
       });
   },
@@ -293,8 +261,9 @@ const highUtilization: StructuralRule = {
   waitsForReview: true,
   firesWhen: "Utilization is between 70% and 100%.",
   source: "Kleinrock 1975, Queueing Systems I: queueing delay grows as 1 / (1 − ρ).",
-  check: ({ analysis, design, report, nameOf }) =>
-    report.nodes
+  check: (context) => {
+    const { analysis, design, report, nameOf } = context;
+    return report.nodes
       .filter(
         (node) =>
           isAboveUtilizationTarget(design, node) &&
@@ -315,9 +284,9 @@ const highUtilization: StructuralRule = {
         impact: `It runs at ${formatPercent(node.offeredUtilization)} utilization and saturates at ${formatLimit(node.headroom)} the current load. Requests queue for ${formatDurationMs(node.waitMs.mean)} on average and ${formatDurationMs(node.waitMs.p99)} at p99.`,
         detection: `${nameOf(node.id)} exceeds ${formatPercent(utilizationTarget)} utilization for five minutes.`,
         response: `${scalingBlockerOf(design, node) === undefined ? "Add an instance" : "Reduce its load"} before the next peak.`,
-        prevention: describeCapacityFix(design, node),
-        ...moreInstances(design, node),
-      })),
+        ...capacityRemedy(context, node),
+      }));
+  },
 };
 
 const nearRateLimit: StructuralRule = {

@@ -4,7 +4,7 @@ import {
   minutesPerAverageYear,
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
-import { redundancyFix, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import { redundancyFix, replicatedCacheSettings, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { mayOverload } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
@@ -282,10 +282,10 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
 function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   const { id, name, role, settings, metrics } = node;
   const instances = metrics.instances ?? 1;
-  if (role === "cache" && settings["copies"] === 1) {
-    const edit = { nodeSettings: { [id]: { instances: 2 * instances, copies: 2 } } };
-    return { fix: { title: `Replicate ${name}`, edit } };
-  }
+  if (role === "cache" && settings["copies"] === 1)
+    return {
+      fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicatedCacheSettings(instances) } } },
+    };
   if (scope !== "instance") return redundancyFix(node);
   const needed = Math.floor((metrics.offeredUtilization * instances) / riskyUtilization) + 2;
   return setInstancesFix(node, Math.max(instances + 1, needed));
