@@ -71,6 +71,16 @@ export function offeredUtilizations(prepared: PreparedModel): readonly number[] 
   return prepared.model.stations.map((station, index) => utilizationOf(station, busy[index] ?? 0));
 }
 
+/**
+ * Like `offeredUtilizations`, but includes resources that block on downstream calls, as if those calls never queued.
+ * The result is a lower bound that's proportional to load.
+ */
+export function minimumUtilizations(prepared: PreparedModel): readonly number[] {
+  const steps = stepsNeededBy(prepared, new Set(prepared.model.stations.keys()));
+  const busy = busyServers({ ...prepared, usesMoments: true }, steps, 0);
+  return prepared.model.stations.map((station, index) => utilizationOf(station, busy[index] ?? 0));
+}
+
 function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: readonly ResolvedNode[]): SizingTarget[] {
   const { resolved, model } = compiled;
   const routers = upstreamRouters(resolved);

@@ -18,7 +18,7 @@ export function computeUnloadedLatencies(
 
 /** Returns the mean latency per request by component, largest first. Omits components that add no latency. */
 export function computeLatencyContributors(
-  analysis: PreparedAnalysis,
+  analysis: Pick<PreparedAnalysis, "compiled" | "prepared">,
   load: number,
   journey: number,
 ): readonly LatencyContributor[] {

@@ -24,7 +24,7 @@ export const hotShardAdvice =
   "More instances don't help a hot shard, because its keys stay together. Choose a shard key with more distinct values, cache or salt the hot keys, or serve reads from replicas.";
 
 /** Upper bound on the search. A component that needs more instances than this should be redesigned. */
-const maxPlannedInstances = 10_000;
+export const maxPlannedInstances = 10_000;
 
 /** Splits the serving components that journeys visit into scalable and fixed ones. */
 export function classifyNodesForPlanning({ compiled, loadIndependent }: PreparedAnalysis): {

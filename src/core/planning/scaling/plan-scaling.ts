@@ -1,0 +1,138 @@
+import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
+import { type Result, succeed } from "#src/core/util/result.ts";
+import { defaultHeadroom } from "../instances/instance-plan.ts";
+import { type BuiltStep, buildStep, daysUntilLoad, ruledOutFor, withLatencySource } from "./build-steps.ts";
+import { explainLimit } from "./moves/explain-limit.ts";
+import {
+  type Bottleneck,
+  defaultScalingLoad,
+  type ScalingChange,
+  type ScalingOptions,
+  type ScalingPlan,
+  type ScalingProgress,
+  type ScalingStep,
+  type ScalingStop,
+} from "./scaling-plan.ts";
+import { chooseMoves } from "./search/choose-moves.ts";
+import { findGoal, findStart } from "./search/find-endpoints.ts";
+import { findNextTransition, sizeForMaxLoad, type Transition } from "./search/order-moves.ts";
+import { isFeasible, Planner } from "./search/planner.ts";
+import type { Search } from "./sizing/fit-capacity.ts";
+import type { Sizing } from "./sizing/size-architecture.ts";
+
+type Outcome = Result<ScalingPlan, readonly Problem[]>;
+
+/**
+ * Finds the cheapest sequence of changes that keeps a design within its SLOs and utilization target up to a load. It
+ * first chooses the best architecture for that load, and then orders its moves by when each is needed.
+ * Yields after each trial so that the caller can cancel.
+ */
+export function* planScaling(
+  design: Design,
+  catalog: Catalog,
+  { load = defaultScalingLoad, headroom = defaultHeadroom }: ScalingOptions = {},
+): Generator<ScalingProgress, Outcome, undefined> {
+  const analysis = prepareAnalysis(design, catalog);
+  if (!analysis.ok) return analysis;
+  if (!hasTraffic(design))
+    return succeed({ load, headroom, steps: [noticeStep("add-traffic", design, null)], stop: null, evaluations: 0 });
+  const planner = new Planner(design, { catalog, maxUtilization: 1 - headroom, relaxed: new Map(), waived: new Set() });
+  let steps: readonly ScalingStep[] = [];
+  const search = searchSteps(planner, Math.max(1, load), (found) => {
+    steps = found;
+  });
+  for (let evaluations = 0; ; evaluations++) {
+    const next = search.next();
+    if (next.done) return succeed({ load, headroom, steps, stop: next.value, evaluations });
+    yield { done: evaluations, total: null, steps };
+  }
+}
+
+/** Runs `planScaling` to completion, for callers that don't need to cancel. */
+export function computeScalingPlan(design: Design, catalog: Catalog, options: ScalingOptions = {}): Outcome {
+  const run = planScaling(design, catalog, options);
+  for (;;) {
+    const step = run.next();
+    if (step.done) return step.value;
+  }
+}
+
+function* searchSteps(
+  planner: Planner,
+  load: number,
+  publish: (steps: readonly ScalingStep[]) => void,
+): Search<ScalingStop | null> {
+  const start = yield* findStart(planner);
+  const today = yield* planner.size(planner.today, 1);
+  const notices = start.waived.map((miss) =>
+    noticeStep("review-slo", planner.today.design, withLatencySource(miss, today.trial)),
+  );
+  const built: BuiltStep[] = [];
+  const show = (...more: readonly BuiltStep[]): void =>
+    publish([...notices, ...[...built, ...more].map(({ step }) => step)]);
+  const fixOf = (chosen: Sizing): Transition | null => (isFeasible(today) ? null : { load: 1, failure: today, chosen });
+  if (!isFeasible(start.sizing)) {
+    show(yield* buildStep(planner, undefined, start.sizing === today ? null : fixOf(start.sizing), start.sizing));
+    return stopAt(planner, 1, start.sizing);
+  }
+  // The first step is quick to find, so show it while the search continues.
+  const firstEnd = yield* sizeForMaxLoad(planner, start.sizing.architecture, 1, load);
+  show(yield* buildStep(planner, undefined, fixOf(start.sizing), firstEnd));
+
+  const goal = yield* findGoal(planner, start.sizing, load);
+  const towardGoal = { candidates: goal.sizing.architecture.moves, isMinimal: true };
+  const fixed = yield* chooseMoves(planner, today, towardGoal);
+  let transition = fixOf(isFeasible(fixed) ? fixed : start.sizing);
+  // Each transition adds a move or jumps to the goal, so this loop ends.
+  for (;;) {
+    const architecture = transition?.chosen.architecture ?? planner.today;
+    const from = transition?.load ?? 1;
+    const next: Transition | null = yield* findNextTransition(planner, architecture, from, goal.sizing);
+    if (next?.load === from) {
+      transition = { ...next, failure: transition?.failure ?? next.failure };
+      continue;
+    }
+    const end = yield* planner.size(architecture, next?.load ?? goal.sizing.trial.load);
+    built.push(yield* buildStep(planner, built.at(-1), transition, end));
+    show();
+    if (next === null) return goal.beyond && stopAt(planner, end.trial.load, goal.beyond);
+    transition = next;
+  }
+}
+
+/** A step that asks the user for something and changes nothing. */
+function noticeStep(type: ScalingChange["type"], design: Design, bottleneck: Bottleneck | null): ScalingStep {
+  return {
+    fromLoad: 1,
+    toLoad: 1,
+    neededInDays: daysUntilLoad(design, 1),
+    bottleneck,
+    change: { type, moves: [] },
+    sizes: [],
+    monthlyCost: null,
+    startingMonthlyCost: null,
+    p99Ms: null,
+    runnerUp: null,
+    ruledOut: [],
+    design,
+  };
+}
+
+const sloAdvice = {
+  latency: "More capacity doesn't shorten this journey enough. Speed up or remove its slowest call, or relax the SLO.",
+  availability:
+    "Each added shard or instance is one more thing that can fail. Shorten failovers, add a fallback, or relax the SLO.",
+} as const;
+
+function stopAt(planner: Planner, load: number, { violations: [violation], trial }: Sizing): ScalingStop | null {
+  if (violation === undefined || violation.type === "cost") return null;
+  const bottleneck = withLatencySource(violation, trial);
+  const reason =
+    violation.type === "utilization"
+      ? explainLimit(trial.compiled, violation.node, violation.resource)
+      : sloAdvice[violation.type];
+  return { load, bottleneck, reason, ruledOut: ruledOutFor(planner, bottleneck) };
+}

@@ -1,0 +1,106 @@
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { applyMove } from "../moves/apply-move.ts";
+import { updateNode } from "../moves/graph-edits.ts";
+import { type Move, moveTypes } from "../moves/move.ts";
+import { edgeScalers, rateLimitScaler } from "./limit-scalers.ts";
+import { machineScaler } from "./machine-scaler.ts";
+import { createSize, type Scaler, type Size, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
+import { type Model, modelOf } from "./trial.ts";
+
+/** Today's design with a set of moves applied, at its smallest sizes. */
+export interface Architecture extends Model {
+  readonly moves: readonly Move[];
+  readonly design: Design;
+  readonly scalers: readonly Scaler[];
+  /** The scalers' sizes and each stream's partitions. */
+  readonly sizes: readonly Size[];
+  /** Returns the design with these sizes, and the sizes including the partitions that they need. */
+  withSizes(values: SizeValues): { readonly design: Design; readonly values: SizeValues };
+}
+
+export function moveKey({ type, node }: Move): string {
+  return `${type} ${node}`;
+}
+
+/** Builds and caches the architectures that sets of moves make of one design. */
+export class Architectures {
+  readonly #catalog: Catalog;
+  readonly #designs = new Map<string, Design | null>();
+  readonly #architectures = new Map<string, Architecture | null>();
+
+  constructor(design: Design, catalog: Catalog) {
+    this.#catalog = catalog;
+    this.#designs.set("", design);
+  }
+
+  /** Returns null if the moves exclude each other. Their order doesn't matter. */
+  get(moves: readonly Move[]): Architecture | null {
+    const sorted = [...moves].sort(
+      (a, b) => moveTypes.indexOf(a.type) - moveTypes.indexOf(b.type) || (a.node < b.node ? -1 : 1),
+    );
+    const key = sorted.map(moveKey).join();
+    if (!this.#architectures.has(key)) {
+      // A larger machine only unlocks a size.
+      const design = this.#designWith(sorted.filter(({ type }) => type !== "larger-machine"));
+      const model = design && modelOf(design, this.#catalog);
+      this.#architectures.set(key, design && model && createArchitecture(sorted, design, model));
+    }
+    return this.#architectures.get(key) ?? null;
+  }
+
+  #designWith(moves: readonly Move[]): Design | null {
+    const key = moves.map(moveKey).join();
+    const last = moves.at(-1);
+    if (last !== undefined && !this.#designs.has(key)) {
+      const before = this.#designWith(moves.slice(0, -1));
+      this.#designs.set(key, before && applyMove(before, this.#catalog, last));
+    }
+    return this.#designs.get(key) ?? null;
+  }
+}
+
+function createArchitecture(moves: readonly Move[], design: Design, model: Model): Architecture {
+  const { resolved } = model.compiled;
+  const scalingUp = new Set(moves.filter(({ type }) => type === "larger-machine").map(({ node }) => node));
+  const nodes = resolved.nodes.filter(({ node, serving }) => serving !== null && !isDerivedId(node.id));
+  const scalers = [
+    ...nodes.flatMap((node) => machineScaler(model, node, scalingUp.has(node.node.id)) ?? []),
+    ...nodes.flatMap((node) => rateLimitScaler(node) ?? []),
+    ...resolved.edges.filter(({ edge }) => design.edges.has(edge.id)).flatMap(edgeScalers),
+  ];
+  const streams = nodes
+    .filter(({ settings }) => typeof settings["partitions"] === "number")
+    .map((stream) => ({
+      stream,
+      size: createSize("partitions", stream.node.id, Number(stream.settings["partitions"])),
+      users: [stream, ...(resolved.outgoing[stream.index] ?? []).map(({ target }) => target)],
+    }));
+  return {
+    ...model,
+    moves,
+    design,
+    scalers,
+    sizes: [...scalers.flatMap(({ sizes }) => sizes), ...streams.map(({ size }) => size)],
+    withSizes(given) {
+      const values = new Map(given);
+      let sized = scalers.reduce((current, scaler) => scaler.apply(current, given), design);
+      for (const { stream, size, users } of streams) {
+        // A partition has one broker and one consumer per group, so more instances than partitions would be idle.
+        const most = Math.max(...users.map((user) => addedCount(user, given)));
+        const max = stream.kind.form.find(({ name }) => name === "partitions")?.maximum ?? most;
+        values.set(size.key, Math.max(size.min, Math.min(most, max)));
+        const partitions = valueOfSize(size, values);
+        if (partitions > size.min) sized = updateNode(sized, size.node, { partitions });
+      }
+      return { design: sized, values };
+    },
+  };
+}
+
+/** Returns a node's instances or max instances if the plan raised them, or else 0. */
+function addedCount({ node, serving }: ResolvedNode, values: SizeValues): number {
+  const count = values.get(sizeKey(serving?.autoscaling ? "max-instances" : "instances", node.id)) ?? 0;
+  return count > (serving?.autoscaling?.maxInstances ?? serving?.instances ?? 0) ? count : 0;
+}

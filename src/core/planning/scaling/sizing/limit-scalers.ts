@@ -1,0 +1,78 @@
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { serverPoolSize } from "#src/core/component-api/pooling.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { isVendorLimit } from "../moves/explain-limit.ts";
+import { updateEdge, updateNode } from "../moves/graph-edits.ts";
+import { createSize, rounding, type Scaler, type Size, valueOfSize } from "./scaler.ts";
+import { resourceKey } from "./trial.ts";
+
+/** A pool of more connections per instance than this is a design problem. */
+const maxPoolSize = 2_000;
+
+/** 400 Gbit/s, the fastest dedicated link that cloud providers sell. */
+const maxBandwidthBytesPerSecond = 50e9;
+
+/** Returns the scaler of a rate limit that the design's owner sets, or null if there's none. */
+export function rateLimitScaler(node: ResolvedNode): Scaler | null {
+  const { id } = node.node;
+  const { rateLimitPerSecond: rate, burst } = node.settings;
+  if (typeof rate !== "number" || rate <= 0 || isVendorLimit(node)) return null;
+  const max = node.kind.form.find(({ name }) => name === "rateLimitPerSecond")?.maximum ?? Number.POSITIVE_INFINITY;
+  return limitScaler(resourceKey("rate-limit", id), createSize("rate-limit", id, rate), max, (design, value) =>
+    updateNode(design, id, {
+      rateLimitPerSecond: value,
+      ...(typeof burst === "number" && { burst: roundUp((burst * value) / rate) }),
+    }),
+  );
+}
+
+/** Returns the scalers of an edge's connection pool and network link. */
+export function edgeScalers({ edge, source, target, connectionPool, bandwidthBytesPerSecond }: ResolvedEdge): Scaler[] {
+  const scalers: Scaler[] = [];
+  const node = source.node.id;
+  if (bandwidthBytesPerSecond !== null) {
+    const size = createSize("bandwidth", node, bandwidthBytesPerSecond, edge.id);
+    scalers.push(
+      limitScaler(resourceKey("bandwidth", edge.id), size, maxBandwidthBytesPerSecond, (design, value) =>
+        updateEdge(design, edge.id, { bandwidthBytesPerSecond: value }),
+      ),
+    );
+  }
+  if (connectionPool !== null) {
+    const pooling = edge.settings?.["connectionPool"] === undefined ? source.expectations.pooling : undefined;
+    const min = pooling ? serverPoolSize(pooling, source.serving?.instances ?? 1, target.settings) : connectionPool;
+    const size = createSize("pool-size", node, min, edge.id);
+    const scaler = limitScaler(resourceKey("pool", edge.id), size, maxPoolSize, (design, value) =>
+      pooling ? updateNode(design, node, { poolSize: value }) : updateEdge(design, edge.id, { connectionPool: value }),
+    );
+    // Each instance of the caller has its own pool.
+    scalers.push({ ...scaler, follows: resourceKey("capacity", node) });
+  }
+  return scalers;
+}
+
+function limitScaler(
+  resource: string,
+  size: Size,
+  max: number,
+  set: (design: Design, value: number) => Design,
+): Scaler {
+  return {
+    resource,
+    sizes: [size],
+    capacityOf: (values) => valueOfSize(size, values),
+    resize({ values, utilization, maxUtilization }) {
+      const needed = (valueOfSize(size, values) * utilization) / maxUtilization;
+      const value = needed <= size.min * (1 + rounding) ? size.min : Math.min(roundUp(needed), max);
+      return new Map([[size.key, Math.max(size.min, value)]]);
+    },
+    apply: (design, values) =>
+      valueOfSize(size, values) === size.min ? design : set(design, valueOfSize(size, values)),
+  };
+}
+
+/** Rounds up to a whole number with two significant digits. */
+function roundUp(value: number): number {
+  const unit = 10 ** Math.max(0, Math.floor(Math.log10(value)) - 1);
+  return Math.ceil(value / unit - rounding) * unit;
+}

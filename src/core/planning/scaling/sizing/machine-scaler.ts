@@ -1,0 +1,156 @@
+import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
+import { put } from "#src/core/design/commands/command-result.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { once } from "#src/core/util/once.ts";
+import { explainFixedInstances, maxPlannedInstances } from "../../instances/scalable-nodes.ts";
+import { isVendorLimit } from "../moves/explain-limit.ts";
+import { updateNode } from "../moves/graph-edits.ts";
+import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "../moves/machine-size.ts";
+import { createSize, type Demand, rounding, type Scaler, type SizeValues, valueOfSize } from "./scaler.ts";
+import { type Model, resourceKey } from "./trial.ts";
+
+/** The machines of one component. `count` is its instances, max instances, or shards. */
+interface Machines {
+  readonly count: number;
+  readonly replicas: number;
+  readonly vcpus: number;
+}
+
+/** Fewer machines, and then a standard machine size, are worth up to this fraction more vCPUs. */
+const simplicityPremium = 0.04;
+
+const countSettings = { instances: "instances", "max-instances": "maxInstances", shards: "shards" } as const;
+
+/** Returns the scaler of a component's capacity, or null if none of its sizes can grow. */
+export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: boolean): Scaler | null {
+  const { id, monthlyCost } = node.node;
+  const { settings } = node;
+  const { type, min, max } = countRange(model, node);
+  const sharesReads = Number(settings["replicasPerShard"] ?? 0) > 0 && settings["readFrom"] !== "primary";
+  if (isVendorLimit(node) || (min === max && !sharesReads && !canScaleUp)) return null;
+  const count = createSize(type, id, min);
+  const replicas = createSize("replicas", id, Number(settings["replicasPerShard"] ?? 0));
+  const vcpus = createSize("vcpus", id, currentMachineSize(node) || 1);
+  const vcpuOptions = canScaleUp ? machineSizes(node) : [vcpus.min];
+  const work = once(() => workOf(model, id));
+  const hotFraction = type === "shards" ? Number(settings["hotShardShare"] ?? 0) : 0;
+
+  const read = (values: SizeValues): Machines => ({
+    count: valueOfSize(count, values),
+    replicas: valueOfSize(replicas, values),
+    vcpus: valueOfSize(vcpus, values),
+  });
+  /** Relative work of a shard's busiest machine. Every replica applies every write. */
+  const workPerMachine = (replicaCount: number): number => {
+    if (!sharesReads) return 1;
+    const { reads, writes } = work();
+    return writes + reads / (replicaCount + (settings["readFrom"] === "both" ? 1 : 0)) || 1;
+  };
+  const capacityOf = (machines: Machines): number =>
+    machines.vcpus / workPerMachine(machines.replicas) / Math.max(hotFraction, 1 / machines.count);
+  const machineCount = (machines: Machines): number =>
+    machines.count * (1 + machines.replicas + Number(settings["standbys"] ?? 0));
+  const totalVcpus = (machines: Machines): number => machineCount(machines) * machines.vcpus;
+
+  function choose({ values, utilization, maxUtilization, ceiling }: Demand): Machines {
+    const demand = utilization * capacityOf(read(values));
+    const most = ceiling === null ? null : read(ceiling);
+    const maxCount = most?.count ?? max;
+    const maxReplicas = sharesReads ? (most?.replicas ?? maxReplicasPerShard) : replicas.min;
+    // Resharding and resizing at once would be two migrations, so only the shard count grows toward the ceiling.
+    const isSizeFixed = most !== null && most.count > min;
+    const sizes = vcpuOptions.filter((size) => (isSizeFixed ? size === most.vcpus : size <= (most?.vcpus ?? size)));
+    const options: Machines[] = [];
+    for (const size of sizes) {
+      for (let replicaCount = replicas.min; replicaCount <= maxReplicas; replicaCount++) {
+        const busy = (demand * workPerMachine(replicaCount)) / size;
+        const needed = Math.ceil(busy / maxUtilization - rounding);
+        // A tier that grows must also survive the loss of one instance.
+        const spare = type === "instances" && needed > min ? Math.floor(busy + rounding) + 2 : min;
+        const option = { count: Math.min(Math.max(needed, spare), maxCount), replicas: replicaCount, vcpus: size };
+        if (demand / capacityOf(option) <= maxUtilization * (1 + rounding)) options.push(option);
+      }
+    }
+    const fewestVcpus = Math.min(...options.map(totalVcpus));
+    const isCustom = ({ vcpus: size }: Machines): number => Number(size !== vcpus.min && !standardSizes.includes(size));
+    const [best] = options
+      .filter((option) => totalVcpus(option) <= fewestVcpus * (1 + simplicityPremium))
+      .sort((a, b) => machineCount(a) - machineCount(b) || isCustom(a) - isCustom(b) || a.vcpus - b.vcpus);
+    const usefulCount = hotFraction > 0 ? Math.max(min, Math.min(maxCount, Math.ceil(1 / hotFraction))) : maxCount;
+    return best ?? { count: usefulCount, replicas: maxReplicas, vcpus: sizes.at(-1) ?? vcpus.min };
+  }
+
+  return {
+    resource: resourceKey("capacity", id),
+    sizes: [count, replicas, vcpus],
+    capacityOf: (values) => capacityOf(read(values)),
+    resize(demand) {
+      const chosen = choose(demand);
+      return new Map([
+        [count.key, chosen.count],
+        [replicas.key, chosen.replicas],
+        [vcpus.key, chosen.vcpus],
+      ]);
+    },
+    apply(design, values) {
+      const machines = read(values);
+      const changes = {
+        ...(machines.count !== min && { [countSettings[type]]: machines.count }),
+        ...(machines.replicas !== replicas.min && { replicasPerShard: machines.replicas }),
+        ...(machines.vcpus !== vcpus.min && machineSettingsFor(node, machines.vcpus)),
+      };
+      if (Object.keys(changes).length === 0) return design;
+      const resized = updateNode(design, id, changes);
+      if (monthlyCost === undefined) return resized;
+      return withMonthlyCost(resized, id, (monthlyCost * totalVcpus(machines)) / totalVcpus(read(new Map())));
+    },
+  };
+}
+
+/** A cost that the user entered covers today's machines, so it grows with them. */
+function withMonthlyCost(design: Design, id: string, cost: number): Design {
+  const node = design.nodes.get(id);
+  return node === undefined
+    ? design
+    : { ...design, nodes: put(design.nodes, { ...node, monthlyCost: Math.round(cost) }) };
+}
+
+function countRange(
+  { compiled }: Model,
+  node: ResolvedNode,
+): { type: keyof typeof countSettings; min: number; max: number } {
+  const { kind, settings, serving } = node;
+  const shards = Number(settings["shards"] ?? 1);
+  if (shards > 1) return { type: "shards", min: shards, max: maxShards };
+  const type = serving?.autoscaling === undefined ? "instances" : "max-instances";
+  const setting = countSettings[type];
+  const min = serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
+  const isFixed =
+    (type === "instances" && explainFixedInstances(node) !== null) ||
+    // Every member of a quorum applies every write.
+    "members" in settings ||
+    findSharedCoreUsage(compiled.resolved).has(node.index) ||
+    kind.check({ ...node.node.settings, [setting]: min + 1 }).length > 0;
+  const maximum = kind.form.find(({ name }) => name === setting)?.maximum ?? maxPlannedInstances;
+  return { type, min, max: isFixed ? min : Math.max(min, Math.min(maximum, maxPlannedInstances)) };
+}
+
+/** Returns the busy time that reads cause on a database and its replicas, and that writes cause on the primary. */
+function workOf({ compiled, prepared }: Model, id: string): { reads: number; writes: number } {
+  const { routines, nodeIds } = prepared.model;
+  const work = { reads: 0, writes: 0 };
+  for (const [index, { node, edge, operation, program }] of routines.entries()) {
+    const visited = nodeIds[node] ?? "";
+    if (edge !== null || (operation === "write" ? visited : ownerId(visited)) !== id) continue;
+    forEachStep(program, (step) => {
+      if (step.op !== "work" || step.station !== compiled.stationOfNode[node]) return;
+      work[operation === "write" ? "writes" : "reads"] +=
+        (prepared.unthrottled.visits[index] ?? 0) * step.demand.meanMs;
+    });
+  }
+  return work;
+}
