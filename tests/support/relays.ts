@@ -65,11 +65,12 @@ export async function startRelay({ redis = "", port, folder, flags = ["--rooms"]
 }
 
 /** Starts a local Redis server with persistence disabled. Returns null if Redis isn't installed. */
-export async function startRedis(port?: number) {
+export async function startRedis(port?: number, flags: readonly string[] = []) {
   if (!hasRedis()) return null;
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-redis-"));
   const at = port ?? (await findFreePort());
-  const child = spawn("redis-server", ["--bind", "127.0.0.1", "--port", String(at), "--save", "", "--dir", folder]);
+  const args = ["--bind", "127.0.0.1", "--port", String(at), "--save", "", "--dir", folder, ...flags];
+  const child = spawn("redis-server", args);
   const redis = await waitUntilReady(child, /Ready to accept/, folder);
   return { ...redis, port: at, url: `redis://127.0.0.1:${at}`, stop: redis.kill };
 }

@@ -6,7 +6,7 @@ import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-function createCertificate(hostname: string) {
+export function createCertificate(hostname: string) {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-tls-"));
   try {
     const args = `req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=${hostname} -keyout key.pem -out cert.pem`;

@@ -15,8 +15,9 @@ const STREAM_HEADERS = {
  * list first includes it and closes when one no longer does. Members therefore get only the messages sent while they're
  * in the room.
  * @param {import("./limits.mjs").Limits} limits
+ * @param {(response: EventStream["response"]) => void} abort Ends a response that can no longer be served.
  */
-export function createEventStreams(limits) {
+export function createEventStreams(limits, abort) {
   /** @type {Map<string, Set<EventStream>>} */
   const rooms = new Map();
 
@@ -59,7 +60,7 @@ export function createEventStreams(limits) {
     },
     /** Disconnects all clients so that they reconnect and request what they missed. */
     onDisconnect() {
-      for (const streams of rooms.values()) for (const { response } of streams) response.destroy();
+      for (const streams of rooms.values()) for (const { response } of streams) abort(response);
     },
     /** @type {(renew: (room: string, members: readonly Member[]) => void) => void} */
     heartbeat(renew) {

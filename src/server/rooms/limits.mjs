@@ -12,10 +12,12 @@ export const limits = {
   rooms: 10_000,
   /** The maximum bytes buffered for a slow member before the relay disconnects it. */
   unreadBytes: 8 * MiB,
-  /** The interval between keep-alive events and membership lease renewals. */
+  /** The interval between keep-alive events, membership lease renewals, and Redis probes. */
   beatMs: 10_000,
   /** The membership lease duration. If a relay crashes, its members are removed after this time. */
   placeMs: 30_000,
+  /** The timeout of one Redis operation. A request needs at most two in sequence, so it gets a response within 5 s. */
+  redisTimeoutMs: 2000,
 };
 
 /** @typedef {typeof limits} Limits */

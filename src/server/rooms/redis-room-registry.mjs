@@ -1,10 +1,14 @@
 import { createHash } from "node:crypto";
+import { connectToRedis } from "./redis-connection.mjs";
 import { buildRoomScript } from "./redis-script.mjs";
 
 /** @typedef {import("./room-registry.mjs").RoomRegistry} RoomRegistry */
 /** @typedef {import("./room-registry.mjs").Member} Member */
+/** @typedef {import("./redis-connection.mjs").Clients} Clients */
 
 const ALL_ROOMS_KEY = "plimsoll:rooms";
+/** Too short to be the ID of a real room. */
+const PROBE_ROOM = "probe";
 const roomKey = (/** @type {string} */ room) => `plimsoll:room:${room}`;
 const toScriptArgs = (/** @type {Member} */ { id, streamId, isOwner }) => [id, streamId, isOwner ? "1" : "0"];
 
@@ -19,14 +23,11 @@ const toScriptArgs = (/** @type {Member} */ { id, streamId, isOwner }) => [id, s
  * @returns {Promise<RoomRegistry | string>} The registry, or an error message.
  */
 export async function createRedisRegistry(url, { onEvent, onDisconnect }, limits, log) {
-  const clients = await connect(url, onDisconnect, log);
-  if (typeof clients === "string") return clients;
-  const { commandClient, subscriber } = clients;
   const script = buildRoomScript(limits);
   const hash = createHash("sha1").update(script).digest("hex");
 
-  /** @type {(room: string, args: readonly string[]) => Promise<import("./limits.mjs").Reason | null>} */
-  async function runScript(room, args) {
+  /** @type {(clients: Clients, room: string, args: readonly string[]) => Promise<import("./limits.mjs").Reason | null>} */
+  async function evaluate({ commandClient }, room, args) {
     const rest = ["3", roomKey(room), ALL_ROOMS_KEY, `${roomKey(room)}:${args[1] ?? ""}`, ...args];
     const reply = await commandClient.sendCommand(["EVALSHA", hash, ...rest]).catch((/** @type {unknown} */ error) => {
       if (!String(error).includes("NOSCRIPT")) throw error;
@@ -35,11 +36,20 @@ export async function createRedisRegistry(url, { onEvent, onDisconnect }, limits
     return /** @type {import("./limits.mjs").Reason | ""} */ (String(reply)) || null;
   }
 
+  /** PING isn't enough, because a replica and a cluster node answer it. Both reject the script. */
+  const probe = (/** @type {Clients} */ clients) =>
+    Promise.all([evaluate(clients, PROBE_ROOM, ["probe"]), clients.subscriber.ping()]);
+  const connection = await connectToRedis(url, { probe, onDisconnect, limits, log });
+  if (typeof connection === "string") return connection;
+  const { run, isHealthy, end } = connection;
+  const runScript = (/** @type {string} */ room, /** @type {readonly string[]} */ args) =>
+    run((clients) => evaluate(clients, room, args));
+
   /** Serializes subscription changes. Otherwise, the client could skip subscribing to a channel that it's leaving. */
   let lastChange = Promise.resolve();
-  /** @type {(action: () => Promise<void>) => Promise<void>} */
+  /** @type {(action: (clients: Clients) => Promise<void>) => Promise<void>} */
   function serialize(action) {
-    const done = lastChange.then(action);
+    const done = lastChange.then(() => run(action));
     lastChange = done.catch(() => {});
     return done;
   }
@@ -50,18 +60,20 @@ export async function createRedisRegistry(url, { onEvent, onDisconnect }, limits
     open: (room) => runScript(room, ["open"]),
     close: (room) => runScript(room, ["close"]),
     async subscribe(room) {
-      if (!subscriber.isReady) throw new Error("Redis is unavailable.");
-      await serialize(() => subscriber.subscribe(roomKey(room), onMessage));
+      // Subscribing to the same room again sends no command, so PING checks that this connection still works.
+      await Promise.all([
+        serialize(({ subscriber }) => subscriber.subscribe(roomKey(room), onMessage)),
+        run(({ subscriber }) => subscriber.ping()),
+      ]);
     },
-    unsubscribe: (room) => serialize(() => subscriber.unsubscribe(roomKey(room), onMessage)),
+    unsubscribe: (room) => serialize(({ subscriber }) => subscriber.unsubscribe(roomKey(room), onMessage)),
     join: (room, member) => runScript(room, ["join", ...toScriptArgs(member)]),
     leave: (room, member) => runScript(room, ["leave", ...toScriptArgs(member)]),
     renew: (room, members) => runScript(room, ["renew", ...members.flatMap(toScriptArgs)]),
     forward: (room, from, to, body) =>
       runScript(room, ["pass", from, to, String(body.length), body.toString("base64")]),
-    end() {
-      for (const client of [commandClient, subscriber]) if (client.isOpen) client.destroy();
-    },
+    isHealthy,
+    end,
   };
 }
 
@@ -78,49 +90,4 @@ function parseRoomEvent(text) {
     return { id, streamId, isOwner: owner === "1" };
   });
   return { type: "members", members, joinedId: first };
-}
-
-/**
- * Connects to Redis. A failure at startup is a configuration error, but later disconnects are retried indefinitely.
- *
- * @param {string} url
- * @param {() => void} onDisconnect
- * @param {(message: string) => void} log
- */
-async function connect(url, onDisconnect, log) {
-  if (!/^rediss?:\/\/[^/]/.test(url) || !URL.canParse(url))
-    return "PLIMSOLL_REDIS isn't a valid Redis URL; expected redis://HOST:PORT or rediss://HOST:PORT.";
-  const redis = await import("redis").catch(() => null);
-  if (redis === null)
-    return 'PLIMSOLL_REDIS requires the "redis" package, which isn\'t bundled with Plimsoll. Install it in the same location: npm install redis@6';
-  let [hasConnected, isDisconnected] = [false, false];
-  const reconnectStrategy = (/** @type {number} */ attempts, /** @type {Error} */ cause) =>
-    hasConnected ? Math.min(100 * (attempts + 1), 2000) : cause;
-  const create = () => redis.createClient({ url, disableOfflineQueue: true, socket: { reconnectStrategy } });
-  /** @type {ReturnType<typeof create>[]} */
-  const clients = [];
-  try {
-    const [commandClient, subscriber] = [create(), create()];
-    clients.push(commandClient, subscriber);
-    for (const client of clients) {
-      client.on("error", () => {
-        if (hasConnected && !isDisconnected)
-          log("Lost the connection to Redis. Rooms are unavailable until it's restored.");
-        isDisconnected = hasConnected;
-        onDisconnect();
-      });
-      client.on("ready", () => {
-        if (!isDisconnected || !clients.every(({ isReady }) => isReady)) return;
-        isDisconnected = false;
-        log("Reconnected to Redis.");
-      });
-      await client.connect();
-    }
-    hasConnected = true;
-    return { commandClient, subscriber };
-  } catch (error) {
-    for (const client of clients) if (client.isOpen) client.destroy();
-    const detail = error instanceof Error ? error.message || error.name : "no response";
-    return `Can't connect to Redis at ${new URL(url).host} (PLIMSOLL_REDIS): ${detail}`;
-  }
 }

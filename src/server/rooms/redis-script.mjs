@@ -9,6 +9,12 @@
  */
 export const buildRoomScript = (limits) => `
 local room, rooms, counters, action = KEYS[1], KEYS[2], KEYS[3], ARGV[1]
+if action == 'probe' then
+  redis.call('HSET', room, 'state', 'open')
+  redis.call('DEL', room)
+  redis.call('PUBLISH', room, 'closed')
+  return ''
+end
 local state = redis.call('HGET', room, 'state')
 if state == 'closed' then return 'closed' end
 local time = redis.call('TIME')

@@ -14,7 +14,7 @@ import { createMemoryRegistry } from "./room-registry.mjs";
 /**
  * Creates a relay that forwards encrypted messages between room members without storing them.
  *
- * - `GET /rooms` reports that a relay is available.
+ * - `GET /rooms` identifies the relay, and is its health check.
  * - `PUT /rooms/ID` opens a room, and `DELETE /rooms/ID` closes it. Both require the host's secret.
  * - `GET /rooms/ID` opens a member's event stream.
  * - `POST /rooms/ID` sends a message.
@@ -27,7 +27,7 @@ export async function createRelay({ origin, redis, log, limits = defaultLimits }
   const publicUrl = origin === undefined ? null : parseOrigin(origin);
   if (origin !== undefined && publicUrl === null)
     return "--origin must be the public URL without a path, such as https://plimsoll.example.com";
-  const streams = createEventStreams(limits);
+  const streams = createEventStreams(limits, abort);
   const registry = redis
     ? await (await import("./redis-room-registry.mjs")).createRedisRegistry(redis, streams, limits, log)
     : createMemoryRegistry(streams, limits);
@@ -75,14 +75,20 @@ export async function createRelay({ origin, redis, log, limits = defaultLimits }
   return {
     handle(request, response, path) {
       if (!isSameOrigin(request, publicUrl)) return reject(response, "origin");
-      if (path === "/rooms" && request.method === "GET")
-        return sendJson(response, 200, { relay: "plimsoll", origin: publicUrl?.origin });
+      if (path === "/rooms" && request.method === "GET") {
+        const identity = { relay: "plimsoll", origin: publicUrl?.origin };
+        return void registry
+          .isHealthy()
+          .then((isHealthy) =>
+            isHealthy ? sendJson(response, 200, identity) : reject(response, "unavailable", identity),
+          );
+      }
       dispatch(request, response, path.slice("/rooms/".length)).then(
         (outcome) => {
           if (outcome === null) response.writeHead(204).end();
           else if (outcome !== "streams") reject(response, outcome);
         },
-        () => (response.headersSent ? response.destroy() : reject(response, "unavailable")),
+        () => abort(response),
       );
     },
     end() {
@@ -92,10 +98,18 @@ export async function createRelay({ origin, redis, log, limits = defaultLimits }
   };
 }
 
-/** @type {(response: Response, reason: Reason) => void} */
-function reject(response, reason) {
+/** @type {(response: Response) => void} Cuts an open stream, or responds with 503 if the response hasn't started. */
+function abort(response) {
+  if (!response.headersSent) reject(response, "unavailable");
+  else if (!response.writableEnded) response.destroy();
+}
+
+/** @type {(response: Response, reason: Reason, details?: object) => void} */
+function reject(response, reason, details = {}) {
+  // A lost Redis connection can end a join request before the request's own result arrives.
+  if (response.headersSent) return;
   const [status, message] = rejections[reason];
-  sendJson(response, status, { reason, message });
+  sendJson(response, status, { ...details, reason, message });
 }
 
 /** @type {(response: Response, status: number, value: object) => void} */

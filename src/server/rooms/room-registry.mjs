@@ -22,6 +22,7 @@
  * @property {(room: string, members: readonly Member[]) => Promise<unknown>} renew
  * @property {(room: string, from: string, to: string, body: Buffer) => Promise<Reason | null>} forward Removes a sender
  * that exceeds the rate limit.
+ * @property {() => Promise<boolean>} isHealthy
  * @property {() => void} end
  */
 
@@ -113,6 +114,7 @@ export function createMemoryRegistry({ onEvent }, limits) {
         }
         return reason;
       }),
+    isHealthy: async () => true,
     end: () => clearInterval(sweepTimer),
   };
 }

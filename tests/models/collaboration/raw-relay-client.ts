@@ -12,11 +12,12 @@ export interface RelayTestOptions {
   readonly redis?: string;
   readonly origin?: string;
   readonly limits?: Partial<Limits>;
+  readonly log?: (message: string) => void;
 }
 
 /** Starts an in-process relay that stops when the test ends. Returns its port. */
 export async function startLocalRelay(options: RelayTestOptions = {}): Promise<number> {
-  const relay = await createRelay({ ...options, limits: { ...limits, ...options.limits }, log: () => {} });
+  const relay = await createRelay({ log: () => {}, ...options, limits: { ...limits, ...options.limits } });
   if (typeof relay === "string") throw new Error(relay);
   const server = createStaticServer(new Map(), relay).listen(0, "127.0.0.1");
   onTestFinished(() => {

@@ -49,7 +49,8 @@ export async function probeRelay(options: RelayOptions): Promise<boolean> {
     const response = await request(options, "rooms", { signal: AbortSignal.timeout(timeoutMs) });
     return v.is(v.object({ relay: v.literal("plimsoll") }), await response.json());
   } catch (error) {
-    return toRelayError(error).reason === "origin";
+    // These responses come from a relay. Opening a room shows their message.
+    return ["origin", "unavailable"].includes(toRelayError(error).reason);
   }
 }
 
