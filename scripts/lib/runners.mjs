@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { resolveBin, root, runNode } from "./processes.mjs";
+import { resolveBin, root, run, runNode } from "./processes.mjs";
 import { parsePlaywrightReport, parseVitestReport } from "./test-reports.mjs";
 
 /** @typedef {import("./steps.mjs").StepResult} StepResult */
@@ -21,6 +21,19 @@ export async function checkWith(packageName, args, env = {}) {
 }
 
 /**
+ * Most test code runs briefly, so V8 optimizes later and collects young objects less often. Newer versions of Node lack
+ * the first flag, and the others weren't benchmarked on them. On Node 20, they save 20% of the CPU time.
+ */
+const v8Flags = process.versions.node.startsWith("20.")
+  ? [
+      "--interrupt-budget=1500000",
+      "--no-baseline-batch-compilation",
+      "--no-parallel-scavenge",
+      "--max-semi-space-size=64",
+    ]
+  : [];
+
+/**
  * @param {readonly string[]} args
  * @param {{ env?: NodeJS.ProcessEnv, mayBeEmpty?: boolean }} [options]
  * @returns {Promise<StepResult>}
@@ -28,7 +41,8 @@ export async function checkWith(packageName, args, env = {}) {
 export function testWithVitest(args, { env = {}, mayBeEmpty = false } = {}) {
   return runTests(parseVitestReport, mayBeEmpty, (file) => {
     const reporters = ["--reporter=default", `--reporter=${join(root, "scripts/lib/vitest-reporter.mjs")}`];
-    return runNode(resolveBin("vitest"), ["run", ...args, ...reporters], { env: { ...env, PLIMSOLL_REPORT: file } });
+    const command = [...v8Flags, resolveBin("vitest"), "run", ...args, ...reporters];
+    return run(process.execPath, command, { env: { ...env, PLIMSOLL_REPORT: file } });
   });
 }
 
@@ -50,14 +64,14 @@ export function testWithPlaywright(args, env = {}) {
  *
  * @param {(json: string) => StepResult} parseReport
  * @param {boolean} mayBeEmpty
- * @param {(reportFile: string) => Promise<{ code: number }>} run
+ * @param {(reportFile: string) => Promise<{ code: number }>} start
  * @returns {Promise<StepResult>}
  */
-async function runTests(parseReport, mayBeEmpty, run) {
+async function runTests(parseReport, mayBeEmpty, start) {
   const folder = mkdtempSync(join(tmpdir(), "plimsoll-report-"));
   try {
     const file = join(folder, "report.json");
-    const { code } = await run(file);
+    const { code } = await start(file);
     const result = parseReport(readFileSync(file, "utf8"));
     const isEmpty = result.passed + result.failed === 0 && !mayBeEmpty;
     if (isEmpty) console.error("No test ran.");
