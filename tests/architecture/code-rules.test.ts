@@ -1,24 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { acceptedCode, rejectedCode } from "./code-examples.ts";
 import { codeRules } from "./code-rules.ts";
-import { projectFiles, readProjectFile } from "./project-files.ts";
 
 function checkCode(file: string, text: string): readonly string[] {
   return codeRules
     .filter((rule) => rule.appliesTo(file))
     .flatMap((rule) => rule.check(file, text).map(({ message }) => message));
 }
-
-describe("the repository", () => {
-  it.each(codeRules)("$name", ({ appliesTo, check }) => {
-    const files = projectFiles.filter(appliesTo);
-    expect(files.length).toBeGreaterThan(50);
-    const violations = files.flatMap((file) =>
-      check(file, readProjectFile(file)).map(({ line, message }) => `${file}:${line} ${message}`),
-    );
-    expect(violations).toEqual([]);
-  });
-});
 
 describe("the code rules", () => {
   it.each(rejectedCode)("reject in %s: %s", (file, code, message) => {

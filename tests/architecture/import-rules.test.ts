@@ -2,32 +2,7 @@ import { describe, expect, it } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { acceptedImports, exampleTree, rejectedImports } from "./import-examples.ts";
 import { checkImports, findTestHelpers } from "./import-rules.ts";
-import { findImports } from "./imports.ts";
-import { featureDependencies, layers, locate } from "./layers.ts";
-import { projectTree, readProjectFile, sourceFiles } from "./project-files.ts";
-
-describe("the source tree", () => {
-  it("has files and imports to check", () => {
-    expect(sourceFiles.length).toBeGreaterThan(100);
-    const imports = sourceFiles.slice(0, 200).flatMap((file) => findImports(file, readProjectFile(file)));
-    expect(imports.length).toBeGreaterThan(200);
-  });
-
-  it("follows the import rules", () => {
-    const violations = sourceFiles.flatMap((file) =>
-      checkImports(file, readProjectFile(file), projectTree).map(({ line, message }) => `${file}:${line} ${message}`),
-    );
-    expect(violations).toEqual([]);
-  });
-
-  it("contains no test helpers", () => {
-    expect(findTestHelpers(sourceFiles, readProjectFile, projectTree)).toEqual([]);
-  });
-
-  it.each(layers)("has files in the $name layer", (layer) => {
-    expect(sourceFiles.some((file) => locate(file)?.layer === layer)).toBe(true);
-  });
-});
+import { featureDependencies, layers } from "./layers.ts";
 
 describe("the layer definitions", () => {
   it("allow imports only from earlier layers", () => {

@@ -21,7 +21,11 @@ export function findImports(path: string, text: string): readonly Import[] {
   return [];
 }
 
+const cache = new Map<string, { readonly text: string; readonly imports: readonly Import[] }>();
+
 function findInCode(path: string, text: string): readonly Import[] {
+  const cached = cache.get(path);
+  if (cached?.text === text) return cached.imports;
   const { program, comments } = parse(path, text);
   const imports: Import[] = [];
   const add = (node: SyntaxNode, source: SyntaxNode | null, isGlob = false) =>
@@ -52,6 +56,7 @@ function findInCode(path: string, text: string): readonly Import[] {
     const reference = /^\/\s*<reference\s+(?:path|types)="([^"]+)"/.exec(comment)?.[1];
     if (reference) imports.push({ line: lineAt(text, start), specifier: reference, isGlob: false });
   }
+  cache.set(path, { text, imports });
   return imports;
 }
 

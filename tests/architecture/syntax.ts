@@ -17,12 +17,12 @@ export interface Syntax {
   readonly comments: readonly Comment[];
 }
 
-const cache = new Map<string, { readonly text: string; readonly syntax: Syntax }>();
+/** Only the last tree is cached. Those of all files would slow garbage collection for every later test. */
+let last: { readonly path: string; readonly text: string; readonly syntax: Syntax } | null = null;
 
 /** Throws on a syntax error, so that an unparsable file can't pass a rule. */
 export function parse(path: string, text: string): Syntax {
-  const cached = cache.get(path);
-  if (cached?.text === text) return cached.syntax;
+  if (last?.path === path && last.text === text) return last.syntax;
   const result = parseSync(path, text, { sourceType: "module" });
   const error = result.errors[0];
   if (error !== undefined) throw new Error(`Failed to parse ${path}: ${error.message}`);
@@ -30,7 +30,7 @@ export function parse(path: string, text: string): Syntax {
   if (!isNode(program)) throw new Error(`Failed to parse ${path}: the parser returned no program.`);
   const comments = result.comments.map(({ value, start }) => ({ text: value, start }));
   const syntax = { program, comments };
-  cache.set(path, { text, syntax });
+  last = { path, text, syntax };
   return syntax;
 }
 
@@ -45,7 +45,9 @@ export function walk(
   parent: SyntaxNode | null = null,
 ): void {
   visit(node, parent);
-  for (const value of Object.values(node)) {
+  for (const field in node) {
+    const value = node[field];
+    if (typeof value !== "object") continue;
     for (const child of Array.isArray(value) ? value : [value]) if (isNode(child)) walk(child, visit, node);
   }
 }

@@ -85,9 +85,9 @@ describe("the type checker", () => {
 
   it("includes every file", async () => {
     const listFiles = async (project: string) => {
-      const { output } = await runNode(resolveBin("typescript", "tsc"), ["-p", project, "--listFilesOnly"], {
-        capture: true,
-      });
+      // An incremental run would take 20 s to compute its cache.
+      const args = ["-p", project, "--listFilesOnly", "--incremental", "false", "--tsBuildInfoFile", "null"];
+      const { output } = await runNode(resolveBin("typescript", "tsc"), args, { capture: true });
       return new Set(output.split("\n").map((line) => line.trim().replace(root, "")));
     };
     const all = await listFiles("tsconfig.json");
