@@ -14,6 +14,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
+import { bySize } from "../support/sample-size.ts";
 
 /**
  * Every service is one server with exponential service times, so fixed-rate designs have exact solutions (Jackson
@@ -97,15 +98,17 @@ describe("loads and means of extreme designs", () => {
     expectRatio(journey?.latencyMs.mean, (1e6 / 2000) * 1000, 4);
   });
 
-  test("add up along a chain of 4,999 services", () => {
-    const report = analyze(chain(4999, { service }));
-    expectJackson(report, 10, new Array<number>(4999).fill(1));
+  test("add up along a long chain of services", () => {
+    const count = bySize({ small: 1000, full: 4999 });
+    const report = analyze(chain(count, { service }));
+    expectJackson(report, 10, new Array<number>(count).fill(1));
     expect(report.omitted).toBeUndefined();
   });
 
-  test("split evenly over 130 routes whose cut sets are equally probable", () => {
-    const report = analyze(gateway(130));
-    expectRatio(report.nodes.at(-1)?.arrivalsPerSecond, 1000 / 130);
+  test("split evenly over routes whose cut sets are equally probable", () => {
+    const routes = bySize({ small: 40, full: 130 });
+    const report = analyze(gateway(routes));
+    expectRatio(report.nodes.at(-1)?.arrivalsPerSecond, 1000 / routes);
     expect(report.omitted).toBeUndefined();
   });
 });

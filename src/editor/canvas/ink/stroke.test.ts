@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Position } from "#src/core/design/document.ts";
+import { bySize } from "#tests/support/sample-size.ts";
 import { simplifyStroke, toStoredStroke } from "./stroke.ts";
 
 const positionArbitrary = fc.record({ x: fc.integer({ min: -500, max: 500 }), y: fc.integer({ min: -500, max: 500 }) });
@@ -34,7 +35,7 @@ test("a simplified stroke stays within the tolerance of every input point", () =
 test("simplifyStroke reduces a straight line to 2 points and any stroke to at most 400", () => {
   const straight = Array.from({ length: 50 }, (_, x) => ({ x, y: 2 * x }));
   expect(simplifyStroke(straight, 0.5)).toEqual([straight[0], straight[49]]);
-  const scribble = Array.from({ length: 20_000 }, (_, x) => ({ x, y: 90 * (x % 2) }));
+  const scribble = Array.from({ length: bySize({ small: 600, full: 20_000 }) }, (_, x) => ({ x, y: 90 * (x % 2) }));
   expect(simplifyStroke(scribble, 0.5).length).toBeLessThanOrEqual(400);
 });
 
