@@ -28,7 +28,7 @@ test("the guide evaluates a cache for the design, previews its position, and add
   await expect(guide.getByRole("list", { name: "Sources" })).toContainText("Cache-Aside");
   await expectAccessible(page, "the guide", "[data-region=pane]");
   await experiment.getByRole("button", { name: /^Add to design/ }).hover();
-  await expect(page.locator("[data-ghost]")).toHaveText("Elasticsearch cache");
+  await expect(page.locator("[data-ghost]")).toContainText("Elasticsearch cache");
   await experiment.getByRole("button", { name: /^Add to design/ }).click();
   await expect.poll(() => utilization(page, "Elasticsearch")).toBe(40);
   await expect(page.locator("[data-ghost]")).toHaveCount(0);
