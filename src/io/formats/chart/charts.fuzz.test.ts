@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { bySize } from "#tests/support/sample-size.ts";
 import { buildImport } from "../../import/build-import.ts";
 import { detectFormat } from "../../import/detect-format.ts";
 import type { GraphReader, GraphResult } from "../../import/graph-reader.ts";
@@ -76,7 +77,7 @@ describe.each(languages)("$header", ({ header, reader, statements }) => {
         const built = buildImport({ graph: result.value, formats: [], files: [{ path: "main", text }] }, {});
         return built.ok;
       }),
-      { seed: 20_261_222, numRuns: 150 },
+      { seed: 20_261_222, numRuns: bySize({ small: 50, full: 150 }) },
     );
   });
 
