@@ -2,6 +2,7 @@ import { createScanner, getLocation, type Node, type ParseError, parseTree, visi
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Problem } from "../document.ts";
 import { limits } from "../limits.ts";
+import { describeNumberSeparator } from "./describe-number-separator.ts";
 import { repairJson } from "./repair-json.ts";
 import { formatPath, type Path, quote, toProblem, type ValidationError } from "./validation-error.ts";
 
@@ -182,8 +183,9 @@ function syntaxProblems({ text, positionAt }: Source, errors: readonly ParseErro
   for (const [index, { error, offset, length }] of errors.entries()) {
     if (problems.length >= limits.problems) break;
     const description = describeSyntaxError(text, error, offset, length);
-    const path = formatPath(getLocation(text, offset).path.filter((step) => step !== ""));
-    problems.push({ code: "syntax", path, ...description.details, ...positionAt(offset) });
+    const { start = offset } = description;
+    const path = formatPath(getLocation(text, start).path.filter((step) => step !== ""));
+    problems.push({ code: "syntax", path, ...description.details, ...positionAt(start) });
     if (!description.isRecoverable || errors[index + 1]?.offset === offset) break;
   }
   return problems;
@@ -194,7 +196,13 @@ function describeSyntaxError(
   error: number,
   offset: number,
   length: number,
-): { readonly details: { readonly message: string; readonly expected: string }; readonly isRecoverable: boolean } {
+): {
+  readonly details: Pick<Problem, "message" | "expected">;
+  readonly isRecoverable: boolean;
+  readonly start?: number;
+} {
+  const separator = describeNumberSeparator(text, offset);
+  if (separator !== null) return { ...separator, isRecoverable: false };
   const found = offset >= text.length ? "end of input" : quote(text.slice(offset, offset + Math.max(1, length)));
   const closes = text[offset] === "}" || text[offset] === "]";
   const afterComma = text

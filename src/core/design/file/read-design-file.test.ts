@@ -62,6 +62,19 @@ describe("[FILE2] reports each error's position, cause, and expected value", () 
       file('"requirements": { "peakFactor": 03 }'),
       `2:36 $.requirements.peakFactor syntax | Unexpected "3". | a comma between entries`,
     ],
+    ...[
+      ["100,000", "a thousands separator", "100000"],
+      ["-1,234,567.5", "a thousands separator", "-1234567.5"],
+      ["1.000.000", "a thousands separator", "1000000"],
+      ["100 000", "a thousands separator", "100000"],
+      ["1'500", "a thousands separator", "1500"],
+      ["1,234", "a thousands separator", "1234, or 1.234 if it's a decimal comma"],
+      ["0,5", "a decimal comma", "0.5"],
+    ].map(([number, cause, expected]): readonly [string, string, string] => [
+      `the number ${number}`,
+      file(`"requirements": { "peakFactor": ${number} }`),
+      `2:35 $.requirements.peakFactor syntax | The number ${number} has ${cause}, which JSON doesn't allow. | ${expected}`,
+    ]),
     ["trailing text", `${file()}\n{}`, `3:1 $ syntax | Unexpected "{". | end of input`],
     [
       "an unterminated string",
