@@ -1,19 +1,24 @@
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { chromium } from "playwright";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { extractText } from "unpdf";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { stringify } from "yaml";
 import manifest from "../../package.json" with { type: "json" };
 import { resolveBin, root } from "../../scripts/lib/processes.mjs";
 import { readCodeBlocks } from "../docs/pages.ts";
 import { provideBrowser } from "../support/browser.mjs";
 import { findFreePort } from "../support/free-port.mjs";
+import { isFullSize } from "../support/sample-size.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-package-"));
-const command = join(folder, "node_modules/.bin/plimsoll");
+const bin = "node_modules/.bin/plimsoll";
+const command = join(folder, bin);
 /** Removes the variables that npm and Vitest set, to match a user's terminal. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(?:npm_(?!config_(?:registry|cache))|NODE_|VITEST)/.test(name)),
@@ -23,117 +28,13 @@ const run = (program: string, args: readonly string[], cwd = folder) =>
 const plimsoll = (line: string) => run(command, line.split(" "));
 const read = (name: string) => readFileSync(join(folder, name), "latin1");
 
-let packed: { filename: string; size: number; files: { path: string }[] };
-
-beforeAll(() => {
-  const packing = run(
-    "npm",
-    ["pack", "--json", "--silent", "--ignore-scripts=false", "--pack-destination", folder],
-    root,
-  );
-  expect(packing.status, packing.stderr).toBe(0);
-  [packed] = JSON.parse(packing.stdout);
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  const installing = run("npm", ["install", "--offline", "--omit=optional", "--no-audit", `./${packed.filename}`]);
-  expect(installing.status, installing.stderr).toBe(0);
-  writeFileSync(join(folder, "a.line.txt"), "web 100/s -> api x2 -> pg");
-  plimsoll("convert a.line.txt a.json");
-}, 600_000);
-
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("the package is small, has no dependencies, and includes third-party licenses", () => {
-  expect(packed.size).toBeLessThan(5 * 2 ** 20);
-  expect(
-    packed.files
-      .map(({ path }) => path)
-      .filter((path) => !/^(?:dist|docs)\//.test(path))
-      .sort(),
-  ).toEqual(["LICENSE", "README.md", "package.json", manifest.bin.plimsoll]);
-  expect(manifest).not.toHaveProperty("dependencies");
-  const licenses = ["node", "editor"]
-    .map((name) => read(`node_modules/plimsoll/dist/${name}/third-party-licences.md`))
-    .join();
-  for (const name of [
-    "commander",
-    "inter-ui",
-    "dejavu-fonts-ttf",
-    "assemblyscript",
-    "@iconify-json/logos",
-    "simple-icons",
-  ])
-    expect(licenses).toContain(`## ${name} `);
-});
-
-test("the installed CLI checks designs, and needs the optional packages only for PDF and PNG", () => {
-  expect(plimsoll("analyze a.json a.line.txt --check").status).toBe(0);
-  expect(plimsoll("analyze a.json --check --load 1000").status).toBe(1);
-  expect(plimsoll("analyze none.json a.json")).toMatchObject({
-    status: 2,
-    stdout: expect.stringContaining("Max throughput"),
-  });
-  for (const line of ["report a.json --out r.md", "report a.json --out r.html", "render a.json --out d.svg"]) {
-    expect(plimsoll(line).status, line).toBe(0);
-    expect(read(line.split(" ").at(-1) ?? "")).toContain("PostgreSQL");
-  }
-  const [pdf, png] = ["report a.json --out r.pdf", "render a.json --out d.png"];
-  expect(plimsoll(pdf)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @myriaddreamin/") });
-  expect(plimsoll(png)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @resvg/") });
-  for (const name of Object.keys(manifest.optionalDependencies)) {
-    const linkPath = join(folder, "node_modules", name);
-    mkdirSync(dirname(linkPath), { recursive: true });
-    symlinkSync(join(root, "node_modules", name), linkPath);
-  }
-  expect([plimsoll(pdf).status, plimsoll(png).status]).toEqual([0, 0]);
-  expect([read("r.pdf").slice(1, 4), read("d.png").slice(1, 4)]).toEqual(["PDF", "PNG"]);
-});
-
-test("the installed library can be imported and has types", () => {
-  const program = `import { analyze, readDesign } from "plimsoll";\nconst design = readDesign(${JSON.stringify(read("a.json"))});\n`;
-  writeFileSync(join(folder, "use.js"), `${program}console.log(JSON.stringify(analyze(design)));`);
-  expect(JSON.parse(run(process.execPath, ["use.js"]).stdout)).toEqual(
-    JSON.parse(plimsoll("analyze a.json --json").stdout),
-  );
-  writeFileSync(join(folder, "use.ts"), `${program}analyze(design, { load: "2" });`);
-  const checked = run(process.execPath, [
-    resolveBin("typescript", "tsc"),
-    "--noEmit",
-    "--module",
-    "nodenext",
-    "use.ts",
-  ]);
-  expect(checked.stdout.trim()).toMatch(/^use\.ts\(3,\d+\).*'string' is not assignable to type 'number'\.$/);
-});
-
-test("the commands and code examples in the docs run", () => {
-  writeFileSync(join(folder, "shop.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json").at(-1) ?? "");
-  writeFileSync(join(folder, "before.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json")[0] ?? "");
-  const lines = ["command-line", "exports"].flatMap((page) =>
-    readCodeBlocks(`docs/${page}.md`, "sh").flatMap((example) => example.split("\n")),
-  );
-  expect(lines.length).toBeGreaterThan(4);
-  for (const line of lines) expect(plimsoll(line.replace(/^plimsoll | +#.*/g, "")).status, line).toBe(0);
-  writeFileSync(join(folder, "example.js"), readCodeBlocks("docs/library.md", "js").join("\n"));
-  expect(run(process.execPath, ["example.js"]).stdout).toMatch(/^2 \d.*\n4 \d/);
-  expect(JSON.parse(plimsoll("schema").stdout)).toHaveProperty("properties.nodes");
-});
-
-test("the MCP server responds over standard input and output", async () => {
-  const client = new Client({ name: "test", version: "1" });
-  onTestFinished(() => client.close());
-  await client.connect(new StdioClientTransport({ command, args: ["mcp"], cwd: folder }));
-  const { content } = await client.callTool({
-    name: "save_design",
-    arguments: { design: "web 9/s -> api", file: "new.plimsoll.json" },
-  });
-  expect(content).toMatchObject([{ text: expect.stringContaining("Max throughput") }, { mimeType: "image/png" }]);
-  expect(read("new.plimsoll.json")).toContain('"service"');
-});
-
-test("npx plimsoll serves a working editor that makes no external requests, and stops with npx", async () => {
+/** Runs `npx plimsoll`, and checks that the editor works, makes no external requests, and stops with npx. */
+async function checkEditor(cwd: string): Promise<void> {
   const port = String(await findFreePort());
   const url = `http://localhost:${port}/`;
-  const npx = spawn("npx", ["--offline", "plimsoll"], { cwd: folder, env: { ...env, PORT: port }, stdio: "ignore" });
+  const npx = spawn("npx", ["--offline", "plimsoll"], { cwd, env: { ...env, PORT: port }, stdio: "ignore" });
   onTestFinished(() => void npx.kill());
   const isServed = () =>
     fetch(url).then(
@@ -156,4 +57,150 @@ test("npx plimsoll serves a working editor that makes no external requests, and 
   expect(errors).toEqual([]);
   npx.kill();
   await expect.poll(isServed, { timeout: 20_000 }).toBe(false);
+}
+
+/** Imports a Compose file with the installed command, and reads the PDF report of the result. */
+async function checkComposeToPdf(cwd: string): Promise<void> {
+  const services = {
+    storefront: { image: "node:22", ports: ["80:3000"], depends_on: ["orders"], deploy: { replicas: 3 } },
+    orders: { image: "postgres:16" },
+  };
+  writeFileSync(join(cwd, "compose.yaml"), stringify({ services }));
+  for (const line of ["convert compose.yaml compose.json --rate 120", "report compose.json --out compose.pdf"]) {
+    const { status, stderr } = run(join(cwd, bin), line.split(" "), cwd);
+    expect(status, stderr).toBe(0);
+  }
+  expect(JSON.parse(readFileSync(join(cwd, "compose.json"), "utf8"))).toMatchObject({
+    nodes: expect.arrayContaining([
+      expect.objectContaining({ id: "storefront", settings: expect.objectContaining({ instances: 3 }) }),
+    ]),
+    edges: expect.arrayContaining([expect.objectContaining({ source: "storefront", target: "orders" })]),
+  });
+  const { text } = await extractText(new Uint8Array(readFileSync(join(cwd, "compose.pdf"))), { mergePages: true });
+  for (const expected of [/storefront/, /orders/, /120\sreq\/s/]) expect(text).toMatch(expected);
+}
+
+describe("installed from a tarball", () => {
+  let packed: { filename: string; size: number; files: { path: string }[] };
+
+  beforeAll(() => {
+    const packing = run(
+      "npm",
+      ["pack", "--json", "--silent", "--ignore-scripts=false", "--pack-destination", folder],
+      root,
+    );
+    expect(packing.status, packing.stderr).toBe(0);
+    [packed] = JSON.parse(packing.stdout);
+    writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+    const installing = run("npm", ["install", "--offline", "--omit=optional", "--no-audit", `./${packed.filename}`]);
+    expect(installing.status, installing.stderr).toBe(0);
+    writeFileSync(join(folder, "a.line.txt"), "web 100/s -> api x2 -> pg");
+    plimsoll("convert a.line.txt a.json");
+  }, 600_000);
+
+  test("the package is small, has no dependencies, and includes third-party licenses", () => {
+    expect(packed.size).toBeLessThan(5 * 2 ** 20);
+    expect(
+      packed.files
+        .map(({ path }) => path)
+        .filter((path) => !/^(?:dist|docs)\//.test(path))
+        .sort(),
+    ).toEqual(["LICENSE", "README.md", "package.json", manifest.bin.plimsoll]);
+    expect(manifest).not.toHaveProperty("dependencies");
+    const licenses = ["node", "editor"]
+      .map((name) => read(`node_modules/plimsoll/dist/${name}/third-party-licences.md`))
+      .join();
+    for (const name of [
+      "commander",
+      "inter-ui",
+      "dejavu-fonts-ttf",
+      "assemblyscript",
+      "@iconify-json/logos",
+      "simple-icons",
+    ])
+      expect(licenses).toContain(`## ${name} `);
+  });
+
+  test("the installed CLI checks designs, imports Compose, and needs the optional packages only for PDF and PNG", async () => {
+    expect(plimsoll("analyze a.json a.line.txt --check").status).toBe(0);
+    expect(plimsoll("analyze a.json --check --load 1000").status).toBe(1);
+    expect(plimsoll("analyze none.json a.json")).toMatchObject({
+      status: 2,
+      stdout: expect.stringContaining("Max throughput"),
+    });
+    for (const line of ["report a.json --out r.md", "report a.json --out r.html", "render a.json --out d.svg"]) {
+      expect(plimsoll(line).status, line).toBe(0);
+      expect(read(line.split(" ").at(-1) ?? "")).toContain("PostgreSQL");
+    }
+    const [pdf, png] = ["report a.json --out r.pdf", "render a.json --out d.png"];
+    expect(plimsoll(pdf)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @myriaddreamin/") });
+    expect(plimsoll(png)).toMatchObject({ status: 2, stderr: expect.stringContaining("npm install @resvg/") });
+    for (const name of Object.keys(manifest.optionalDependencies)) {
+      const linkPath = join(folder, "node_modules", name);
+      mkdirSync(dirname(linkPath), { recursive: true });
+      symlinkSync(join(root, "node_modules", name), linkPath);
+    }
+    expect([plimsoll(png).status, read("d.png").slice(1, 4)]).toEqual([0, "PNG"]);
+    await checkComposeToPdf(folder);
+  });
+
+  test("the installed library can be imported and has types", () => {
+    const program = `import { analyze, readDesign } from "plimsoll";\nconst design = readDesign(${JSON.stringify(read("a.json"))});\n`;
+    writeFileSync(join(folder, "use.js"), `${program}console.log(JSON.stringify(analyze(design)));`);
+    expect(JSON.parse(run(process.execPath, ["use.js"]).stdout)).toEqual(
+      JSON.parse(plimsoll("analyze a.json --json").stdout),
+    );
+    writeFileSync(join(folder, "use.ts"), `${program}analyze(design, { load: "2" });`);
+    const checked = run(process.execPath, [
+      resolveBin("typescript", "tsc"),
+      "--noEmit",
+      "--module",
+      "nodenext",
+      "use.ts",
+    ]);
+    expect(checked.stdout.trim()).toMatch(/^use\.ts\(3,\d+\).*'string' is not assignable to type 'number'\.$/);
+  });
+
+  test("the commands and code examples in the docs run", () => {
+    writeFileSync(join(folder, "shop.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json").at(-1) ?? "");
+    writeFileSync(join(folder, "before.plimsoll.json"), readCodeBlocks("docs/design-file.md", "json")[0] ?? "");
+    const lines = ["command-line", "exports"].flatMap((page) =>
+      readCodeBlocks(`docs/${page}.md`, "sh").flatMap((example) => example.split("\n")),
+    );
+    expect(lines.length).toBeGreaterThan(4);
+    for (const line of lines) expect(plimsoll(line.replace(/^plimsoll | +#.*/g, "")).status, line).toBe(0);
+    writeFileSync(join(folder, "example.js"), readCodeBlocks("docs/library.md", "js").join("\n"));
+    expect(run(process.execPath, ["example.js"]).stdout).toMatch(/^2 \d.*\n4 \d/);
+    expect(JSON.parse(plimsoll("schema").stdout)).toHaveProperty("properties.nodes");
+  });
+
+  test("the MCP server responds over standard input and output", async () => {
+    const client = new Client({ name: "test", version: "1" });
+    onTestFinished(() => client.close());
+    await client.connect(new StdioClientTransport({ command, args: ["mcp"], cwd: folder }));
+    const { content } = await client.callTool({
+      name: "save_design",
+      arguments: { design: "web 9/s -> api", file: "new.plimsoll.json" },
+    });
+    expect(content).toMatchObject([{ text: expect.stringContaining("Max throughput") }, { mimeType: "image/png" }]);
+    expect(read("new.plimsoll.json")).toContain('"service"');
+  });
+
+  test("npx plimsoll serves a working editor that makes no external requests, and stops with npx", () =>
+    checkEditor(folder));
 });
+
+// npm installs every development dependency to build the clone, so this needs the registry and takes minutes.
+if (isFullSize) {
+  test("installed from a Git URL, the last commit serves the editor, imports Compose, and writes a PDF", async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "plimsoll-git-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+    writeFileSync(join(cwd, "package.json"), "{}");
+    const commit = run("git", ["rev-parse", "HEAD"], root).stdout.trim();
+    const url = `git+${pathToFileURL(resolve(root))}#${commit}`;
+    const installing = run("npm", ["install", "--prefer-offline", "--no-audit", "--ignore-scripts=false", url], cwd);
+    expect(installing.status, installing.stderr).toBe(0);
+    await checkComposeToPdf(cwd);
+    await checkEditor(cwd);
+  });
+}
