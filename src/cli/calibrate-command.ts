@@ -5,6 +5,7 @@ import { DesignError } from "#src/api/design-error.ts";
 import type { CalibrateOptions } from "#src/api/types.ts";
 import { isMatch } from "#src/core/calibration/format-comparison.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { maxLoadTestBytes } from "#src/io/load-tests/detect-load-test.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { readBytes, withDesign } from "./read-design.ts";
@@ -21,7 +22,7 @@ export interface CalibrateCommandOptions extends Omit<CalibrateOptions, "results
 
 function readResults(files: readonly string[]): readonly NamedRun[] {
   try {
-    return files.flatMap((file) => readRuns(file, readBytes(file)));
+    return files.flatMap((file) => readRuns(file, readBytes(file, maxLoadTestBytes)));
   } catch (error) {
     throw error instanceof DesignError ? new InvalidInputError(error.message.split("\n")) : error;
   }

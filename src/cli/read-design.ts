@@ -1,23 +1,38 @@
-import { readFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DesignError } from "#src/api/design-error.ts";
 import { openWithOptions } from "#src/api/open-with-options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
+import { checkFileSize, maxFileBytes } from "#src/io/import/check-file-size.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
 import { formatErrorLine, formatWarningLine, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
-import { printToStderr, readStandardInput, STDIO_PATH } from "./standard-streams.ts";
+import { printToStderr, readStream, STDIO_PATH } from "./standard-streams.ts";
 
-/** Reads a file, or standard input for `-`. Throws `InvalidInputError` if the read fails. */
-export function readBytes(file: string): Uint8Array {
+/** Reads a file, or standard input for `-`. Throws `InvalidInputError` if it's too large or the read fails. */
+export function readBytes(file: string, maxBytes = maxFileBytes): Uint8Array {
+  const checkSize = (bytes: number): void => {
+    const problem = checkFileSize(bytes, maxBytes);
+    if (problem !== null) throw new InvalidInputError([formatErrorLine(file, problem)]);
+  };
+  let fd = 0;
   try {
-    return file === STDIO_PATH ? readStandardInput() : readFileSync(file);
+    if (file !== STDIO_PATH) fd = openSync(file, "r");
+    checkSize(fstatSync(fd).size);
+    // A pipe has no size until it's read.
+    const bytes = readStream(fd, maxBytes);
+    checkSize(bytes.length);
+    return bytes;
   } catch (error) {
+    if (error instanceof InvalidInputError) throw error;
     const reason = error instanceof Error && "code" in error ? String(error.code) : String(error);
     throw new InvalidInputError([`${file}: $: can't read the file (${reason}); expected an existing, readable file`]);
+  } finally {
+    if (fd !== 0) closeSync(fd);
   }
 }
 
@@ -30,7 +45,7 @@ const maxSummaryRows = 5;
  */
 export function readDesign(file: string, flags: ImportFlags = {}, name?: string): Design {
   const { with: others = [], profile: profiles = [], update } = flags;
-  const found = findInputFiles([file, ...others], readBytes);
+  const found = findInputFiles([file, ...others], (path) => readBytes(path));
   if (found.notice !== null) printToStderr(`${file}: ${found.notice}`);
   const [first] = found.files;
   const isNamed = first !== undefined && first.isFromFolder !== true;
@@ -43,7 +58,9 @@ export function readDesign(file: string, flags: ImportFlags = {}, name?: string)
   const opened = openWithOptions({ ...found, files }, { ...flags, profiles }, current);
   if (!opened.ok) {
     const { file: path, problems } = opened.problem;
-    throw new InvalidInputError(problems.map((problem) => formatErrorLine(displayPath(path), problem)));
+    const notice = describeErrorLimit(problems.length);
+    const lines = problems.map((problem) => formatErrorLine(displayPath(path), problem));
+    throw new InvalidInputError(notice === null ? lines : [...lines, `${displayPath(path)}: ${notice}`]);
   }
   const { design, notes, imported } = opened.value;
   if (imported !== undefined) {

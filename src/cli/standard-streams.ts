@@ -7,29 +7,35 @@ export const STDIO_PATH = "-";
 const CHUNK = 65_536;
 const PAUSE_MS = 10;
 
-export function readStandardInput(): Uint8Array {
+/** Reads to the end, or stops as soon as it has more than `maxBytes`, because a pipe or a device may never end. */
+export function readStream(fd: number, maxBytes: number): Uint8Array {
   const chunks: Uint8Array[] = [];
+  const buffer = new Uint8Array(CHUNK);
   const pause = new Int32Array(new SharedArrayBuffer(4));
-  for (;;) {
-    const chunk = new Uint8Array(CHUNK);
+  for (let total = 0; total <= maxBytes; ) {
     try {
-      const length = readSync(0, chunk);
-      if (length === 0) return Buffer.concat(chunks);
-      chunks.push(chunk.subarray(0, length));
+      const length = readSync(fd, buffer);
+      if (length === 0) break;
+      chunks.push(buffer.slice(0, length));
+      total += length;
     } catch (error) {
       const code = error instanceof Error && "code" in error ? error.code : "";
       // On Windows, reading at the end of a pipe throws an EOF error.
-      if (code === "EOF") return Buffer.concat(chunks);
+      if (code === "EOF") break;
       // EAGAIN means that the stream is non-blocking and has no data yet, so wait and retry.
       if (code !== "EAGAIN") throw error;
       Atomics.wait(pause, 0, 0, PAUSE_MS);
     }
   }
+  return Buffer.concat(chunks);
 }
+
+/** Control characters except tabs and line ends, and the Unicode controls that reorder the text after them. */
+const controlChars = /(?!\r?\n|\t)[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
 /** Escapes control characters as `\uXXXX` so that names in a file can't inject terminal escape sequences. */
 export function escapeControlChars(text: string): string {
-  return text.replace(/(?![\n\t])\p{Cc}/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return text.replace(controlChars, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 export function print(text: string): void {
@@ -46,9 +52,12 @@ export function printToStderr(text: string): void {
   process.stderr.write(`${escapeControlChars(text)}\n`);
 }
 
-/** Writes file content to standard output. On a terminal, escapes control characters and rejects binary content. */
+/** Prepares file content for a terminal: escapes control characters, and rejects binary content. */
+export function toTerminalText(file: string, content: string | Uint8Array): string {
+  if (typeof content === "string") return escapeControlChars(content);
+  throw new InvalidInputError([`${file}: $: can't write binary output to a terminal; expected a file or a pipe`]);
+}
+
 export function writeStandardOutput(content: string | Uint8Array): void {
-  if (!process.stdout.isTTY) process.stdout.write(content);
-  else if (typeof content === "string") process.stdout.write(escapeControlChars(content));
-  else throw new InvalidInputError(["-: $: can't write binary output to a terminal; expected a file or a pipe"]);
+  process.stdout.write(process.stdout.isTTY ? toTerminalText(STDIO_PATH, content) : content);
 }

@@ -18,8 +18,9 @@ import {
   writeSync,
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { isatty } from "node:tty";
 import { InvalidInputError } from "./cli-errors.ts";
-import { STDIO_PATH, writeStandardOutput } from "./standard-streams.ts";
+import { STDIO_PATH, toTerminalText, writeStandardOutput } from "./standard-streams.ts";
 
 /**
  * Writes a file atomically, or to standard output for `-`. Overwriting requires `force` and preserves the file's
@@ -37,9 +38,9 @@ export function writeOutput(file: string, content: string | Uint8Array, force: b
     else if (old === undefined) writeNew(file, content);
     else if (old.isFile() && !force) throw Object.assign(new Error(), { code: "EEXIST" });
     else if (old.isFile()) replace(realpathSync(file), old, Buffer.from(content));
-    // Write directly to a device or a pipe, which has no data to lose. Writing to a directory throws.
-    else writeFileSync(file, content);
+    else writeToDevice(file, content);
   } catch (error) {
+    if (error instanceof InvalidInputError) throw error;
     throw new InvalidInputError([`${file}: $: ${describeWriteError(error)}`]);
   }
 }
@@ -51,6 +52,16 @@ export function assertNoneExist(files: readonly string[], force: boolean): void 
     throw new InvalidInputError([
       `${existing}: $: ${describeWriteError(Object.assign(new Error(), { code: "EEXIST" }))}`,
     ]);
+}
+
+/** Writes directly to a device or a pipe, which has no data to lose. Writing to a directory throws. */
+function writeToDevice(file: string, content: string | Uint8Array): void {
+  const fd = openSync(file, "w");
+  try {
+    writeFileSync(fd, isatty(fd) ? toTerminalText(file, content) : content);
+  } finally {
+    closeSync(fd);
+  }
 }
 
 function isLink(file: string): boolean {

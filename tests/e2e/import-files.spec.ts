@@ -57,6 +57,19 @@ test("a dropped file reports errors or import notes", { tag: "@quick" }, async (
     await expect(page.getByRole("link", { name: /^Open / })).toHaveCount(0);
   });
 
+  await test.step("a file over the size limit is rejected", async () => {
+    await page.evaluate(() => {
+      const huge = new File(new Array<Blob>(60).fill(new Blob([new Uint8Array(1_000_000)])), "huge.json");
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(huge);
+      document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    });
+    const dialog = page.getByRole("dialog", { name: `Can't import "huge.json"` });
+    await expect(dialog).toContainText("The file is too large.");
+    await expect(dialog).toContainText("Expected a file of at most 50 MB.");
+    await dialog.getByRole("button", { name: "Close" }).first().click();
+  });
+
   await test.step("a design in Markdown opens with notes on what was corrected", async () => {
     await expect(page.getByRole("button", { name: "Import file…" })).toBeVisible();
     const markdown = `Here is your design:\n\`\`\`json\n${file.replace('"kind":"service"', '"kind":"API", // ours\n"name":"Menu"')}\n\`\`\``;

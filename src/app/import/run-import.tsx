@@ -8,6 +8,7 @@ import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/image-drop.t
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
 import { isBackup } from "#src/features/backup/model/read-backup.ts";
+import { checkFileSize } from "#src/io/import/check-file-size.ts";
 import { detectInterviewFormat, scannedBytes } from "#src/io/interview-format.ts";
 import { currentSession } from "../services.ts";
 import workerUrl from "../workers/import.worker.ts?worker&url";
@@ -122,7 +123,8 @@ async function importArchive(file: File, host: ImportHost): Promise<boolean> {
     file.size <= 2 * scannedBytes ? file : new Blob([file.slice(0, scannedBytes), file.slice(-scannedBytes)]);
   if (detectInterviewFormat(await bytesOf(ends)) === null) return false;
   const { importInterviewFile } = await import("../interview/import-interview.ts");
-  const problems = await importInterviewFile(await bytesOf(file));
+  const tooLarge = checkFileSize(file.size);
+  const problems = tooLarge === null ? await importInterviewFile(await bytesOf(file)) : [tooLarge];
   if (problems.length > 0) showDialog(host, `Can't import "${file.name}"`, <ProblemList problems={problems} />);
   return true;
 }

@@ -1,5 +1,7 @@
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
+import { checkFileSize } from "#src/io/import/check-file-size.ts";
+import { type InputFile, identifyFile } from "#src/io/import/identify-file.ts";
 import { baseName } from "#src/io/import/paths.ts";
 import type { ImportSource } from "#src/io/import/read-files.ts";
 import { readFilesOnDemand } from "#src/io/import/read-files-on-demand.ts";
@@ -13,6 +15,9 @@ type Handlers = {
 /** A design file opens without the code of the preview. */
 const loadPreview = () => import("./import-preview-tasks.ts");
 
+/** A load test result has a higher size limit, and its start is enough to recognize it. */
+const sampleBytes = 50_000;
+
 let lastSource: ImportSource | null = null;
 
 function currentSource(): ImportSource {
@@ -22,13 +27,20 @@ function currentSource(): ImportSource {
 
 const handlers: Handlers = {
   async read({ files, openDesign, ...options }) {
-    const inputs = await Promise.all(
-      files.map(async ({ file, ...input }) => ({ ...input, bytes: new Uint8Array(await file.arrayBuffer()) })),
-    );
+    const inputs: InputFile[] = [];
+    const outcomes: FileOutcome[] = [];
+    for (const { file, ...input } of files) {
+      const problem = checkFileSize(file.size);
+      const bytes = new Uint8Array(await (problem === null ? file : file.slice(0, sampleBytes)).arrayBuffer());
+      if (problem === null) inputs.push({ ...input, bytes });
+      else {
+        const { isLoadTest } = identifyFile({ ...input, bytes });
+        outcomes.push({ type: "error", path: input.path, problems: [problem], ...(isLoadTest && { isLoadTest }) });
+      }
+    }
     // A file that's chosen on its own has no folder, so only its name can match a reference to it.
     const readNearby = (path: string) =>
       inputs.find((input) => input.isFromFolder !== true && input.path === baseName(path))?.bytes;
-    const outcomes: FileOutcome[] = [];
     for (const outcome of await readFilesOnDemand(inputs, { ...options, readNearby })) {
       if (outcome.type === "graph") {
         lastSource = outcome.source;

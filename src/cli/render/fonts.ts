@@ -17,6 +17,8 @@ const loadBundledFonts = () =>
   ]);
 
 const maxListedChars = 10;
+/** Emoji and CJK font collections are much larger than other input. */
+const maxFontBytes = 500_000_000;
 
 /**
  * Returns the bundled fonts, the `--font` files, and any system fonts needed for the remaining characters. Warns about
@@ -34,10 +36,10 @@ export async function loadFontsFor(text: string, fontFiles: readonly string[] = 
   };
   for (const bundled of await loadBundledFonts())
     add("bundled font", brotliDecompressSync(Buffer.from(bundled.default, "base64")));
-  for (const file of fontFiles) add(file, Buffer.from(readBytes(file)));
+  for (const file of fontFiles) add(file, Buffer.from(readBytes(file, maxFontBytes)));
   for (const file of missing.length === 0 ? [] : listSystemFonts()) {
     if (missing.length > 0 && findSupportedCharsInFile(file, missing).length > 0)
-      add(file, Buffer.from(readBytes(file)));
+      add(file, Buffer.from(readBytes(file, maxFontBytes)));
   }
   if (missing.length > 0) {
     printToStderr(

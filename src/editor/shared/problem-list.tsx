@@ -1,8 +1,10 @@
 import type { ParseWarning, Problem } from "#src/core/design/document.ts";
+import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import styles from "./problem-list.module.css";
 
 /** Lists a file's errors or corrections, each with its location and, for an error, the expected value. */
 export function ProblemList({ problems }: { readonly problems: readonly (Problem | ParseWarning)[] }) {
+  const notice = describeErrorLimit(problems.filter((problem) => "code" in problem).length);
   return (
     <ul className={styles["problems"]}>
       {problems.map((problem) => (
@@ -10,6 +12,7 @@ export function ProblemList({ problems }: { readonly problems: readonly (Problem
           <ProblemText {...problem} />
         </li>
       ))}
+      {notice !== null && <li>{notice}</li>}
     </ul>
   );
 }

@@ -3,6 +3,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, type SketchNode } from "#src/core/inference/sketch.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
 import type { ParsedRate } from "../text-syntax/parsed-text.ts";
 import { planRates } from "../text-syntax/plan-rates.ts";
@@ -54,10 +55,10 @@ export function addTraffic(
   const client = connectClient(entries, existing, added, draft, rows);
   // Without any client, the traffic starts at the entry points themselves.
   const starts = senders.length > 0 ? senders.map(({ record }) => record) : entries;
-  const sources = (client !== null && !senders.some(({ record }) => record === client) ? [client] : starts).slice(
-    0,
-    limits.journeys / 10,
-  );
+  const all = client !== null && !senders.some(({ record }) => record === client) ? [client] : starts;
+  const sources = all.slice(0, limits.journeys / 10);
+  if (rates.length > 0 && sources.length < all.length)
+    rows.warnTruncated(`Only the first ${sources.length} of ${formatCount(all.length)} clients share the traffic.`);
   if (rates.length > 0 && sources.length === 0)
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
   const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));

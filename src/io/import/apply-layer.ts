@@ -5,7 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
 import { applyCallerSizes } from "./apply-sizes.ts";
 import { buildEdges } from "./build-edges.ts";
-import { type BuiltNode, buildNodes, type Layer } from "./build-nodes.ts";
+import { type BuiltNode, buildNodes, type Layer, warnIfShortened } from "./build-nodes.ts";
 import type { ImportChoices } from "./import-preview.ts";
 import { mergeEdges } from "./merge-edges.ts";
 import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
@@ -64,10 +64,11 @@ function createOwnerCheck({ graph, matches, mainFile }: Layer): IsOwn {
 }
 
 /** Only a first import adds notes, because a note has no identity to update it by. */
-function withNotes(design: Design, { graph: { notes = [] }, matches }: Layer): Design {
+function withNotes(design: Design, { graph: { notes = [] }, matches, rows }: Layer): Design {
   const annotations = new Map(design.annotations);
   const noted = { ...design, annotations };
-  for (const { text } of matches.size > 0 ? [] : notes.slice(0, maxNotes)) {
+  for (const { text } of matches.size > 0 ? [] : rows.limit(notes, maxNotes, "notes")) {
+    warnIfShortened(text, "textFieldLength", rows);
     const id = nextId(noted, "note");
     annotations.set(id, { id, type: "note", text: text.slice(0, limits.textFieldLength) });
   }

@@ -11,6 +11,7 @@ import { readGraph } from "../formats/traces/read-graph.ts";
 import { applyMeasurements } from "./apply-measurements.ts";
 import { buildImport } from "./build-import.ts";
 import type { ImportChoices } from "./import-preview.ts";
+import { ImportRows } from "./import-rows.ts";
 
 function importSpans(spans: readonly TestSpan[], choices: ImportChoices = {}): Design {
   const files = [{ path: "traces.json", text: JSON.stringify({ resourceSpans: toOtlp(spans) }) }] as const;
@@ -143,7 +144,12 @@ describe("applyMeasurements", () => {
   const single = (kind: string, settings: object = {}) =>
     designOf({ nodes: [client, ["x", kind, settings]], edges: [["client", "x", measuredEdge()]] });
   const apply = (design: Design, latencyMs: number, isMeasuredLoad = false, errorRate = 0) =>
-    applyMeasurements(design, new Map([["x", { latencyMs, variability: 1, errorRate }]]), isMeasuredLoad);
+    applyMeasurements(
+      design,
+      new Map([["x", { latencyMs, variability: 1, errorRate }]]),
+      isMeasuredLoad,
+      new ImportRows({}),
+    );
 
   it.each(["service", "relational-database", "cache", "external-api"])(
     "keeps the capacity and cost of a slow %s",
@@ -182,7 +188,7 @@ describe("applyMeasurements", () => {
         ["lb", "b", measuredEdge(0.2)],
       ],
     });
-    const { node } = analyze(applyMeasurements(design, new Map(), false));
+    const { node } = analyze(applyMeasurements(design, new Map(), false, new ImportRows({})));
     expectNear(node("a")?.arrivalsPerSecond, 60);
     expectNear(node("b")?.arrivalsPerSecond, 20);
   });

@@ -12,6 +12,7 @@ import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { ImportRows } from "./import-rows.ts";
 import type { Measured } from "./imported-graph.ts";
 
 const errorScenario = { id: "measured-errors", name: "Measured errors" };
@@ -29,8 +30,9 @@ export function applyMeasurements(
   design: Design,
   measured: ReadonlyMap<string, Measured>,
   isMeasuredLoad: boolean,
+  rows: ImportRows,
 ): Design {
-  const routed = withErrorScenario(withRoutingWeights(design), measured);
+  const routed = withErrorScenario(withRoutingWeights(design), measured, rows);
   const withTimes = (base: Design, timeOf: (id: string, measurement: Measured) => Timing): Design => {
     const nodes = [...routed.nodes].map(([id, node]) => {
       const measurement = measured.get(id);
@@ -185,12 +187,12 @@ function withRoutingWeights(design: Design): Design {
   return { ...design, edges };
 }
 
-function withErrorScenario(design: Design, measured: ReadonlyMap<string, Measured>): Design {
+function withErrorScenario(design: Design, measured: ReadonlyMap<string, Measured>, rows: ImportRows): Design {
   if (measured.size === 0) return design;
-  const effects: Scenario["effects"] = [...measured]
+  const all: Scenario["effects"] = [...measured]
     .filter(([id, { errorRate }]) => errorRate > 0 && design.nodes.has(id))
-    .map(([target, { errorRate }]) => ({ type: "errors" as const, target, amount: Math.min(1, errorRate) }))
-    .slice(0, limits.effectsPerScenario);
+    .map(([target, { errorRate }]) => ({ type: "errors" as const, target, amount: Math.min(1, errorRate) }));
+  const effects = rows.limit(all, limits.effectsPerScenario, "error rates");
   const scenarios = new Map(design.scenarios);
   if (effects.length === 0) scenarios.delete(errorScenario.id);
   else scenarios.set(errorScenario.id, { ...errorScenario, effects });

@@ -2,10 +2,11 @@ import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { EdgePlanner } from "../text-syntax/edge-planner.ts";
 import { GroupResolver } from "../text-syntax/group-resolver.ts";
-import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
+import { type BuiltNode, type Layer, toLabel, warnIfShortened } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import { type Link, orientConnections } from "./orient-connections.ts";
 import { parseOrigin } from "./provenance.ts";
@@ -38,11 +39,9 @@ export function buildEdges(
   // A map's iterator also yields the keys that are added later, including those of display-only connections.
   const addedIds = draft.edges.keys();
   for (const [index, link] of links.entries()) {
-    if (draft.edges.size >= limits.edges) {
-      rows.warn({ message: `Only the first ${limits.edges} connections were imported.` });
-      break;
-    }
+    if (planner.isTruncated) break;
     const { label, isDashed, isDisplayOnly, isMeasured, settings } = link.connection;
+    warnIfShortened(label, "labelLength", rows);
     const ids = planner.draw({
       ...endsOf(link),
       at: { from: index, to: index },
@@ -56,6 +55,7 @@ export function buildEdges(
       if (edge !== undefined && isMeasured === true) draft.edges.set(id, omit(edge, "guessed"));
     }
   }
+  if (planner.isTruncated) rows.warnTruncated(`Only the first ${formatCount(limits.edges)} connections were imported.`);
   planner.finish();
   return sources;
 }

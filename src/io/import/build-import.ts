@@ -79,7 +79,7 @@ export function buildImport(
   );
   if (graphs.some(isMeasuredGraph)) {
     const measured = chooseMeasurements(built, start, rows);
-    design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0);
+    design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0, rows);
   }
   const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
   const collapse = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));

@@ -1,6 +1,7 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { toSingleLine } from "../formats/export-outline.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
@@ -29,7 +30,9 @@ export interface Layer {
 export function buildNodes(layer: Layer): ReadonlyMap<string, BuiltNode> {
   const all = new Map(layer.graph.components.map((component) => [component.key, component]));
   const ids = assignIds([...all.values()], layer);
-  const ancestors = new Map([...all.values()].map((component) => [component, groupsAround(component, all)]));
+  const ancestors = new Map(
+    [...all.values()].map((component) => [component, groupsAround(component, all, layer.rows)]),
+  );
   const kept = new Set([...all.values()].filter((component) => isKept(component, ids.get(component.key) ?? "", layer)));
   const groupsOf = (list: Iterable<ImportedComponent>) =>
     new Set([...list].flatMap((component) => (component.isGroup === true ? [] : (ancestors.get(component) ?? []))));
@@ -80,10 +83,15 @@ function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: st
 function groupsAround(
   component: ImportedComponent,
   all: ReadonlyMap<string, ImportedComponent>,
+  rows: ImportRows,
 ): readonly ImportedComponent[] {
   const groups = new Set<ImportedComponent>();
   let next = component.parent === undefined ? undefined : all.get(component.parent);
-  while (next?.isGroup === true && next !== component && !groups.has(next) && groups.size < limits.depth / 2) {
+  while (next?.isGroup === true && next !== component && !groups.has(next)) {
+    if (groups.size === limits.depth / 2) {
+      rows.warnTruncated(`Groups that are nested more than ${groups.size} levels deep were flattened.`);
+      break;
+    }
     groups.add(next);
     next = next.parent === undefined ? undefined : all.get(next.parent);
   }
@@ -92,9 +100,21 @@ function groupsAround(
 
 export const toLabel = (text: string): string => toSingleLine(text.slice(0, limits.labelLength));
 
+export function warnIfShortened(
+  text: string | undefined,
+  limit: "labelLength" | "textFieldLength",
+  rows: ImportRows,
+): void {
+  const noun = limit === "labelLength" ? "Names and labels" : "Notes and descriptions";
+  if (text !== undefined && text.length > limits[limit])
+    rows.warnTruncated(`${noun} were shortened to ${formatCount(limits[limit])} characters.`);
+}
+
 function toNode(component: ImportedComponent, id: string, parent: string | undefined, layer: Layer): DesignNode {
   const { kind, product, isGuessed } = resolveKind(component);
   const { key, at, description, isGroup } = component;
+  warnIfShortened(component.name, "labelLength", layer.rows);
+  warnIfShortened(description, "textFieldLength", layer.rows);
   const node: DesignNode = {
     id,
     kind,

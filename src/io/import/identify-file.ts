@@ -11,6 +11,7 @@ import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { openText } from "../text-syntax/open-text.ts";
+import { checkFileSize, maxFileBytes as maxBytes } from "./check-file-size.ts";
 import { detectFormat } from "./detect-format.ts";
 import { explainUnsupported } from "./explain-unsupported.ts";
 import type { SourceFile } from "./graph-reader.ts";
@@ -39,7 +40,7 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
   readonly open: () => DesignReadResult;
 }
 
-export const maxFileBytes = 50_000_000;
+export const maxFileBytes = maxBytes;
 
 /** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
 export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {
@@ -53,9 +54,8 @@ export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory
     const open = () => (isResult ? rejectLoadTest(name) : read);
     return { ...file, source: null, format: null, notes: [], isDesign: read.ok, isLoadTest: isResult, open };
   };
-  if (bytes.length > maxFileBytes) {
-    return binary(reject("too-large", `"${name}" is too large (${bytes.length} bytes).`, "a file of at most 50 MB"));
-  }
+  const tooLarge = checkFileSize(bytes.length);
+  if (tooLarge !== null) return binary(fail([tooLarge]));
   const extracted = pngReader.extractText?.(bytes) ?? null;
   if (extracted !== null) return identifyText(file, extracted, [], kinds);
   const image = pngReader.readBytes?.(name, bytes, kinds);

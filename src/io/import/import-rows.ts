@@ -1,17 +1,17 @@
+import { formatCount } from "#src/core/util/format.ts";
+import { addWarning } from "./add-warning.ts";
 import type { ChangeRow, ChoiceRow, ImportChoices, ToggleRow } from "./import-preview.ts";
 import type { ImportWarning } from "./imported-graph.ts";
-
-/** A longer list of warnings isn't useful. */
-const maxWarnings = 50;
 
 /** Collects the preview's rows while a design is built, and returns the user's answer to each. */
 export class ImportRows {
   readonly guessed: (ToggleRow | ChoiceRow)[] = [];
   readonly skipped: ToggleRow[] = [];
   readonly changes: ChangeRow[] = [];
-  readonly warnings: ImportWarning[] = [];
   /** Starts each row's ID, because the graphs of two formats can use the same keys. */
   prefix = "";
+  readonly #warnings: ImportWarning[] = [];
+  readonly #truncations = new Set<string>();
   readonly #answers: ReadonlyMap<string, boolean | string>;
 
   constructor({ answers = {} }: ImportChoices) {
@@ -40,9 +40,26 @@ export class ImportRows {
     return index;
   }
 
+  /** Lists what the import left out first. Those warnings are few, and are exempt from the limit on the others. */
+  get warnings(): readonly ImportWarning[] {
+    return [...[...this.#truncations].map((message) => ({ message })), ...this.#warnings];
+  }
+
   warn(warning: ImportWarning): void {
-    if (this.warnings.length < maxWarnings && !this.warnings.some(({ message }) => message === warning.message))
-      this.warnings.push(warning);
+    addWarning(this.#warnings, warning);
+  }
+
+  warnTruncated(message: string): void {
+    this.#truncations.add(message);
+  }
+
+  /** Returns the first `max` items, and warns if there are more. */
+  limit<Item>(items: readonly Item[], max: number, pluralNoun: string): readonly Item[] {
+    if (items.length > max)
+      this.warnTruncated(
+        `Only the first ${formatCount(max)} of ${formatCount(items.length)} ${pluralNoun} were imported.`,
+      );
+    return items.slice(0, max);
   }
 
   #answer(row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): ToggleRow {

@@ -9,10 +9,13 @@ import type { ImportChoices } from "./import-preview.ts";
 import type { ImportedJourney } from "./imported-graph.ts";
 
 /** Returns the ID of each measured journey by key. A journey keeps the ID of an existing one with the same name. */
-export function assignJourneyIds({ graph, current }: Layer, reserved: Iterable<string>): ReadonlyMap<string, string> {
+export function assignJourneyIds(
+  { graph, current, rows }: Layer,
+  reserved: Iterable<string>,
+): ReadonlyMap<string, string> {
   const used = new Set(reserved);
   return new Map(
-    (graph.journeys ?? []).slice(0, limits.journeys / 2).map(({ key, name = key }) => {
+    rows.limit(graph.journeys ?? [], limits.journeys / 2, "journeys").map(({ key, name = key }) => {
       const existing = [...current.journeys.values()].find(
         ({ id, name: other }) => other === toLabel(name) && !used.has(id),
       );

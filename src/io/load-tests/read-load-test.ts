@@ -1,6 +1,7 @@
+import { formatCount } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
-import { findCaveats } from "./caveats.ts";
+import { createCaveat, findCaveats } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
 import {
   cleanOutput,
@@ -151,16 +152,17 @@ function decode(bytes: Uint8Array): string {
 
 function finishRun(tool: LoadTestTool, format: string, raw: RawRun): LoadTestRun {
   const run = { ...raw, loop: raw.loop ?? defaultLoops[tool] ?? null };
-  const endpoints = (run.endpoints ?? [])
-    .filter(hasRequests)
-    .sort((a, b) => (b.requests || 0) - (a.requests || 0))
-    .slice(0, maxEndpoints);
+  const all = (run.endpoints ?? []).filter(hasRequests).sort((a, b) => (b.requests || 0) - (a.requests || 0));
+  const endpoints = all.slice(0, maxEndpoints);
+  const total = finishReading(run, run);
+  const truncation = `Only the ${maxEndpoints} busiest of ${formatCount(all.length)} endpoints are listed, but the totals include all of them.`;
   return {
     tool,
     format,
     loop: run.loop,
     latencyIncludesFailures: run.latencyIncludesFailures ?? true,
-    ...finishReading(run, run),
+    ...total,
+    caveats: [...total.caveats, ...(all.length > maxEndpoints ? [createCaveat("skipped-rows", truncation)] : [])],
     endpoints: endpoints.map((endpoint) => ({
       name: cleanLabel(endpoint.name ?? ""),
       ...finishReading(endpoint, run),

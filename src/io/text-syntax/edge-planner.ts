@@ -20,6 +20,8 @@ export interface PlannedEdge extends Omit<ParsedEndpoint, "nodeIndex">, Pick<Par
 
 /** Adds connections to a draft. An existing connection is updated instead of duplicated. */
 export class EdgePlanner {
+  /** True once the edge limit has left out a connection. */
+  isTruncated = false;
   readonly #draft: Draft;
   readonly #groups: GroupResolver;
   readonly #warn: (warn: ParseWarning) => void;
@@ -121,9 +123,9 @@ export class EdgePlanner {
   }
 
   #drawMembers(planned: PlannedEdge): readonly string[] {
-    // A display-only connection attaches to the group itself, not to its members.
-    if (planned.meaning === "shows") return this.#draw(planned);
     const [sources = [], targets = []] = (["source", "target"] as const).map((end) => {
+      // A display-only connection attaches to the group itself, not to its members.
+      if (planned.meaning === "shows") return [planned[end]];
       const { ids, note } = this.#groups.resolve(planned, end);
       if (note !== null) this.#warn({ at: planned.at, text: note });
       return ids;
@@ -131,7 +133,8 @@ export class EdgePlanner {
     const ids: string[] = [];
     for (const source of sources) {
       for (const target of targets) {
-        if (this.#draft.edges.size >= limits.edges) return ids;
+        this.isTruncated ||= this.#draft.edges.size >= limits.edges;
+        if (this.isTruncated) return ids;
         ids.push(...this.#draw({ ...planned, source, target }));
       }
     }
@@ -145,7 +148,9 @@ export class EdgePlanner {
     }
     const isDisplayOnly = meaning === "shows" || this.#touchesEmptyGroup(source, target, at);
     // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
-    const name = (label ?? (isDisplayOnly ? flow?.text : undefined))?.slice(0, limits.labelLength);
+    const text = label ?? (isDisplayOnly ? flow?.text : undefined);
+    const name = text?.slice(0, limits.labelLength);
+    if (name !== text) this.#warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
     const settings: Settings = {
       ...(meaning === "sends" && { mode: "asynchronous" }),
       ...(meaning === "copies" && canReplicate(this.#kind(source), this.#kind(target)) && { mode: "replication" }),

@@ -3,13 +3,21 @@ import { limits } from "#src/core/design/limits.ts";
 import type { Draft } from "./design-draft.ts";
 import { EdgePlanner, type PlannedEdge } from "./edge-planner.ts";
 import { GroupResolver } from "./group-resolver.ts";
-import type { CallOptions, ParsedArrow, ParsedEndpoint, ParsedNode, ParsedText, ParseWarning } from "./parsed-text.ts";
+import type {
+  CallOptions,
+  ParsedArrow,
+  ParsedEndpoint,
+  ParsedNode,
+  ParsedText,
+  ParseWarning,
+  TextRange,
+} from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 
 type End = Partial<ParsedEndpoint> & { readonly node: string };
 
 /**
- * Adds the text's connections to the draft.
+ * Adds the text's connections to the draft. Returns the first arrow that a limit cut short, or null.
  * @param ids the node ID of each parsed component, up to the component limit
  */
 export function planConnections(
@@ -18,7 +26,8 @@ export function planConnections(
   selected: ReadonlySet<string>,
   draft: Draft,
   warn: (warn: ParseWarning) => void,
-): void {
+): TextRange | null {
+  let truncatedAt: TextRange | null = null;
   const selectedEnds = [...selected].filter((id) => draft.before.nodes.has(id)).map((node) => ({ node }));
   const endsOf = (ends: ParsedArrow["from"], { at }: ParsedArrow): readonly End[] | null => {
     // An arrow at the start of a line connects from the selection, or else from the last component mentioned.
@@ -37,7 +46,10 @@ export function planConnections(
       warn({ at: arrow.at, text: "Select a component first, or write its name before the arrow." });
     for (const start of from ?? []) {
       // Cap this list separately, because repeated arrows add no edges and so never reach the design's edge limit.
-      if (plannedEdges.length >= 10 * limits.edges) break;
+      if (plannedEdges.length >= 10 * limits.edges) {
+        truncatedAt ??= arrow.at;
+        break;
+      }
       for (const end of to ?? [])
         plannedEdges.push({ ...toPlannedEdge(arrow, start, end, draft), callee: end.nodeIndex });
     }
@@ -50,10 +62,13 @@ export function planConnections(
   const plan = new EdgePlanner(draft, new GroupResolver(draft.nodes.values(), findLinks), warn);
   const callsByIndex = new Map<number | undefined, string[]>();
   for (const planned of plannedEdges) {
-    if (draft.edges.size >= limits.edges) break;
     const calls = callsByIndex.get(planned.callee) ?? [];
     calls.push(...plan.draw(planned));
     callsByIndex.set(planned.callee, calls);
+    if (plan.isTruncated) {
+      truncatedAt = planned.at;
+      break;
+    }
   }
   for (const [index, id] of ids.entries()) {
     const component = nodes[index];
@@ -68,6 +83,7 @@ export function planConnections(
     for (const call of calls) plan.setFlow(call, flow, component.at);
   }
   plan.finish();
+  return truncatedAt;
 }
 
 function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End, draft: Draft): PlannedEdge {

@@ -39,6 +39,8 @@ export function planNode(
   warn: (warn: ParseWarning) => void,
 ): DesignNode {
   const resolved = resolveName(component, warn);
+  if (resolved.name.length > limits.labelLength)
+    warn({ at: component.at, text: `The name is shortened to ${limits.labelLength} characters.` });
   const match =
     component.isForcedNew || resolved.name === ""
       ? null

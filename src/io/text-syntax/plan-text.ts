@@ -1,7 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
 import { moveIntoGroups } from "./move-into-groups.ts";
@@ -40,17 +43,19 @@ export interface TextPlan {
 }
 
 const maxQuickAddNodes = 200;
-/** Limits the number of warnings, because a longer list isn't useful. */
-const maxWarnings = 50;
 
 /** Matches parsed text against a design to find what to add and what to update, and positions the new elements. */
 export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   const { design, selected = new Set(), maxNodes = maxQuickAddNodes } = context;
-  const warnings = parsed.warnings.slice(0, maxWarnings);
+  const warnings: ParseWarning[] = [];
   const warn = (added: ParseWarning) => {
     const isRepeated = warnings.some(({ at, text }) => at.from === added.at.from && text === added.text);
-    if (warnings.length < maxWarnings && !isRepeated) warnings.push(added);
+    if (warnings.length > limits.problems || isRepeated) return;
+    warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
   };
+  for (const warning of parsed.warnings) warn(warning);
+  /** Warnings about what's left out, which the limit on other warnings must not hide. */
+  const truncations: ParseWarning[] = [];
   const draft = new Draft(design);
 
   const nameIndex = new NodeNameIndex(design.nodes.values(), selected);
@@ -63,15 +68,22 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   }
   const firstSkipped = parsed.nodes[maxNodes];
   if (firstSkipped !== undefined) {
-    warn({ at: firstSkipped.at, text: `Only the first ${maxNodes} components are added.` });
+    truncations.push({ at: firstSkipped.at, text: `Only the first ${formatCount(maxNodes)} components are added.` });
   }
 
-  planConnections(parsed, ids, selected, draft, warn);
+  const truncatedAt = planConnections(parsed, ids, selected, draft, warn);
+  if (truncatedAt !== null) {
+    const text = `The limit is ${formatCount(limits.edges)} connections, so the rest are left out, starting with this arrow.`;
+    truncations.push({ at: truncatedAt, text });
+  }
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));
   const notes = new NotePlanner(parsed, ids, added, draft);
+  for (const { at, text } of parsed.notes)
+    if (text.length > limits.textFieldLength)
+      warn({ at, text: `The note is shortened to ${formatCount(limits.textFieldLength)} characters.` });
   positionNewNodes(draft, moveIntoGroups(draft, added), context);
   notes.placeOthers();
   const mentions = ids.map(
@@ -89,7 +101,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
     undoLabel: formatUndoLabel(drawn, design),
     summary: summarizePlan(drawn, design, mentions[0]),
     mentions,
-    warnings,
+    warnings: [...truncations, ...warnings],
   };
 }
 

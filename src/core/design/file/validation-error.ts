@@ -19,6 +19,13 @@ export interface ValidationError {
   readonly atKey?: boolean;
 }
 
+/** Returns a notice if a file's list of errors may be incomplete. */
+export function describeErrorLimit(errorCount: number): string | null {
+  return errorCount < limits.problems
+    ? null
+    : `Checking stopped after ${limits.problems} errors. Fix them to see any others.`;
+}
+
 /** Collects at most one error per path, up to `limits.problems` in total. */
 export class ValidationErrorList {
   readonly #byPath = new Map<string, ValidationError>();

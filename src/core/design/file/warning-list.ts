@@ -9,6 +9,8 @@ export interface InputWarning {
   readonly atKey?: boolean;
 }
 
+export const moreWarningsMessage = `Only the first ${limits.problems} warnings are shown.`;
+
 /** Collects up to `limits.problems` warnings. Identical messages are merged and reported at the first path. */
 export class WarningList {
   readonly #byMessage = new Map<string, { readonly warning: InputWarning; count: number }>();
@@ -18,6 +20,7 @@ export class WarningList {
     if (existing !== undefined) existing.count += 1;
     else if (this.#byMessage.size < limits.problems)
       this.#byMessage.set(message, { warning: { path, message, atKey }, count: 1 });
+    else this.#byMessage.set("", { warning: { path: [], message: moreWarningsMessage }, count: 1 });
   }
 
   get all(): readonly InputWarning[] {

@@ -6,6 +6,7 @@ import { readImageHeader } from "#src/core/design/image-header.ts";
 import { formatImageSize, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
+import { checkFileSize } from "#src/io/import/check-file-size.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { findSpaceForText } from "../insert/drop-positions.ts";
@@ -30,6 +31,11 @@ export async function addImages(
   const label = files.length === 1 ? "Add image" : `Add ${files.length} images`;
   const added: string[] = [];
   for (const file of files) {
+    const tooLarge = checkFileSize(file.size);
+    if (tooLarge !== null) {
+      session.notify("problem", `"${file.name}" is too large. Choose ${tooLarge.expected}.`);
+      continue;
+    }
     const image = await decodeImage(file);
     if (image === null) {
       session.notify("problem", formatUnsupportedError(file));

@@ -1,5 +1,6 @@
 import { limits } from "#src/core/design/limits.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { addWarning } from "../../import/add-warning.ts";
 import type {
   ImportedComponent,
   ImportedConnection,
@@ -36,7 +37,6 @@ export class ChartError extends Error {
 
 /** If a label is longer than this, only its first line becomes the name. */
 const maxNameLength = 40;
-const maxWarnings = 20;
 
 /** Throws if blocks are nested too deeply. This bounds every recursion and every walk to the root. */
 export function checkDepth(depth: number, at: SourceLocation): void {
@@ -101,7 +101,7 @@ export class Chart {
   }
 
   warn(message: string, at: SourceLocation): void {
-    if (this.warnings.length < maxWarnings) this.warnings.push({ message, at });
+    addWarning(this.warnings, { message, at });
   }
 
   addNote(label: string): void {

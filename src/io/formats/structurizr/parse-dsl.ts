@@ -1,3 +1,4 @@
+import { addWarning } from "../../import/add-warning.ts";
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
@@ -48,7 +49,6 @@ const declarations: ReadonlyMap<string, readonly [ElementType, ...Field[]]> = ne
 const arrow = /^-(?:-([\w-]+)-)?>$/;
 const maxLines = 100_000;
 const maxTokenLength = 2000;
-const maxWarnings = 20;
 
 export function parseWorkspaceDsl(file: SourceFile, findFile: ReadInput["findFile"]): Workspace {
   return new DslParser(findFile).parse(file);
@@ -109,9 +109,7 @@ class DslParser {
   }
 
   #warn(message: string, at: SourceLocation): void {
-    const { warnings } = this.#workspace;
-    if (warnings.length < maxWarnings && !warnings.some((warning) => warning.message === message))
-      warnings.push({ message, at });
+    addWarning(this.#workspace.warnings, { message, at });
   }
 
   /** Applies a line. Returns the changes to the scope inside its block, or null to ignore the block. */

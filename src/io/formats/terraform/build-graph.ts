@@ -75,7 +75,12 @@ export function buildGraph(references: References): ImportedGraph {
       ...guessConnections(folded.components, incoming, outgoing, nameOf),
       ...guessOrigin(folded.components, outgoing, nameOf),
     ],
-    warnings: unreadTypes.length === 0 ? [] : [{ message }],
+    warnings: [
+      ...(found.isTruncated
+        ? [{ message: "The resources have too many references, so some connections are missing." }]
+        : []),
+      ...(unreadTypes.length === 0 ? [] : [{ message }]),
+    ],
   };
 }
 

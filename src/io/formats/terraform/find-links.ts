@@ -53,10 +53,12 @@ const maxLinks = 200_000;
 /** Collects links, and ignores those beyond the limit. */
 export class Links {
   readonly all: Link[] = [];
+  isTruncated = false;
 
   add(sources: readonly Component[], targets: readonly Component[], fields: Omit<Link, "source" | "target">): void {
     for (const source of sources) {
-      if (this.all.length >= maxLinks) return;
+      this.isTruncated = this.all.length >= maxLinks;
+      if (this.isTruncated) return;
       for (const target of targets) if (source !== target) this.all.push({ source, target, ...fields });
     }
   }

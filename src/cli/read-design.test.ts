@@ -1,0 +1,27 @@
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { readBytes, readDesign } from "./read-design.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "plimsoll-read-"));
+const file = join(folder, "design.json");
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test("rejects a file by its size, even if it's too large for Node to read", () => {
+  writeFileSync(file, "");
+  // The file is sparse, so it takes no disk space.
+  truncateSync(file, 3e9);
+  expect(() => readDesign(file)).toThrow(`${file}: $: The file is too large; expected a file of at most 50 MB`);
+});
+
+test("reads a file of exactly the limit, and stops reading an endless device", () => {
+  writeFileSync(file, "x".repeat(1e6));
+  expect(readBytes(file, 1e6).length).toBe(1e6);
+  expect(() => readBytes("/dev/zero", 1e6)).toThrow("too large; expected a file of at most 1 MB");
+});
+
+test("says that the list of errors is incomplete", () => {
+  writeFileSync(file, JSON.stringify({ format: "plimsoll", version: 1, nodes: new Array(60).fill(7) }));
+  expect(() => readDesign(file)).toThrow(/Checking stopped after 50 errors\. Fix them to see any others\.$/);
+});
