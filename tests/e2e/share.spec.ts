@@ -53,7 +53,9 @@ test("a share link opens an interactive design and stores nothing until the user
   await page.goto(link.slice(0, -200));
   await expect(page.getByText("This link is truncated")).toBeVisible();
   const before = await storedDesigns(page);
-  await page.goto(link);
+  // Mail filters encode everything after the origin, including the "#".
+  const { origin, hash } = new URL(link);
+  await page.goto(`${origin}/${encodeURIComponent(hash).replaceAll("_", "%5F").replaceAll("-", "%2D")}`);
   await page.reload();
   await expect(componentNode(page, "Read balancer")).toHaveAccessibleName(/per second/);
   const initialUtilization = await utilization(page, "Read balancer");
@@ -208,7 +210,7 @@ test("a design exports to Mermaid, draw.io, plain text, and spreadsheet tables",
   await page.getByRole("radio", { name: "draw.io" }).check({ force: true });
   const { name, bytes } = await captureDownload(page, () => press(page, "Download .drawio"));
   await page.keyboard.press("Escape");
-  await dropFile(page, name, bytes.toString().replace('label="Read balancer"', 'label="Spreader"'));
+  await dropFile(page, name, bytes.toString().replace('label="Read balancer', 'label="Spreader'));
   await expect(componentNode(page, "Spreader")).toHaveAccessibleName(/per second/);
   await expect(designName(page)).toHaveValue(title);
   await runCommand(page, "Copy as text");

@@ -6,6 +6,7 @@ import { openFile } from "../open-file.ts";
 import { writeCompose } from "./compose/write.ts";
 import { writeDrawio } from "./drawio/write.ts";
 import { writeExcalidraw } from "./excalidraw/write.ts";
+import type { ExportInput } from "./formats.ts";
 import { toFencedBlock, writeMermaid } from "./mermaid/write.ts";
 import { writeStructurizr } from "./structurizr/write.ts";
 
@@ -48,6 +49,34 @@ describe.each([
     expect(nodes.get("postgresql")?.settings).toMatchObject({ shards: 8, replicasPerShard: 2 });
     expect(edges.get("api-to-kafka")?.settings).toMatchObject({ condition: "write", timeoutMs: 2000 });
   });
+});
+
+test.each([
+  ["a.mmd", (input: ExportInput) => writeMermaid(input.design, catalog, input.report) ?? ""],
+  ["a.dsl", writeStructurizr],
+])("%s restores members, call settings, and a call that bypasses the cache", (name, write) => {
+  const settings = { condition: "always", work: 2.5, callsPerTrip: 4, connectionPool: 20, circuitBreaker: true };
+  const file = {
+    format: "plimsoll",
+    version: 1,
+    journeys: [{ source: "users", ratePerSecond: 10 }],
+    nodes: [
+      { id: "users", kind: "client" },
+      { id: "api", kind: "service" },
+      { id: "cache", kind: "cache" },
+      { id: "db", kind: "relational-database" },
+      { id: "config", kind: "configuration-store", settings: { members: 5 } },
+    ].map((node) => ({ ...node, name: node.id })),
+    edges: [
+      { source: "users", target: "api" },
+      { source: "api", target: "cache" },
+      { source: "api", target: "db", settings },
+    ],
+  };
+  const original = open("a.json", JSON.stringify(file)).value;
+  const { nodes, edges } = open(name, write({ design: original, report: reportOf(original) })).value;
+  expect(nodes.get("config")?.settings).toMatchObject({ members: 5 });
+  expect(edges.get("api-to-db")?.settings).toMatchObject(settings);
 });
 
 test.each([

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { ImportedComponent, ImportedSizes } from "../../import/imported-graph.ts";
 import { parseCallOptions } from "../../text-syntax/read-label.ts";
+import type { Chart } from "./chart.ts";
 import { parseLabel } from "./label.ts";
 
 /** The IDs of the component types, by title. */
@@ -27,11 +28,13 @@ const otherNouns = /^(?:primary|virtual nodes?|hops?|locks?|IOPS)$/;
 export function readCaption(details: readonly string[]): Pick<ImportedComponent, "sizes" | "settings"> {
   const clauses = details.slice(kindsByTitle.has(details[0] ?? "") ? 1 : 0);
   const hitRate = clauses.flatMap((clause) => /^([\d.]{1,9})% hit rate$/.exec(clause)?.[1] ?? [])[0];
+  const members = /^(\d{1,3}) members?$/.exec(clauses[0] ?? "")?.[1];
   const sizes = clauses.map((clause, index) =>
     readCount(clause, index === 0 || /shards?$/.test(clauses[index - 1] ?? "")),
   );
   return {
     sizes: Object.assign({}, ...sizes),
+    ...(members !== undefined && { settings: { members: Number(members) } }),
     ...(hitRate !== undefined && { settings: { hitRatio: Number(hitRate) / 100 } }),
   };
 }
@@ -55,6 +58,15 @@ const conditions: Readonly<Record<string, string>> = {
   fallback: "fallback",
 };
 
+/** Clauses that give one number, by the connection setting that they describe. */
+const numberClauses: Readonly<Record<string, RegExp>> = {
+  work: /^([\d,.]{1,12})× work$/,
+  callsPerTrip: /^(\d{1,9}) per trip$/,
+  concurrentCalls: /^(\d{1,9}) in parallel$/,
+  connectionPool: /^pool (\d{1,9})$/,
+  quorum: /^quorum (\d{1,9})$/,
+};
+
 /** Reads a connection's conditions, such as "writes only, timeout 2 s". Skips clauses that are only descriptive. */
 export function readConditions(clauses: readonly string[]): Settings {
   return Object.assign({}, ...clauses.map(readCondition));
@@ -65,10 +77,36 @@ function readCondition(clause: string): Settings {
   if (clause === "optional") return { optional: true };
   if (clause === "transaction") return { transaction: true };
   if (clause === "replication") return { mode: "replication" };
+  if (clause === "breaker") return { circuitBreaker: true };
+  for (const [key, pattern] of Object.entries(numberClauses)) {
+    const digits = pattern.exec(clause)?.[1];
+    if (digits !== undefined) return { [key]: Number(digits.replaceAll(",", "")) };
+  }
   const percentage = /^([\d.]{1,12})% of requests$/.exec(clause)?.[1];
   if (percentage !== undefined) return { calls: Number((Number(percentage) / 100).toPrecision(12)) };
   const options = clause
     .replace(/^batched ×/, "batch ")
     .replace(/^([\d,.]{1,12}) per request$/, (_, count: string) => `x${count.replaceAll(",", "")}`);
   return parseCallOptions(options)?.settings ?? {};
+}
+
+/**
+ * An export labels every call that depends on a cache. This marks the other data store calls of a cache's callers as
+ * unconditional, because the analysis would otherwise infer "on cache miss".
+ */
+export function markUnconditionalCalls({ nodes, connections }: Chart): void {
+  const categoryOf = (key: string) => catalog.get(nodes.get(key)?.kind ?? "")?.category;
+  const cacheCallers = new Set(
+    connections.flatMap(({ source, target }) => (categoryOf(target) === "cache" ? source : [])),
+  );
+  for (const [index, connection] of connections.entries()) {
+    const { source, target, settings, isDisplayOnly } = connection;
+    if (
+      isDisplayOnly !== true &&
+      settings?.["mode"] === undefined &&
+      cacheCallers.has(source) &&
+      categoryOf(target) === "data"
+    )
+      connections[index] = { ...connection, settings: { condition: "always", ...settings } };
+  }
 }

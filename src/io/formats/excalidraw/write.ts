@@ -128,7 +128,8 @@ function buildTextElements(containerId: string, originalText: string, box: Box, 
   const maxWidth = form === "arrow" ? 130 : box.width * (form === "person" ? Math.SQRT1_2 : 1) - 2 * padding;
   const lines = originalText.split("\n").flatMap((paragraph) => {
     const wrapped: string[] = [];
-    for (const word of paragraph.split(" ")) {
+    // A count stays on the line of its noun.
+    for (const word of paragraph.split(/(?<![\d%]) | (?![a-z])/)) {
       const fits = wrapped.length > 0 && widthOf(`${wrapped.at(-1)} ${word}`) <= maxWidth;
       wrapped.push(fits ? `${wrapped.pop()} ${word}` : word);
     }

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { Cursor } from "../../text-syntax/cursor.ts";
 import { type Chart, type ChartConnection, type ChartNode, checkDepth, setLabel } from "../chart/chart.ts";
-import { readCaption, readConditions, splitExportedLabel } from "../chart/exported-labels.ts";
+import { markUnconditionalCalls, readCaption, readConditions, splitExportedLabel } from "../chart/exported-labels.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
 import type { SourceLine } from "../chart/source-lines.ts";
 import { parseIconName, type ShapeKind } from "../chart/type-hints.ts";
@@ -218,6 +218,7 @@ class Flowchart {
 
   #finish(): void {
     const chart = this.#chart;
+    if (this.#isExport) markUnconditionalCalls(chart);
     const targets = new Set(chart.connections.filter(({ isUndirected }) => !isUndirected).map(({ target }) => target));
     for (const node of this.#circles) if (!targets.has(node.key)) node.fallbackKind = "client";
     const calls = chart.connections.filter(({ isDashed, isUndirected }) => !isDashed && !isUndirected);

@@ -1,4 +1,5 @@
 import { Chart } from "../chart/chart.ts";
+import { markUnconditionalCalls } from "../chart/exported-labels.ts";
 import { addNode, describeElement, describeRelationship, isExport, sizesOf } from "./describe-elements.ts";
 import { liftRelationships } from "./static-view.ts";
 import { type Element, lineage, type Relationship, type Workspace } from "./workspace.ts";
@@ -65,6 +66,7 @@ export function drawDeploymentView(workspace: Workspace, environment: string): C
     const isOutside = element.environment === "" && element.parent === null && element.tags.length > 0;
     if (isOutside && !chart.nodes.has(element.key)) describeElement(workspace, addNode(chart, element, null), element);
   }
+  if (isExport(workspace)) markUnconditionalCalls(chart);
   return chart;
 }
 
