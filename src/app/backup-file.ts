@@ -2,7 +2,9 @@ import { describeOmittedItems } from "#src/editor/shared/backup-text.ts";
 import { createBackupFile, type FileHandle } from "#src/features/backup/storage/backup-file.ts";
 import { createBackupFileStore } from "#src/features/backup/storage/backup-file-store.ts";
 import { writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
-import { flushOpenDesign, health, recordBackupTime, storage } from "./services.ts";
+import { readInterviewsVersion } from "#src/features/interview/storage/running-interview.ts";
+import { loadAllGoals } from "#src/features/interview/ui/goals/goal-storage.ts";
+import { connection, flushOpenDesign, health, recordBackupTime, storage } from "./services.ts";
 
 /** The signature of `showSaveFilePicker`, which only browsers with the File System Access API provide. */
 type SaveFilePicker = (options: {
@@ -26,9 +28,10 @@ export const backupFile = createBackupFile({
     const listed = await storage.list();
     return listed.ok ? listed.value : null;
   },
+  otherContentVersion: async () => JSON.stringify([...loadAllGoals(), await readInterviewsVersion(connection)]),
   hasLostDesigns: () => health.getState().missingDesigns.length > 0,
   async makeBackup(signal) {
-    const written = await writeBackup(() => {}, signal);
+    const written = await writeBackup(loadAllGoals(), () => {}, signal);
     if (!written.ok) throw new Error(written.problem);
     const { skippedNames, file } = written.value;
     return { file, warning: skippedNames.length === 0 ? null : describeOmittedItems(skippedNames) };

@@ -5,6 +5,7 @@ import { download } from "#src/editor/shared/download.ts";
 import { fileName } from "#src/editor/shared/file-name.ts";
 import { type RawRecord, readRawRecords, readUnrestoredBackups } from "#src/editor/storage/raw-records.ts";
 import { writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
+import { loadAllGoals } from "#src/features/interview/ui/goals/goal-storage.ts";
 
 /** Lists the raw database records for download. Uses plain DOM elements so that it works if the app fails to load. */
 export async function showRecovery(root: HTMLElement): Promise<void> {
@@ -53,7 +54,7 @@ function backupButton(page: HTMLElement): HTMLElement {
     const onProgress = (done: number, total: number) => {
       outcome.textContent = `Backing up: ${done} of ${total} designs`;
     };
-    writeBackup(onProgress, new AbortController().signal)
+    writeBackup(loadAllGoals(), onProgress, new AbortController().signal)
       .then((written) => {
         if (written.ok) download(backupName(new Date()), written.value.file);
         outcome.textContent = written.ok ? describeBackup(written.value) : formatBackupError(written.problem);

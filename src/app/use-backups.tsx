@@ -1,22 +1,21 @@
-import { useCallback, useRef, useState } from "react";
-import { backupName, describeBackup, describeRestore } from "#src/editor/shared/backup-text.ts";
+import { type ReactNode, useCallback, useRef, useState } from "react";
+import { backupName, describeBackup } from "#src/editor/shared/backup-text.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import { readBackup, writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
-import type { Recording } from "#src/features/interview/model/recording/recording.ts";
+import { writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
+import { loadAllGoals } from "#src/features/interview/ui/goals/goal-storage.ts";
 import styles from "./application.module.css";
-import { flushOpenDesign, recordBackupTime, storage } from "./services.ts";
-import readerUrl from "./workers/read-backup.worker.ts?worker&url";
+import { flushOpenDesign, recordBackupTime } from "./services.ts";
 
 interface Backups {
   /** Downloads all designs as one file. */
   readonly save: () => void;
   /** Imports the items in a backup that this browser doesn't have yet. */
   readonly add: (file: File) => Promise<void>;
-  /** The progress bar and its cancel button. */
-  readonly element: React.ReactNode;
+  /** The progress bar, and the dialog that offers backed-up versions. */
+  readonly element: ReactNode;
 }
 
 interface BackupProgress {
@@ -29,12 +28,13 @@ interface BackupProgress {
 export function useBackups(): Backups {
   const showToast = useToast();
   const [running, setRunning] = useState<BackupProgress | null>(null);
+  const [dialog, setDialog] = useState<ReactNode>(null);
   const abortRef = useRef<AbortController | null>(null);
 
   const run = useCallback(
     async (
       name: string,
-      work: (onProgress: (done: number, total: number) => void, signal: AbortSignal) => Promise<string>,
+      work: (onProgress: (done: number, total: number) => void, signal: AbortSignal) => Promise<string | null>,
     ) => {
       if (abortRef.current !== null) {
         showToast({ message: "A backup or import is already in progress.", tone: "over" });
@@ -44,7 +44,8 @@ export function useBackups(): Backups {
       abortRef.current = current;
       setRunning({ name, done: 0, total: 0 });
       try {
-        showToast({ message: await work((done, total) => setRunning({ name, done, total }), current.signal) });
+        const message = await work((done, total) => setRunning({ name, done, total }), current.signal);
+        if (message !== null) showToast({ message });
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
         if (!current.signal.aborted) showToast({ message: `${name} failed: ${message}`, tone: "over" });
@@ -59,7 +60,7 @@ export function useBackups(): Backups {
   const save = useCallback(() => {
     void run("Backup", async (onProgress, signal) => {
       await flushOpenDesign();
-      const written = await writeBackup(onProgress, signal);
+      const written = await writeBackup(loadAllGoals(), onProgress, signal);
       if (!written.ok) throw new Error(written.problem);
       download(backupName(new Date()), written.value.file);
       recordBackupTime();
@@ -70,22 +71,20 @@ export function useBackups(): Backups {
   const add = useCallback(
     (file: File) =>
       run(`Import of "${file.name}"`, async (onProgress, signal) => {
-        const read = await readBackup<Recording>(
-          readerUrl,
-          file,
-          (design) => storage.importFromBackup(design),
-          async (recording, me) =>
-            (await (await import("./interview/import-interview.ts")).importRecording(recording, me)).isNew,
-          onProgress,
-          signal,
-        );
-        if (read.ok) return describeRestore(read.value);
-        throw new Error("message" in read.problem ? read.problem.message : read.problem[0]?.message);
+        setDialog(null);
+        const [{ restoreBackup }, { ChangedDesignsDialog }] = await Promise.all([
+          import("./backup/restore-backup.ts"),
+          import("./backup/changed-designs-dialog.tsx"),
+        ]);
+        const outcome = await restoreBackup(file, onProgress, signal);
+        if (outcome.changed.length === 0) return outcome.message;
+        setDialog(<ChangedDesignsDialog {...outcome} onClose={() => setDialog(null)} />);
+        return null;
       }),
     [run],
   );
 
-  const element = running !== null && (
+  const progress = running !== null && (
     <section className={styles["backup"]} aria-label={running.name}>
       <p>
         {running.name}
@@ -97,5 +96,14 @@ export function useBackups(): Backups {
       </Button>
     </section>
   );
-  return { save, add, element };
+  return {
+    save,
+    add,
+    element: (
+      <>
+        {progress}
+        {dialog}
+      </>
+    ),
+  };
 }

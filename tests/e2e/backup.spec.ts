@@ -1,3 +1,4 @@
+import { expectAccessible } from "./support/accessibility.ts";
 import {
   captureDownload,
   designName,
@@ -5,6 +6,7 @@ import {
   openTemplate,
   renameDesign,
   savedIndicator,
+  storedDesign,
   storedDesigns,
   storedSnapshots,
 } from "./support/editor.ts";
@@ -46,6 +48,26 @@ test("restoring a backup in another browser adds its designs to the existing one
   await otherPage.getByRole("button", { name: "All designs" }).click();
   await otherPage.getByRole("link", { name: "Open Links, second thoughts" }).click();
   await expect(designName(otherPage)).toHaveValue("Links, second thoughts");
+
+  await test.step("a design that has changed since is offered as a copy", async () => {
+    const components = otherPage.locator(".react-flow__node-component");
+    await components.first().click();
+    const count = await components.count();
+    const { nodeCount } = await storedDesign(otherPage, "Links, second thoughts");
+    await otherPage.keyboard.press("Control+a");
+    await otherPage.keyboard.press("Delete");
+    await expect(components).toHaveCount(0);
+    await dropFile(otherPage, backup.name, backup.bytes);
+    const dialog = otherPage.getByRole("dialog", { name: "1 design differs from the backup" });
+    await expect(dialog).toContainText(new RegExp(`Current0 components.*Backup${nodeCount} components`));
+    await expectAccessible(otherPage, "the changed designs", "dialog");
+    await dialog.getByRole("button", { name: "Restore as copy" }).press("Enter");
+    await expect(dialog.getByRole("button", { name: "Open copy" })).toBeFocused();
+    await otherPage.keyboard.press("Enter");
+    await expect(designName(otherPage)).toHaveValue("Links, second thoughts (from backup)");
+    await expect(components).toHaveCount(count);
+    expect((await storedDesign(otherPage, "Links, second thoughts")).nodeCount).toBe(0);
+  });
   await otherContext.close();
 });
 

@@ -1,7 +1,15 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { captureDownload, componentNode, designName, dropFile, storedDesigns, utilization } from "./support/editor.ts";
+import {
+  captureDownload,
+  componentNode,
+  designName,
+  dropFile,
+  runCommand,
+  storedDesigns,
+  utilization,
+} from "./support/editor.ts";
 import {
   button,
   currentPhase,
@@ -115,28 +123,50 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   await expect(componentNode(page, "Click counter")).toBeVisible();
 });
 
-test("importing a backup restores an interview in another browser, and a second import adds nothing", async ({
+test("importing a backup restores a running interview and a goal, and a second import adds nothing", async ({
   page,
   browser,
   baseURL,
 }) => {
+  await page.clock.install();
   await startInterview(page);
+  await goToPhase(page, "Design");
+  await page.clock.fastForward("06:10");
   await quickAdd(page, "Browsers -> api");
-  await finishInterview(page);
+  await pressButton(page, "All designs");
+  await pressButton(page, /^New design/);
+  await expect(designName(page)).toHaveValue("Untitled design");
+  await quickAdd(page, "fans 1k/s -> api");
+  await expect.poll(() => utilization(page, "API")).toBeGreaterThan(0);
+  await runCommand(page, "Set a goal");
+  await pressButton(region(page, "Goal"), "Add");
   await pressButton(page, "All designs");
   const { name, bytes } = await captureDownload(page, () => pressButton(page, "Back up all designs"));
-  await expect(page.getByText("Saved a backup of 1 design and 1 interview.").first()).toBeVisible();
+  await expect(page.getByText("Saved a backup of 2 designs, 1 interview, and 1 goal.").first()).toBeVisible();
   const other = await browser.newPage({ baseURL: baseURL ?? "" });
   await other.goto("/");
   await expect(button(other, "New design")).toBeVisible();
   await dropFile(other, name, bytes);
-  await expect(other.getByText("Added 1 design and 1 interview.").first()).toBeVisible();
+  await expect(other.getByText("Added 2 designs, 1 interview, and 1 goal.").first()).toBeVisible();
   await dropFile(other, name, bytes);
   await expect(other.getByText(/^Added nothing/).first()).toBeVisible();
-  await region(other, "Your interviews").getByRole("link").click();
-  await waitForScores(other);
-  await expect(componentNode(other, "API")).toBeVisible();
-  await expect(other.getByLabel(/^Add a note/)).toBeVisible();
+  await other.getByRole("link", { name: "Open Untitled design" }).click();
+  await expect(region(other, "Goal")).toContainText("The design handles 10× peak load");
+  await pressButton(other, "All designs");
+  await region(other, "Your interviews").getByRole("link", { name: "Resume" }).click();
+  await expect(currentPhase(other)).toHaveText("Design · 6 of 12 min");
+  await finishInterview(other);
+
+  await test.step("a later backup finishes the interview in the first browser", async () => {
+    await pressButton(other, "All designs");
+    const later = await captureDownload(other, () => pressButton(other, "Back up all designs"));
+    await dropFile(page, later.name, later.bytes);
+    await expect(page.getByText(/^Added 1 interview, skipped 2/).first()).toBeVisible();
+    await region(page, "Your interviews").getByRole("link").click();
+    await waitForScores(page);
+    await expect(componentNode(page, "API")).toBeVisible();
+    await expect(page.getByLabel(/^Add a note/)).toBeVisible();
+  });
   await other.close();
 });
 

@@ -3,6 +3,8 @@ import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
+import { readGoals } from "#src/features/interview/model/goals/goals.ts";
 import { printRecording } from "#src/features/interview/model/recording/print-recording.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
 
@@ -40,3 +42,20 @@ test.each(["v1-short-links", "v2-pastebin"])(
     expect(JSON.parse(printRecording(read.value))).toEqual(JSON.parse(text));
   },
 );
+
+test("the frozen backup has its goal, and its running interview refers to one of its designs", () => {
+  const bytes = readFileSync(new URL("v1-goal-and-running-interview.plimsoll-backup.zip", import.meta.url));
+  const opened = openBackup(bytes, kindDirectory);
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problem, null, 2));
+  const designs = new Map(
+    opened.value.map(({ name, goals, read }) => {
+      const design = read();
+      return [name, { id: design.ok ? design.value.id : null, goals: readGoals(JSON.stringify(goals)) }];
+    }),
+  );
+  expect(designs.get("Untitled design")).toEqual({ id: expect.any(String), goals: [{ type: "carries", amount: 10 }] });
+  const [interview] = listBackupInterviews(bytes);
+  expect(interview?.running?.design).toBe(designs.get("URL shortener")?.id ?? "missing");
+  expect(Math.floor((interview?.running?.elapsedMs ?? 0) / 60_000)).toBe(6);
+  expect(readRecording(interview?.text() ?? "").ok).toBe(true);
+});

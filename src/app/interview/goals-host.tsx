@@ -1,8 +1,9 @@
 import { Suspense } from "react";
+import { useStore } from "zustand";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { setAddingGoal, useIsAddingGoal } from "#src/features/interview/ui/goals/goal-form-state.ts";
-import { loadGoalsJson } from "#src/features/interview/ui/goals/goal-storage.ts";
+import { goalImportCount, loadGoalsJson } from "#src/features/interview/ui/goals/goal-storage.ts";
 
 const OpenGoals = lazyComponent(
   async () => (await import("./connected-goals-panel.tsx")).ConnectedGoalsPanel,
@@ -13,10 +14,15 @@ const OpenGoals = lazyComponent(
 export function GoalsHost() {
   const designId = useSession((state) => state.designId);
   const isAdding = useIsAddingGoal(designId);
+  const importCount = useStore(goalImportCount);
   if (isAdding === null && loadGoalsJson(designId) === null) return null;
   return (
     <Suspense>
-      <OpenGoals isAdding={isAdding === true} onAddingChange={(isNowAdding) => setAddingGoal(designId, isNowAdding)} />
+      <OpenGoals
+        key={importCount}
+        isAdding={isAdding === true}
+        onAddingChange={(isNowAdding) => setAddingGoal(designId, isNowAdding)}
+      />
     </Suspense>
   );
 }

@@ -3,11 +3,16 @@ import type { StoredInterview } from "#src/features/interview/state/ports.ts";
 import { PastInterviews } from "#src/features/interview/ui/history/past-interviews.tsx";
 import { hashOf, navigate } from "../route.ts";
 import { interviewRouteOf, listInterviews, removeInterview } from "./interviews.ts";
+import { interviewListeners } from "./unsaved-interviews.ts";
 
 export function PastInterviewsList({ count }: { readonly count: number }) {
   const [all, setAll] = useState<readonly StoredInterview[]>([]);
   useEffect(() => {
-    if (count > 0) void listInterviews().then((listed) => listed.ok && setAll(listed.value));
+    const refresh = () => void listInterviews().then((listed) => listed.ok && setAll(listed.value));
+    if (count > 0) refresh();
+    // An import can update an interview without changing the count.
+    interviewListeners.add(refresh);
+    return () => void interviewListeners.delete(refresh);
   }, [count]);
   return (
     <PastInterviews

@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
+import { checkBackupSize, listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import type { BackupReaderMessage, BackupReaderRequest } from "#src/features/backup/storage/backup-messages.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
@@ -13,21 +13,22 @@ self.onmessage = (event: MessageEvent<BackupReaderRequest>) => {
 };
 
 async function open(file: Blob): Promise<void> {
+  const size = checkBackupSize(file.size);
+  if (!size.ok) return post({ type: "refused", problems: size.problem });
   const bytes = new Uint8Array(await file.arrayBuffer());
   const opened = openBackup(bytes, kindDirectory);
-  if (!opened.ok) {
-    post({ type: "refused", problems: opened.problem });
-    return;
-  }
-  for (const { name, read } of opened.value)
+  if (!opened.ok) return post({ type: "refused", problems: opened.problem });
+  for (const { name, goals, read } of opened.value)
     pendingEntries.push(() => {
       const design = read();
-      return design.ok ? { type: "design", design: design.value } : { type: "broken", name };
+      return design.ok
+        ? { type: "design", design: design.value, goalsJson: JSON.stringify(goals) }
+        : { type: "broken", name };
     });
-  for (const { name, me, text } of listBackupInterviews(bytes))
+  for (const { name, me, running, text } of listBackupInterviews(bytes))
     pendingEntries.push(() => {
       const recording = readRecording(text());
-      return recording.ok ? { type: "interview", recording: recording.value, me } : { type: "broken", name };
+      return recording.ok ? { type: "interview", recording: recording.value, me, running } : { type: "broken", name };
     });
   post({ type: "opened", count: pendingEntries.length });
 }

@@ -96,6 +96,15 @@ export interface SavedVersion {
   readonly name: string | null;
 }
 
+export interface BackupImport {
+  /** The design that has the backed-up content. Null if only a version history has it. */
+  readonly stored: DesignSummary | null;
+  /** True if this import added `stored`. */
+  readonly isAdded: boolean;
+  /** The design with the same ID, if its content differs from the backup's. */
+  readonly changed: DesignSummary | null;
+}
+
 /** Stores one record per design. Each save is one transaction and resolves only after the browser commits it. */
 export interface DesignStorage {
   list(): Promise<Result<readonly DesignSummary[], StorageError>>;
@@ -138,9 +147,10 @@ export interface DesignStorage {
   trash(id: string): Promise<Result<DesignSummary, StorageError>>;
   restore(id: string): Promise<Result<DesignSummary, StorageError>>;
   /**
-   * Imports a design and its versions from a backup without overwriting anything. Returns false if it already exists.
+   * Imports a design and its versions from a backup without overwriting anything. If a version history already has the
+   * backed-up content, a copy is added only if `addsCopy` is true.
    */
-  importFromBackup(design: ReadableDesign): Promise<Result<boolean, StorageError>>;
+  importFromBackup(design: ReadableDesign, addsCopy?: boolean): Promise<Result<BackupImport, StorageError>>;
   /** Permanently deletes a design. The design must be in the trash. */
   remove(id: string): Promise<Result<null, StorageError>>;
   snapshots(id: string): Promise<Result<readonly SavedVersion[], StorageError>>;

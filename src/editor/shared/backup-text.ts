@@ -1,3 +1,4 @@
+import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
 import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 
 /** Returns a file name such as "Plimsoll 2026-12-22.plimsoll-backup.zip". */
@@ -10,54 +11,71 @@ export function describeOmittedItems(omitted: readonly string[]): string {
   return `The backup is too large to include ${formatQuotedNames(omitted)}. Download the missing items separately.`;
 }
 
-const andInterviews = (count: number): string => (count === 0 ? "" : ` and ${formatQuantity(count, "interview")}`);
+/** Returns a phrase such as "3 designs, 1 interview, and 2 goals", without the counts that are 0. */
+function listCounts(designs: string | null, interviews: number, goals: number): string {
+  const phrases = [
+    designs,
+    interviews === 0 ? null : formatQuantity(interviews, "interview"),
+    goals === 0 ? null : formatQuantity(goals, "goal"),
+  ].filter((phrase) => phrase !== null);
+  return phrases.length === 0 ? "nothing" : formatNameList(phrases);
+}
 
 interface BackupSummary {
   readonly designs: number;
-  readonly interviews?: number;
+  readonly interviews: number;
+  readonly goals: number;
   readonly skippedNames: readonly string[];
   readonly skippedVersions: number;
 }
 
-export function describeBackup({ designs, interviews = 0, skippedNames, skippedVersions }: BackupSummary): string {
+export function describeBackup({ designs, interviews, goals, skippedNames, skippedVersions }: BackupSummary): string {
   const versions = skippedVersions === 0 ? "" : `, without ${formatQuantity(skippedVersions, "earlier version")}`;
   const missing = skippedNames.length === 0 ? "" : ` ${describeOmittedItems(skippedNames)}`;
-  return `Saved a backup of ${formatQuantity(designs, "design")}${andInterviews(interviews)}${versions}.${missing}`;
+  return `Saved a backup of ${listCounts(formatQuantity(designs, "design"), interviews, goals)}${versions}.${missing}`;
 }
 
 const dateTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
-interface RestoreSummary {
+/** Returns text such as "8 components, 9 connections, saved Dec 22, 2026, 2:31 PM". */
+export function describeSavedDesign({
+  nodeCount,
+  edgeCount,
+  savedAtMs,
+}: Pick<ReadableDesign, "nodeCount" | "edgeCount" | "savedAtMs">): string {
+  const time = savedAtMs === null ? "" : `, saved ${dateTimeFormat.format(savedAtMs)}`;
+  return `${formatQuantity(nodeCount, "component")}, ${formatQuantity(edgeCount, "connection")}${time}`;
+}
+
+export interface RestoreSummary {
   readonly added: number;
   readonly trashed: number;
   readonly existing: number;
-  readonly interviews?: number;
+  /** The number of existing designs that are in the trash here, but not in the backup. */
+  readonly existingInTrash: number;
+  readonly interviews: number;
+  readonly goals: number;
   readonly rescued: readonly { readonly name: string; readonly savedAtMs: number | null }[];
   readonly unreadable: readonly string[];
+  /** The titles of unfinished interviews that have no design to resume on. */
+  readonly unresumable: readonly string[];
 }
 
 /** Describes the result of a restore, such as "Added 7 designs, skipped 2 that already existed." */
-export function describeRestore({
-  added,
-  trashed,
-  existing,
-  interviews = 0,
-  rescued,
-  unreadable,
-}: RestoreSummary): string {
-  const toTrash = trashed === 0 ? "" : ` (${trashed} in the trash)`;
-  const addedPhrase =
-    added + interviews === 0
-      ? "Added nothing"
-      : `Added ${formatQuantity(added, "design")}${toTrash}${andInterviews(interviews)}`;
-  const skippedText = existing === 0 ? "" : `, skipped ${existing} that already existed`;
+export function describeRestore(summary: RestoreSummary): string {
+  const { added, trashed, existing, existingInTrash, interviews, goals, rescued, unreadable, unresumable } = summary;
+  const inTrash = (count: number) => (count === 0 ? "" : ` (${count} in the trash)`);
+  const designs = added === 0 ? null : formatQuantity(added, "design") + inTrash(trashed);
+  const skippedText = existing === 0 ? "" : `, skipped ${existing} that already existed${inTrash(existingInTrash)}`;
   const recoveredText = rescued.map(({ name, savedAtMs }) => {
     const when =
       savedAtMs === null ? "from an earlier version" : `from the version saved on ${dateTimeFormat.format(savedAtMs)}`;
     return ` "${name}" is corrupted and was restored ${when}.`;
   });
   const unreadableText = unreadable.length === 0 ? "" : ` Couldn't read ${formatQuotedNames(unreadable)}.`;
-  return `${addedPhrase}${skippedText}.${recoveredText.join("")}${unreadableText}`;
+  const unresumableText =
+    unresumable.length === 0 ? "" : ` You can review ${formatQuotedNames(unresumable)}, but can't resume here.`;
+  return `Added ${listCounts(designs, interviews, goals)}${skippedText}.${recoveredText.join("")}${unreadableText}${unresumableText}`;
 }
 
 function formatQuotedNames(names: readonly string[]): string {

@@ -338,15 +338,19 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
       }
       return outcome;
     },
-    async importFromBackup(design) {
+    async importFromBackup(design, addsCopy = false) {
       // A permanently deleted design leaves a deletion marker that blocks local backups up to its revision, so use a
       // higher revision.
       const backup = (await copies?.find(design.id)) ?? null;
       const minRevision = backup?.text === null ? backup.revision + 1 : 1;
-      const added = await write((database) => importBackupDesign(database, design, clock.nowMs(), minRevision));
-      if (!added.ok) return added;
-      if (added.value !== null) await afterWrite(added.value, null, design.pictures);
-      return succeed(added.value !== null);
+      const importOptions = { kinds, nowMs: clock.nowMs(), minRevision, addsCopy };
+      const imported = await write(async (database) =>
+        succeed(await importBackupDesign(database, design, importOptions)),
+      );
+      if (!imported.ok) return imported;
+      const { added, ...outcome } = imported.value;
+      if (added !== null) await afterWrite(added, null, design.pictures);
+      return succeed({ ...outcome, isAdded: added !== null });
     },
     ids: () =>
       connection.read(async (database) => succeed(new Set(await database.designs.toCollection().primaryKeys()))),

@@ -47,9 +47,18 @@ const designRow = v.object({
   /** The time when the design was moved to the trash, or null if it isn't in the trash. */
   trashed: timestampSchema,
   versions: v.fallback(v.array(versionRow), []),
+  /** Opaque here. The interview feature validates them. */
+  goals: v.fallback(v.array(v.unknown()), []),
 });
-/** `me` is the participant ID of the user who made the backup. */
-const interviewRow = v.object({ id: v.pipe(v.string(), v.check(isSafeFileId)), name: v.string(), me: v.string() });
+/** The ID of an unfinished interview's design, and the time on its clock. */
+const runningSchema = v.object({ design: v.string(), elapsedMs: v.pipe(v.number(), v.finite(), v.minValue(0)) });
+const interviewRow = v.object({
+  id: v.pipe(v.string(), v.check(isSafeFileId)),
+  name: v.string(),
+  /** The participant ID of the user who made the backup. */
+  me: v.string(),
+  running: v.optional(v.fallback(v.optional(runningSchema), undefined)),
+});
 const manifest = v.object({
   format: v.literal("plimsoll-backup"),
   version: v.literal(1),
@@ -76,10 +85,9 @@ export function readInterviewRows(value: unknown): readonly InterviewRow[] {
   return parsed.success ? parsed.output.interviews.filter((row) => row !== null) : [];
 }
 
-export function printManifest(
-  designs: readonly Omit<StoredDesign, "text" | "pictures">[],
-  interviews: readonly InterviewRow[],
-): string {
+export type ManifestDesign = Omit<StoredDesign, "text" | "pictures"> & { readonly goals: readonly unknown[] };
+
+export function printManifest(designs: readonly ManifestDesign[], interviews: readonly InterviewRow[]): string {
   const rows = designs.map((design) => ({
     id: design.id,
     name: design.name,
@@ -88,6 +96,7 @@ export function printManifest(
     created: printTime(design.createdAtMs),
     trashed: printTime(design.trashedAtMs),
     versions: design.versions.map(printVersion),
+    ...(design.goals.length > 0 && { goals: design.goals }),
   }));
   return `${JSON.stringify({ format: "plimsoll-backup", version: 1, designs: rows, ...(interviews.length > 0 && { interviews }) }, null, 2)}\n`;
 }

@@ -10,7 +10,7 @@ import type { StoredDesign } from "#src/core/design/file/stored-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWithImages, testJpeg, testPng } from "#tests/support/design/sample-images.ts";
 import { maxBackupBytes } from "./backup-format.ts";
-import { isBackup, openBackup } from "./read-backup.ts";
+import { isBackup, listBackupInterviews, openBackup } from "./read-backup.ts";
 import { createBackupWriter } from "./write-backup.ts";
 
 function backupOf(designs: readonly StoredDesign[]): Uint8Array {
@@ -149,6 +149,18 @@ describe("a backup archive", () => {
     });
     expect(readAll(bytes)).toMatchObject([{ name: "Packed", read: { ok: true, value: { revision: 1 } } }]);
   });
+
+  test.each([{}, { goals: 3, running: { design: "a", elapsedMs: -1 } }])(
+    "restores designs and interviews if the optional keys are %j",
+    (keys) => {
+      const [designs, interviews] = [[{ id: "a", ...keys }], [{ id: "i", name: "Chat", me: "candidate", ...keys }]];
+      const bytes = zipSync({
+        "backup.json": strToU8(JSON.stringify({ format: "plimsoll-backup", version: 1, designs, interviews })),
+      });
+      expect(openBackup(bytes, testKinds)).toMatchObject({ ok: true, value: [{ goals: [] }] });
+      expect(listBackupInterviews(bytes).map(({ id, running }) => [id, running])).toEqual([["i", undefined]]);
+    },
+  );
 
   test("drops earlier versions before designs if it reaches the size limit", () => {
     const text = "x".repeat(1000);

@@ -25,6 +25,7 @@ import { isRecoveredList, readRecoveredList } from "./recovery-export.ts";
 /** A design in a backup. `read` decompresses it on demand. */
 export interface BackupEntry {
   readonly name: string;
+  readonly goals: readonly unknown[];
   read(): Result<ReadableDesign, readonly Problem[]>;
 }
 
@@ -40,15 +41,23 @@ function isZip(bytes: Uint8Array): boolean {
   return [0x50, 0x4b, 0x03, 0x04].every((byte, index) => bytes[index] === byte);
 }
 
+/** Takes a size in bytes, so that a caller can reject a file without reading it. */
+export function checkBackupSize(size: number): Result<null, readonly Problem[]> {
+  return size > maxBackupBytes ? reject("too-large", "The file is larger than 500 MB.") : succeed(null);
+}
+
 export function openBackup(
   bytes: Uint8Array,
   kinds: KindDirectory,
 ): Result<readonly BackupEntry[], readonly Problem[]> {
-  if (bytes.length > maxBackupBytes) return reject("too-large", "The file is larger than 500 MB.");
+  const size = checkBackupSize(bytes.length);
+  if (!size.ok) return size;
   if (!isZip(bytes)) {
     const designs = readRecoveredList(bytes);
     if (designs === null) return reject("syntax", "The list of designs is truncated or corrupt.");
-    return succeed(designs.map((design) => ({ name: design.name, read: () => toReadableDesign(design, kinds) })));
+    return succeed(
+      designs.map((design) => ({ name: design.name, goals: [], read: () => toReadableDesign(design, kinds) })),
+    );
   }
   try {
     return openZip(bytes, kinds);
@@ -67,6 +76,7 @@ function openZip(bytes: Uint8Array, kinds: KindDirectory): Result<readonly Backu
   return succeed(
     rows.map((row) => ({
       name: row.name,
+      goals: row.goals,
       read() {
         const design = unpackDesign(bytes, folder, row);
         return design === null

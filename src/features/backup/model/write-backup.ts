@@ -9,6 +9,7 @@ import {
   imagePath,
   interviewPath,
   isSafeFileId,
+  type ManifestDesign,
   manifestName,
   maxBackupBytes,
   printManifest,
@@ -17,7 +18,7 @@ import {
 
 export interface BackupWriter {
   /** Returns false if the design would exceed the backup's size limit. */
-  add(design: StoredDesign): boolean;
+  add(design: StoredDesign, goals?: readonly unknown[]): boolean;
   /** Returns false if the recording has an invalid ID or would exceed the size limit. */
   addInterview(row: InterviewRow, text: string): boolean;
   /** Writes the manifest and returns the number of earlier versions that didn't fit. */
@@ -36,7 +37,7 @@ export function createBackupWriter(
   const fileBudget = 0.9 * maxBytes;
   /** Earlier versions can use half of the size limit, split evenly among the designs. */
   const versionBudget = maxBytes / 2 / designCount;
-  const rows: Omit<StoredDesign, "text" | "pictures">[] = [];
+  const rows: ManifestDesign[] = [];
   const interviews: InterviewRow[] = [];
   let usedBytes = 0;
   let skippedVersions = 0;
@@ -54,7 +55,7 @@ export function createBackupWriter(
   }
 
   return {
-    add(design) {
+    add(design, goals = []) {
       const id = isSafeFileId(design.id) ? design.id : `design-${rows.length + 1}`;
       const bytes = encoder.encode(resolveImageRefsInText(design.text, design.pictures));
       if (usedBytes + bytes.length > fileBudget) return false;
@@ -76,7 +77,7 @@ export function createBackupWriter(
       });
       skippedVersions += design.versions.length - versions.length;
       const { text: _, pictures: __, ...row } = design;
-      rows.push({ ...row, id, versions: versions.toSorted((left, right) => left.revision - right.revision) });
+      rows.push({ ...row, id, goals, versions: versions.toSorted((left, right) => left.revision - right.revision) });
       return true;
     },
     addInterview(row, text) {

@@ -53,6 +53,7 @@ function browserWith(file: MemoryFile) {
   const browser = {
     record: null as BackupFileRecord | null,
     designs: [design("a", 1)] as readonly DesignSummary[] | null,
+    otherContentVersion: "",
     hasLostDesigns: false,
     warning: null as string | null,
     states: [] as BackupFileState[],
@@ -71,6 +72,7 @@ function browserWith(file: MemoryFile) {
       },
       pick: () => browser.pick(),
       designs: async () => browser.designs,
+      otherContentVersion: async () => browser.otherContentVersion,
       hasLostDesigns: () => browser.hasLostDesigns,
       async makeBackup() {
         const text = (browser.designs ?? []).map(({ id, revision }) => `${id}${revision}`).join(" ");
@@ -85,6 +87,15 @@ function browserWith(file: MemoryFile) {
     });
   return { browser, open, state: () => browser.states.at(-1) };
 }
+
+test("the backup file is rewritten if only a goal or an interview changes", async () => {
+  const file = new MemoryFile();
+  const { browser, open } = browserWith(file);
+  await open().choose();
+  browser.otherContentVersion = "one more goal";
+  await open().update();
+  expect(file.writes).toBe(2);
+});
 
 test("the backup file is written when it's chosen, then only after changes, including after a reload", async () => {
   const file = new MemoryFile();

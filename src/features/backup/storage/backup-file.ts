@@ -16,7 +16,7 @@ export interface FileHandle {
 /** The backup file's persisted settings. */
 export interface BackupFileRecord {
   readonly handle: FileHandle;
-  /** Checksum of the designs in the last write. Null forces the next write. */
+  /** Checksum of the content of the last write. Null forces the next write. */
   readonly holds: string | null;
   /** If true, writes are paused until the user resumes them. */
   readonly isHeld: boolean;
@@ -33,6 +33,8 @@ export interface BackupFileOptions {
   readonly pick: () => Promise<FileHandle>;
   /** Lists all stored designs, or returns null if storage can't be read. */
   readonly designs: () => Promise<readonly DesignSummary[] | null>;
+  /** Returns text that changes whenever other content of the backup does, such as a goal or an interview. */
+  readonly otherContentVersion: () => Promise<string>;
   /** Returns true if the browser has lost previously stored designs. */
   readonly hasLostDesigns: () => boolean;
   /** Builds the backup. `warning` describes the content that didn't fit, or is null if the backup is complete. */
@@ -44,7 +46,7 @@ export interface BackupFileOptions {
 }
 
 export interface BackupFile extends BackupFileControls {
-  /** Writes the file if a design has changed since the last write. Never rejects. */
+  /** Writes the file if its content has changed since the last write. Never rejects. */
   update(): Promise<void>;
 }
 
@@ -74,8 +76,8 @@ export function createBackupFile(options: BackupFileOptions): BackupFile {
         await store.write({ ...record, isHeld: true });
         return onState({ state: "held", name });
       }
-      const designsChecksum = checksumDesigns(designs);
-      if (designsChecksum !== record.holds && !(await write(handle, designsChecksum))) return;
+      const contentChecksum = checksumContent(designs, await options.otherContentVersion());
+      if (contentChecksum !== record.holds && !(await write(handle, contentChecksum))) return;
       onState({ state: "kept", name });
     } catch (error) {
       fail(name, error);
@@ -83,7 +85,7 @@ export function createBackupFile(options: BackupFileOptions): BackupFile {
   }
 
   /** Returns false if the write was canceled. */
-  async function write(handle: FileHandle, designsChecksum: string): Promise<boolean> {
+  async function write(handle: FileHandle, contentChecksum: string): Promise<boolean> {
     const { signal } = abortController;
     try {
       const backup = await options.makeBackup(signal);
@@ -96,7 +98,7 @@ export function createBackupFile(options: BackupFileOptions): BackupFile {
         await file.abort().catch(() => {});
         throw error;
       }
-      await store.write({ handle, holds: backup.warning === null ? designsChecksum : null, isHeld: false });
+      await store.write({ handle, holds: backup.warning === null ? contentChecksum : null, isHeld: false });
       options.onWritten();
       if (backup.warning !== null) throw new Error(backup.warning);
       return true;
@@ -139,7 +141,7 @@ export function createBackupFile(options: BackupFileOptions): BackupFile {
   };
 }
 
-function checksumDesigns(designs: readonly DesignSummary[]): string {
+function checksumContent(designs: readonly DesignSummary[], otherContentVersion: string): string {
   const rows = designs.map(({ id, revision, trashedAtMs }) => `${id} ${revision} ${trashedAtMs}`);
-  return checksum(rows.toSorted().join("\n"));
+  return checksum([...rows.toSorted(), otherContentVersion].join("\n"));
 }

@@ -1,7 +1,12 @@
 import type { Problem } from "#src/core/design/document.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
+import type { InterviewRow } from "#src/features/backup/model/backup-format.ts";
 
-/** Messages from the backup writer worker. Any request starts the worker. */
+export interface BackupWriterRequest {
+  /** The goals by design ID. The page passes them because a worker can't read `localStorage`. */
+  readonly goals: ReadonlyMap<string, readonly unknown[]>;
+}
+
 export type BackupWriterMessage =
   | { readonly type: "progress"; readonly done: number; readonly total: number }
   | { readonly type: "written"; readonly backup: WrittenBackup }
@@ -11,6 +16,7 @@ export interface WrittenBackup {
   readonly file: Blob;
   readonly designs: number;
   readonly interviews: number;
+  readonly goals: number;
   /** Names of the designs that didn't fit in the backup. */
   readonly skippedNames: readonly string[];
   readonly skippedVersions: number;
@@ -22,9 +28,12 @@ export interface WrittenBackup {
 export type BackupReaderRequest = { readonly type: "open"; readonly file: Blob } | { readonly type: "next" };
 
 /** `Recording` is a type parameter to avoid a circular import: the interview feature imports the backup feature. */
+export type BackupItem<Recording> =
+  | { readonly type: "design"; readonly design: ReadableDesign; readonly goalsJson: string }
+  | ({ readonly type: "interview"; readonly recording: Recording } & Pick<InterviewRow, "me" | "running">)
+  | { readonly type: "broken"; readonly name: string };
+
 export type BackupReaderMessage<Recording> =
   | { readonly type: "opened"; readonly count: number }
   | { readonly type: "refused"; readonly problems: readonly Problem[] }
-  | { readonly type: "design"; readonly design: ReadableDesign }
-  | { readonly type: "interview"; readonly recording: Recording; readonly me: string }
-  | { readonly type: "broken"; readonly name: string };
+  | BackupItem<Recording>;

@@ -3,30 +3,35 @@ import { openExistingDatabase, promisifyRequest } from "#src/editor/storage/raw-
 import type { InterviewRow } from "#src/features/backup/model/backup-format.ts";
 import { buildRecordingText } from "#src/features/backup/model/recording-text.ts";
 import { createBackupWriter } from "#src/features/backup/model/write-backup.ts";
-import type { BackupWriterMessage, WrittenBackup } from "./backup-messages.ts";
+import type { BackupWriterMessage, BackupWriterRequest, WrittenBackup } from "./backup-messages.ts";
 import { openStoredDesigns } from "./stored-designs.ts";
 
 const post = (message: BackupWriterMessage): void => self.postMessage(message);
 
-self.onmessage = () => {
-  write().then(
+self.onmessage = (event: MessageEvent<BackupWriterRequest>) => {
+  write(event.data).then(
     (backup) => post({ type: "written", backup }),
     (error: unknown) => post({ type: "failed", message: error instanceof Error ? error.message : String(error) }),
   );
 };
 
-async function write(): Promise<WrittenBackup> {
+async function write(request: BackupWriterRequest): Promise<WrittenBackup> {
   const designs = await openStoredDesigns(indexedDB);
   const total = designs.ids.length;
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   const writer = createBackupWriter(Math.max(1, total), (chunk) => chunks.push(new Uint8Array(chunk)));
   const skippedNames: string[] = [];
   let count = 0;
+  let goalCount = 0;
   for (const [done, id] of designs.ids.entries()) {
     post({ type: "progress", done, total });
     const design = await designs.read(id);
-    if (design === null || !writer.add(design)) skippedNames.push(design?.name ?? id);
-    else count += 1;
+    const goals = request.goals.get(id) ?? [];
+    if (design === null || !writer.add(design, goals)) skippedNames.push(design?.name ?? id);
+    else {
+      count += 1;
+      goalCount += goals.length;
+    }
   }
   designs.close();
   let interviews = 0;
@@ -39,6 +44,7 @@ async function write(): Promise<WrittenBackup> {
     file: new Blob(chunks, { type: "application/zip" }),
     designs: count,
     interviews,
+    goals: goalCount,
     skippedNames,
     skippedVersions,
   };
@@ -52,11 +58,12 @@ async function* readStoredInterviews(factory: IDBFactory): AsyncGenerator<Interv
     promisifyRequest<Row[]>(database.transaction(table).objectStore(table).getAll(range));
   try {
     if (!database.objectStoreNames.contains("interviews")) return;
-    for (const { id, name, me, text } of await getAll<InterviewRecord>("interviews")) {
+    for (const { id, name, me, text, boardId, elapsedMs } of await getAll<InterviewRecord>("interviews")) {
       const rows = await getAll<InterviewEventRecord>("interviewEvents", IDBKeyRange.bound([id], [id, []]));
       // Rows are ordered by author and sequence number. The stable sort preserves that order for equal timestamps.
       const events = rows.map((row) => String(row.text)).sort((a, b) => timeOf(a) - timeOf(b));
-      yield { id, name, me, text: buildRecordingText(String(text), events) };
+      const running = boardId === null ? undefined : { design: boardId, elapsedMs };
+      yield { id, name, me, running, text: buildRecordingText(String(text), events) };
     }
   } finally {
     database.close();

@@ -24,3 +24,12 @@ export async function countInterviews(connection: Connection): Promise<number> {
     .catch(() => undefined);
   return firstBackup?.done === false ? 1 : 0;
 }
+
+/** Returns text that changes if an interview is added or removed, gets an event, or runs. */
+export async function readInterviewsVersion(connection: Connection): Promise<string> {
+  const read = await connection.read(async ({ interviews, interviewEvents }) => {
+    const rows = (await interviews.toArray()).map(({ id, boardId, elapsedMs }) => `${id} ${boardId} ${elapsedMs}`);
+    return succeed(`${rows.join()} ${await interviewEvents.count()}`);
+  });
+  return read.ok ? read.value : "";
+}
