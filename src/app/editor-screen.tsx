@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { planCapacityAction } from "#src/editor/analysis-pane/performance/plan-capacity-action.ts";
+import { scalingActions } from "#src/editor/analysis-pane/scaling/scaling-actions.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { ExportEntries } from "#src/editor/export/export-entries.tsx";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
@@ -86,7 +86,7 @@ export function EditorScreen({ id, overlay, onAdd, onOpenFile, onSaveBackup }: E
         ...drillActions(session),
         ...exerciseActions(session),
         ...exportActions(session),
-        planCapacityAction(session),
+        ...scalingActions(session),
         exportAnimationAction(session),
         saveAction(session),
         {

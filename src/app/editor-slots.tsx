@@ -2,8 +2,6 @@ import type { ComponentProps } from "react";
 import { AnalysisPane } from "#src/editor/analysis-pane/analysis-pane.tsx";
 import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
 import type { PaneSlots } from "#src/editor/analysis-pane/pane-slots.ts";
-import { Canvas } from "#src/editor/canvas/canvas.tsx";
-import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import { LoadSliderBar } from "#src/editor/load-slider/load-slider-bar.tsx";
 import { DrawingTools } from "#src/editor/palette/drawing-tools.tsx";
 import { ComponentPalette } from "#src/editor/palette/palette.tsx";
@@ -12,8 +10,9 @@ import { QuickAdd } from "#src/editor/quick-add/quick-add.tsx";
 import type { Shell } from "#src/editor/shell/shell.tsx";
 import { SimulationStage } from "#src/editor/simulation-pane/simulation-stage.tsx";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
-import { PresenceLayerHost } from "#src/features/collaboration/ui/presence-layer-host.tsx";
 import { GoalsHost } from "./interview/goals-host.tsx";
+import { PreviewableCanvas } from "./previewable-canvas.tsx";
+import { PreviewableInspector } from "./previewable-inspector.tsx";
 
 const LazyTracesPanel = lazyComponent(
   async () => (await import("#src/editor/simulation-pane/traces/traces-panel.tsx")).TracesPanel,
@@ -47,12 +46,12 @@ export const editorSlots = {
       <TouchBar />
     </>
   ),
-  canvas: <Canvas Overlay={PresenceLayerHost} />,
+  canvas: <PreviewableCanvas />,
   quickAdd: <QuickAdd />,
   loadSlider: (
     <SimulationStage>
       <LoadSliderBar />
     </SimulationStage>
   ),
-  pane: <AnalysisPane slots={{ ...paneSlots, aboveOverview: <GoalsHost /> }} inspector={<InspectorPane />} />,
+  pane: <AnalysisPane slots={{ ...paneSlots, aboveOverview: <GoalsHost /> }} inspector={<PreviewableInspector />} />,
 };

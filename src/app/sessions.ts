@@ -82,6 +82,24 @@ export async function openDesign(id: string): Promise<Result<OpenDesign, Storage
  * status.
  */
 export function openMirrorSession(designId: string, design: Design, statusMessage: string): OpenDesign {
+  const { session, close } = openFollower({ designId, design, follows: statusMessage });
+  openDesigns.mirror = session;
+  return {
+    session,
+    close() {
+      if (openDesigns.mirror === session) openDesigns.mirror = null;
+      close();
+    },
+  };
+}
+
+/** Opens a read-only session with its own analysis worker. Nothing in it is saved or shared. */
+export function openFollower(options: {
+  readonly designId: string;
+  readonly design: Design;
+  readonly follows: string;
+  readonly maxLoad?: number;
+}): OpenDesign {
   const engine = createAnalysisEngine(startAnalysisWorker, clock);
   const dependencies = {
     kinds: kindDirectory,
@@ -91,12 +109,10 @@ export function openMirrorSession(designId: string, design: Design, statusMessag
     layout,
     clock,
   };
-  const session = createSession({ ...dependencies, designId, design, revision: 0, follows: statusMessage });
-  openDesigns.mirror = session;
+  const session = createSession({ ...dependencies, ...options, revision: 0 });
   return {
     session,
     close() {
-      if (openDesigns.mirror === session) openDesigns.mirror = null;
       void session.close();
       engine.dispose();
     },

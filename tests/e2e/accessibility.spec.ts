@@ -137,9 +137,8 @@ test("dialogs, menus, and the recovery page have no accessibility violations", {
     await page.keyboard.press("Escape");
     await openSection(page, "Utilization by component");
     await page.getByRole("button", { name: "Plan capacity" }).click();
-    await expect(page.getByRole("heading", { name: /peak load/ })).toBeVisible({ timeout: 30_000 });
-    await expectNoViolations(page, "the capacity plan", "dialog");
-    await page.keyboard.press("Escape");
+    await expect(page.getByRole("status").filter({ hasText: /peak load/ })).toBeVisible({ timeout: 30_000 });
+    await expectNoViolations(page, "the capacity plan", "[role=tabpanel]");
     await page.keyboard.press("Control+K");
     await expect(page.getByRole("dialog", { name: "Commands" })).toBeVisible();
     await expectNoViolations(page, "commands", "dialog[open]");

@@ -1,5 +1,6 @@
-import { inspectorPane, openSection, openTab } from "./support/analysis-pane.ts";
-import { componentNode, loadSlider, numberIn, openTemplate } from "./support/editor.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { inspectorPane, openSection, openTab, paneSection } from "./support/analysis-pane.ts";
+import { componentNode, loadSlider, numberIn, openTemplate, utilization } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("a capacity plan explains each instance count and applies in one undo step", async ({ page }) => {
@@ -11,30 +12,27 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await loadSlider(page).press("PageUp");
   await openSection(page, "Utilization by component");
   await page.getByRole("button", { name: "Plan capacity" }).click();
-  const dialog = page.getByRole("dialog", { name: "Plan capacity" });
-  const load = dialog.getByRole("textbox", { name: "Load" });
-  await expect(load).toBeFocused();
+  const plan = paneSection(page, "Scaling plan");
+  await expect(plan.getByRole("heading", { name: "Scaling plan" }).getByRole("button")).toBeFocused();
+  const load = plan.getByRole("textbox", { name: "Target load" });
+  await expect(load).toHaveValue("2");
   await load.fill("3");
-  await load.press("Enter");
-  await expect(dialog.getByRole("heading", { name: /^Adding \d+ instances handles 3× peak load$/ })).toBeVisible({
-    timeout: 30_000,
-  });
-  const redirect = dialog.getByRole("row", { name: /^Redirect API/ });
-  const plannedCount = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
+  await expect(plan.getByRole("status")).toHaveText(/^Adding \d+ instances handles 3× peak load$/, { timeout: 30_000 });
+  const redirect = plan.getByRole("listitem").filter({ hasText: /^Redirect API/ });
+  const readCount = async () => Number(/to (\d+) instances/.exec((await redirect.textContent()) ?? "")?.[1]);
+  const plannedCount = await readCount();
   expect(plannedCount).toBeGreaterThan(4);
   await expect(redirect).toContainText(
     new RegExp(`With only ${plannedCount - 1}, it would run at \\d+% utilization, above the 70% target`, "u"),
   );
-  await expect(dialog).toContainText(/Monthly cost\$[\d,]+ to \$/u);
+  await expect(plan).toContainText(/Monthly cost \$[\d,]+ to \$/u);
 
-  await dialog.getByRole("textbox", { name: "Headroom" }).fill("50");
-  await dialog.getByRole("textbox", { name: "Headroom" }).press("Enter");
+  await plan.getByRole("textbox", { name: "Headroom" }).fill("50");
   await expect(redirect).toContainText(/above the 50% target/u, { timeout: 30_000 });
-  const countWithHeadroom = Number(/to (\d+)/.exec((await redirect.getByRole("cell").nth(1).textContent()) ?? "")?.[1]);
+  const countWithHeadroom = await readCount();
   expect(countWithHeadroom).toBeGreaterThan(plannedCount);
 
-  await dialog.getByRole("button", { name: /^Apply \d+ changes$/ }).click();
-  await expect(dialog).toHaveCount(0);
+  await plan.getByRole("button", { name: /^Apply \d+ changes$/ }).click();
   await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(
     new RegExp(`service, ${countWithHeadroom} instances`),
   );
@@ -42,6 +40,53 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await page.getByRole("button", { name: "Undo: Apply capacity plan" }).click();
   await expect(componentNode(page, "Redirect API")).toHaveAccessibleName(/service, 4 instances/);
   await expect(componentNode(page, "Create API")).toHaveAccessibleName(/service, 2 instances/);
+});
+
+test("the load slider previews the scaling plan, which applies in one undo step", { tag: "@prove" }, async ({
+  page,
+}) => {
+  await page.goto("/");
+  await page.getByRole("textbox", { name: /^Type components/ }).fill("users 100/s -> app -> postgres");
+  await page.keyboard.press("Enter");
+  await expect(paneSection(page, "Bottlenecks")).toBeVisible({ timeout: 30_000 });
+  const plan = await openSection(page, "Scaling plan");
+  await plan.getByRole("textbox", { name: "Target load" }).fill("1000");
+  await expect(plan.getByRole("status")).toHaveText(/^Reaches 1,000× peak load/, { timeout: 60_000 });
+  const cards = page.locator(".react-flow__node");
+  const preview = page.getByRole("region", { name: "Scaling plan preview" });
+  const current = plan.locator("[aria-current=step]");
+  const undo = page.getByRole("button", { name: /^Undo: Apply scaling plan/ });
+
+  await test.step("the preview grows the diagram and explains the step", async () => {
+    await loadSlider(page).press("End");
+    await expect(preview).toContainText(/Step (\d+) of \1:/);
+    await expect(loadSlider(page)).toHaveAttribute("aria-valuetext", /^1000 times peak load, .*Step \d+ of/);
+    await expect.poll(() => cards.count()).toBeGreaterThan(3);
+    await expect(current).toContainText("Trade-off");
+    await expect.poll(() => utilization(page, "App")).toBeLessThanOrEqual(70);
+    await expectAccessible(page, "the scaling plan's preview");
+  });
+
+  await test.step("Escape leaves the design as it was", async () => {
+    await page.keyboard.press("Escape");
+    await expect(preview).toHaveCount(0);
+    await expect(cards).toHaveCount(3);
+    await expect(undo).toHaveCount(0);
+  });
+
+  await test.step("a load within a step is sized, applied, and undone", async () => {
+    await loadSlider(page).press("End");
+    await loadSlider(page).press("PageDown");
+    await expect(current).toContainText("Sized for 500×");
+    const previewed = await cards.count();
+    await preview.getByRole("button", { name: "Apply up to here" }).click();
+    await expect(preview).toHaveCount(0);
+    await expect(loadSlider(page)).toBeFocused();
+    await expect(cards).toHaveCount(previewed);
+    await undo.click();
+    await expect(cards).toHaveCount(3);
+    await expect(undo).toHaveCount(0);
+  });
 });
 
 test("a range gives metrics an interval, and the top assumption links to its field", {
@@ -106,16 +151,11 @@ test("latency is traced to the components and settings that cause it", { tag: "@
     await limit.press("Enter");
     await openSection(page, "Utilization by component");
     await page.getByRole("button", { name: "Plan capacity" }).click();
-    const dialog = page.getByRole("dialog", { name: "Plan capacity" });
-    await expect(dialog).toContainText(/even with no queueing, so more instances can't meet the 25\sms SLO/u, {
+    const plan = paneSection(page, "Scaling plan");
+    await expect(plan).toContainText(/even with no queueing, so more instances can't meet the 25\sms SLO/u, {
       timeout: 30_000,
     });
-    const contributors = dialog.getByRole("list", { name: "Latency breakdown" }).getByRole("listitem");
+    const contributors = plan.getByRole("list", { name: "Latency breakdown" }).getByRole("listitem");
     await expect(contributors.first()).toContainText("Edge gateway");
-    await dialog
-      .getByRole("button", { name: /^(Cancel|Close)$/ })
-      .last()
-      .click();
-    await expect(dialog).toHaveCount(0);
   });
 });

@@ -85,6 +85,6 @@ test("the command palette ranks the expected result first for standard terms and
   await test.step("Enter runs the first result", async () => {
     await input.fill("right-sizing");
     await page.keyboard.press("Enter");
-    await expect(page.getByRole("dialog", { name: "Plan capacity" })).toBeVisible();
+    await expect(page.getByRole("switch", { name: "Remove unneeded instances" })).toBeVisible();
   });
 });

@@ -1,5 +1,4 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { CommandDialog } from "#src/editor/shell/command-dialog.tsx";
 import { FindDialog } from "#src/editor/shell/find-dialog.tsx";
 import { SessionBanners } from "#src/editor/shell/session-banners.tsx";
@@ -8,8 +7,8 @@ import { ShortcutsDialog } from "#src/editor/shell/shortcuts-dialog.tsx";
 import { useNotices } from "#src/editor/shell/use-notices.ts";
 import { useShortcuts } from "#src/editor/shell/use-shortcuts.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
-import { PresenceLayerHost } from "#src/features/collaboration/ui/presence-layer-host.tsx";
 import { DrillHost } from "#src/features/interview/ui/drill-host.tsx";
+import { PreviewableCanvas } from "../previewable-canvas.tsx";
 import styles from "./canvas-frame.module.css";
 
 interface CanvasFrameProps {
@@ -67,7 +66,7 @@ function CanvasAndSidePane({ overlay, below, side, sideName }: Omit<CanvasFrameP
             <SessionBanners />
           </div>
           <ErrorBoundary areaName="The canvas">
-            <Canvas Overlay={PresenceLayerHost} />
+            <PreviewableCanvas />
           </ErrorBoundary>
           {overlay}
         </div>

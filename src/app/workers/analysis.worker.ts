@@ -25,15 +25,26 @@ const loop = createAnalysisLoop({
   nowMs: () => performance.now(),
 });
 
+async function loadScaling() {
+  const [{ planScaling }, { sizeStep }] = await Promise.all([
+    import("#src/core/planning/scaling/plan-scaling.ts"),
+    import("#src/core/planning/scaling/size-step.ts"),
+  ]);
+  return { planScaling, sizeStep };
+}
+
 /** Background analyses load on first use, because a new design doesn't need them. */
 async function loadAndRun(request: BackgroundAnalysisMessage): Promise<void> {
-  const [{ runBackgroundAnalysis }, { runExperiments }] = await Promise.all([
+  const { type } = request.question;
+  const [{ runBackgroundAnalysis }, { runExperiments }, scaling] = await Promise.all([
     import("#src/editor/workers/run-background-analysis.ts"),
     import("#src/features/guide/model/experiments/run-experiments.ts"),
+    type === "scaling" || type === "sized-step" ? loadScaling() : undefined,
   ]);
   runBackgroundAnalysis(request, {
     catalog,
     runTrials: runExperiments,
+    scaling,
     post: (response) => self.postMessage(response),
     nowMs: () => performance.now(),
   });

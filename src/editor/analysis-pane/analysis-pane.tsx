@@ -1,10 +1,12 @@
 import { type ReactNode, Suspense } from "react";
+import { useStore } from "zustand";
 import { type AnalysisTab, analysisTabs, tabOfPage } from "#src/editor/session/pane-pages.ts";
 import { allDetails } from "#src/editor/session/ports.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useDetails } from "#src/editor/shared/use-details.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
+import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
@@ -42,7 +44,8 @@ function preloadViews(): void {
 export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const session = useSessionCommands();
   const activeTab = useSession(({ requestedPage }) => tabOfPage(requestedPage?.page ?? "overview"));
-  const isExplaining = useSession((state) => state.explainedMetric !== null);
+  const shownEditor = useShownEditor();
+  const isExplaining = useStore(shownEditor.session.store, (state) => state.explainedMetric !== null);
   const hasNodes = useSession((state) => state.design.nodes.size > 0);
   useDetails(activeTab === "overview" ? null : allDetails);
   useWhenIdle(hasNodes, preloadViews);
@@ -77,7 +80,9 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
             }))}
           />
         </div>
-        <Suspense>{isExplaining ? <lazyViews.explanation.Component /> : null}</Suspense>
+        <EditorContext value={shownEditor}>
+          <Suspense>{isExplaining ? <lazyViews.explanation.Component /> : null}</Suspense>
+        </EditorContext>
         {inspector}
       </div>
     </PaneSlotsContext>

@@ -1,7 +1,8 @@
 import { ChevronDown } from "lucide-react";
 import { type ReactNode, Suspense, useEffect, useId, useRef } from "react";
 import { type AnalysisSection, pageTitle } from "#src/editor/session/pane-pages.ts";
-import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
+import { expandedSectionsSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./pane-section.module.css";
 
@@ -17,8 +18,6 @@ interface PaneSectionProps {
   readonly children: ReactNode;
 }
 
-const expandedSlice = defineSlice<Partial<Record<AnalysisSection, boolean>>>(() => ({}));
-
 /** Requests that a section has responded to, so that it doesn't take focus again if it remounts. */
 const handledRequests = new WeakSet<object>();
 
@@ -27,11 +26,11 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
   const session = useSessionCommands();
   const headingId = useId();
   const section = useRef<HTMLElement>(null);
-  const isExpanded = useUi(expandedSlice, (expanded) => expanded[id] === true) || !isCollapsible;
+  const isExpanded = useUi(expandedSectionsSlice, (expanded) => expanded[id] === true) || !isCollapsible;
   const request = useSession(({ requestedPage }) => (requestedPage?.page === id ? requestedPage : null));
   useEffect(() => {
     if (request === null || handledRequests.has(request)) return;
-    uiStore(session).set(expandedSlice, { ...uiStore(session).get(expandedSlice), [id]: true });
+    uiStore(session).set(expandedSectionsSlice, { ...uiStore(session).get(expandedSectionsSlice), [id]: true });
     // Wait for the expanded content, which determines how far the tab can scroll, and for a closing dialog to restore
     // focus.
     const frame = requestAnimationFrame(() => {
@@ -44,7 +43,7 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
     return () => cancelAnimationFrame(frame);
   }, [session, id, request]);
   const toggle = () =>
-    uiStore(session).set(expandedSlice, { ...uiStore(session).get(expandedSlice), [id]: !isExpanded });
+    uiStore(session).set(expandedSectionsSlice, { ...uiStore(session).get(expandedSectionsSlice), [id]: !isExpanded });
   return (
     <section
       ref={section}

@@ -5,6 +5,13 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
+import {
+  previewLoad,
+  scalingPlanSlice,
+  scalingPreviewSlice,
+  scalingRequestSlice,
+} from "#src/editor/ui-store/scaling-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { LoadSlider } from "#src/editor/widgets/load-slider.tsx";
@@ -45,6 +52,25 @@ function SessionLoadSlider() {
   const isLoadLimitPending = useSession((state) => state.report?.isMaxLoadWithinTargetsPending === true);
   const isComputing = useComputing();
   const peakRate = useSession(selectPeakRate);
+  const scaling = useUi(scalingPlanSlice);
+  const requestedLoad = useUi(scalingRequestSlice, (request) => request?.load ?? null);
+  const previewTitle = useUi(scalingPreviewSlice, (preview) => preview?.title);
+  if (scaling !== null && scaling.load > 1 && (scaling.status === "running" || scaling.status === "ready")) {
+    return (
+      <LoadSlider
+        load={requestedLoad ?? load}
+        peakRate={peakRate === 0 ? null : peakRate}
+        plan={{ max: scaling.load, stepLoads: [...new Set(scaling.steps.map(({ fromLoad }) => fromLoad))].slice(1) }}
+        description={previewTitle}
+        pending={scaling.status === "running" ? "the scaling plan" : null}
+        onChange={(next) => previewLoad(session, next)}
+        onReset={() => {
+          previewLoad(session, null);
+          session.setLoad(1);
+        }}
+      />
+    );
+  }
   return (
     <LoadSlider
       load={load}

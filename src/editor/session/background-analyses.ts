@@ -7,6 +7,8 @@ const idleAnalysis = { progress: null, result: null, failure: null } as const;
 
 export const idleAnalyses = {
   plan: idleAnalysis,
+  scaling: idleAnalysis,
+  sizedStep: idleAnalysis,
   certainty: idleAnalysis,
   whatIf: idleAnalysis,
   backing: idleAnalysis,
@@ -49,33 +51,8 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
     type: BackgroundAnalysisQuery["type"],
     update: Partial<Pick<BackgroundAnalysisState<unknown>, "progress" | "failure">>,
   ): void {
-    const { plan, certainty, whatIf, backing, assumptions, fix, guess, trials } = current();
-    switch (type) {
-      case "plan":
-        onChange({ plan: { ...plan, ...update } });
-        return;
-      case "certainty":
-        onChange({ certainty: { ...certainty, ...update } });
-        return;
-      case "what-if":
-        onChange({ whatIf: { ...whatIf, ...update } });
-        return;
-      case "backing":
-        onChange({ backing: { ...backing, ...update } });
-        return;
-      case "assumptions":
-        onChange({ assumptions: { ...assumptions, ...update } });
-        return;
-      case "trials":
-        onChange({ trials: { ...trials, ...update } });
-        return;
-      case "guess":
-        onChange({ guess: { ...guess, ...update } });
-        return;
-      case "fix":
-        onChange({ fix: { ...fix, ...update } });
-        return;
-    }
+    const key = type === "what-if" ? "whatIf" : type === "sized-step" ? "sizedStep" : type;
+    onChange({ [key]: { ...current()[key], ...update } });
   }
 
   function stop(type: BackgroundAnalysisQuery["type"]): void {
@@ -100,8 +77,18 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
 
   function handleResponse({ question, revision }: RunningAnalysis, response: BackgroundAnalysisResponse): void {
     switch (response.type) {
-      case "progress":
-        updateStatus(question.type, { progress: { done: response.done, total: response.total } });
+      case "progress": {
+        const { type: _type, ...progress } = response;
+        updateStatus(question.type, { progress });
+        return;
+      }
+      case "scaling":
+        runs.delete("scaling");
+        onChange({ scaling: completedState(response.plan, question, revision) });
+        return;
+      case "sized-step":
+        runs.delete("sized-step");
+        onChange({ sizedStep: completedState(response.step, question, revision) });
         return;
       case "plan":
         runs.delete("plan");
@@ -174,6 +161,7 @@ export function createBackgroundAnalyses({ engine, current, onChange }: Backgrou
       });
       stop("certainty");
       stop("fix");
+      stop("scaling");
     },
   };
 }

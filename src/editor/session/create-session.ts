@@ -31,10 +31,9 @@ import { createSimulationController, initialSimulationState } from "./simulation
 import { withLoadLimit } from "./with-load-limit.ts";
 
 const minLoad = 0.1;
-const maxLoad = 100;
 
 export function createSession(options: SessionOptions): Session {
-  const { clock, engine } = options;
+  const { clock, engine, maxLoad = 100 } = options;
   const listeners = new Set<ChangeListener>();
   const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
   let noticeCount = 0;

@@ -12,6 +12,7 @@ const tabs = {
   performance: {
     label: "Performance",
     sections: {
+      scaling: "Scaling plan",
       "load-curve": "Latency vs. load",
       "peak-backlog": "Backlog over time",
       utilization: "Utilization by component",

@@ -1,5 +1,5 @@
 import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
-import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import type { Progress, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
@@ -8,6 +8,7 @@ import type { FixEffect, FixOptions } from "#src/core/findings/fix-effect.ts";
 import type { SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { SupportingAnalysis, SupportingAnalysisOptions } from "#src/core/metrics/supporting-analysis.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint, Risk } from "#src/core/results/analysis-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type {
@@ -251,6 +252,8 @@ export type BackgroundAnalysisQuery =
       readonly headroom: number;
       readonly mayReduce: boolean;
     }
+  | { readonly type: "scaling"; readonly load: number; readonly headroom: number }
+  | { readonly type: "sized-step"; readonly load: number; readonly plan: ScalingPlan }
   | { readonly type: "certainty"; readonly load: number }
   /** Fails each component in turn, in addition to the active what-if effects. */
   | { readonly type: "what-if"; readonly load: number; readonly supposed: readonly ScenarioEffect[] }
@@ -269,9 +272,14 @@ export interface BackgroundAnalysisRequest {
   readonly question: BackgroundAnalysisQuery;
 }
 
+/** A scaling plan sends `steps` each time that it finds another one. */
+export type BackgroundProgress = Progress & { readonly steps?: readonly ScalingStep[] };
+
 export type BackgroundAnalysisResponse =
-  | { readonly type: "progress"; readonly done: number; readonly total: number | null }
+  | ({ readonly type: "progress" } & BackgroundProgress)
   | { readonly type: "plan"; readonly plan: InstancePlan }
+  | { readonly type: "scaling"; readonly plan: ScalingPlan }
+  | { readonly type: "sized-step"; readonly step: SizedStep }
   | { readonly type: "certainty"; readonly certainty: SensitivityResult }
   /** Partial results arrive first, followed by the complete result. */
   | { readonly type: "what-if"; readonly whatIf: WhatIf; readonly isComplete: boolean }

@@ -47,6 +47,8 @@ interface BaseSessionOptions {
   readonly clock: Clock;
   /** The metrics visibility that the user last chose for this design. */
   readonly metricsVisibility?: MetricsVisibility;
+  /** The highest load, as a multiple of peak load. Defaults to 100. */
+  readonly maxLoad?: number;
   readonly openAsNew?: (design: Design) => void;
 }
 

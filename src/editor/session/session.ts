@@ -1,6 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
-import type { Progress, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import type { Change } from "#src/core/design/change.ts";
@@ -10,6 +10,7 @@ import type { FixEffect } from "#src/core/findings/fix-effect.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { SupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import type { ScalingPlan, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
@@ -18,12 +19,12 @@ import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { MetricsByNode } from "./node-metrics-merger.ts";
 import type { PanePage } from "./pane-pages.ts";
-import type { BackgroundAnalysisQuery, InjectedFailure, SimulationSpeed } from "./ports.ts";
+import type { BackgroundAnalysisQuery, BackgroundProgress, InjectedFailure, SimulationSpeed } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
 
 export interface BackgroundAnalysisState<Value> {
   /** The progress of the current run, or null if nothing is running. */
-  readonly progress: Progress | null;
+  readonly progress: BackgroundProgress | null;
   /** The latest result and its inputs. A partial result never replaces a complete result. */
   readonly result: {
     readonly value: Value;
@@ -119,7 +120,7 @@ export interface SessionState {
   readonly selectedNodes: ReadonlySet<string>;
   readonly selectedEdges: ReadonlySet<string>;
   readonly tool: Tool;
-  /** The load as a multiple of peak load, from 0.1 to 100. */
+  /** The load as a multiple of peak load, from 0.1 to the session's `maxLoad` option. */
   readonly load: number;
   readonly report: AnalysisReport | null;
   /** The per-node metrics on the canvas. While the load changes, they can be newer than the report. */
@@ -135,6 +136,8 @@ export interface SessionState {
   /** Set if the analysis engine crashed. The UI keeps showing the last valid metrics. */
   readonly analysisFailure: string | null;
   readonly plan: BackgroundAnalysisState<InstancePlan>;
+  readonly scaling: BackgroundAnalysisState<ScalingPlan>;
+  readonly sizedStep: BackgroundAnalysisState<SizedStep>;
   readonly certainty: BackgroundAnalysisState<SensitivityResult>;
   readonly whatIf: BackgroundAnalysisState<WhatIf>;
   readonly backing: BackgroundAnalysisState<SupportingAnalysis>;

@@ -35,6 +35,10 @@ export const standardTerms: readonly { readonly id: string; readonly synonyms: s
       "utilization, headroom, saturation, saturated, overload, overloaded, CPU, CPU usage, usage, spare capacity, over capacity, queueing delay, queue depth, hot spot, instance count, busy, contention, resource usage, overutilized, underutilized, idle, queue time",
   },
   {
+    id: "plan-scaling",
+    synonyms: "scaling plan, growth plan, scaling roadmap, 10x, 100x, how does it scale, cost at scale, when to shard",
+  },
+  {
     id: "plan-capacity",
     synonyms:
       "capacity planning, capacity planner, right-sizing, sizing, provisioning, overprovisioned, how many servers, how many instances, resize, underprovisioned, number of instances, number of servers",

@@ -35,6 +35,9 @@ export interface CanvasComparison {
 
 export const comparisonSlice = defineSlice<CanvasComparison | null>(() => null);
 
+/** Like `comparisonSlice`, but the unchanged items aren't dimmed, because their metrics matter too. */
+export const undimmedComparisonSlice = defineSlice<CanvasComparison | null>(() => null);
+
 /** IDs of the items to outline while two versions are compared. Setting a new array scrolls them into view. */
 export const comparisonFocusSlice = defineSlice<readonly string[]>(() => []);
 

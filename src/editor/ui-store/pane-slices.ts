@@ -1,6 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { FindingRef } from "#src/core/design/document.ts";
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
+import type { AnalysisSection } from "#src/editor/session/pane-pages.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 
@@ -29,8 +30,8 @@ export function showRisk(session: Session, risk: FindingRef): void {
 /** The ID of the journey that the canvas highlights and the analysis tabs show. Null if none is selected. */
 export const selectedJourneySlice = defineSlice<string | null>(() => null);
 
-/** True while the capacity page shows its planner dialog. */
-export const isPlannerOpenSlice = defineSlice<boolean>(() => false);
+/** The collapsible sections of the analysis pane that are expanded. */
+export const expandedSectionsSlice = defineSlice<Partial<Record<AnalysisSection, boolean>>>(() => ({}));
 
 export interface DrillView {
   readonly page: "answers" | "checklist" | "practice";

@@ -11,7 +11,7 @@ export interface OpenEditor {
 
 export const EditorContext = createContext<OpenEditor | null>(null);
 
-function useEditor(): OpenEditor {
+export function useEditor(): OpenEditor {
   const editor = useContext(EditorContext);
   if (editor === null) throw new Error("Session hooks must be called inside an EditorContext provider.");
   return editor;

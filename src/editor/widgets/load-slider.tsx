@@ -8,8 +8,12 @@ import { nextLogValue, positionOf, roundToTwoDigits } from "./slider-scale.ts";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 
 interface LoadSliderProps {
-  /** The multiple of peak load, from 0.1 to 100. */
+  /** The multiple of peak load. */
   readonly load: number;
+  /** Replaces the default range of 0.1× to 100× with 1× to `max`, and marks where each step starts. */
+  readonly plan?: { readonly max: number; readonly stepLoads: readonly number[] } | undefined;
+  /** Added to the value that screen readers announce. */
+  readonly description?: string | undefined;
   /** The total req/s of all journeys at peak load, or null if the design has no traffic. */
   readonly peakRate: number | null;
   /** The load at which the bottleneck saturates. Null if it's unknown or unlimited. */
@@ -19,38 +23,39 @@ interface LoadSliderProps {
   /** The name of the value that's still being computed, such as "max throughput". */
   readonly pending?: string | null;
   readonly onChange: (load: number) => void;
+  /** Defaults to changing the load to 1. */
+  readonly onReset?: () => void;
 }
 
-const RANGE = { min: 0.1, max: 100, scale: "log" } as const;
+const DEFAULT_RANGE = { min: 0.1, max: 100, scale: "log" } as const;
 /** If the two markers are closer than this fraction of the track, only saturation is marked. */
 const MIN_MARKER_GAP = 0.015;
-
-function percent(load: number): string {
-  return `${positionOf(load, RANGE) * 100}%`;
-}
-
-function isInRange(load: number | null): load is number {
-  return load !== null && load >= RANGE.min && load <= RANGE.max;
-}
 
 function describeLoad(load: number, peakRate: number | null): string {
   const times = `${load} times peak load`;
   return peakRate === null ? times : `${times}, ${formatCount(load * peakRate)} requests per second`;
 }
 
-/** A slider that scales all traffic from 0.1× to 100×. It marks saturation and max throughput. */
+/** A slider that scales all traffic. It marks saturation and max throughput, or the steps of a plan. */
 export function LoadSlider({
   load,
+  plan,
+  description,
   peakRate,
   saturationLoad = null,
   loadLimit = null,
   pending = null,
   onChange,
+  onReset = () => onChange(1),
 }: LoadSliderProps) {
+  const range = plan === undefined ? DEFAULT_RANGE : { ...DEFAULT_RANGE, min: 1, max: plan.max };
+  const percent = (value: number): string => `${positionOf(value, range) * 100}%`;
+  const isInRange = (value: number | null): value is number =>
+    value !== null && value >= range.min && value <= range.max;
   const isOver = saturationLoad !== null && load > saturationLoad;
   const isNear = loadLimit !== null && load > loadLimit;
-  const saturationPosition = positionOf(saturationLoad ?? RANGE.max, RANGE);
-  const hasLimitMarker = isInRange(loadLimit) && saturationPosition - positionOf(loadLimit, RANGE) >= MIN_MARKER_GAP;
+  const saturationPosition = positionOf(saturationLoad ?? range.max, range);
+  const hasLimitMarker = isInRange(loadLimit) && saturationPosition - positionOf(loadLimit, range) >= MIN_MARKER_GAP;
   const formatLoad = (limit: number): string =>
     peakRate === null ? formatLimit(limit) : formatRateOf(roundDown(limit * peakRate));
   const positions = { "--saturation": `${saturationPosition * 100}%` } as CSSProperties;
@@ -66,7 +71,7 @@ export function LoadSlider({
                 className={styles["reset"]}
                 aria-label="Reset to 1×"
                 title="Reset to 1×"
-                onClick={() => onChange(1)}
+                onClick={onReset}
               >
                 <RotateCcw size={12} />
               </button>
@@ -87,33 +92,37 @@ export function LoadSlider({
           <Slider
             label="Load"
             value={load}
-            min={RANGE.min}
-            max={RANGE.max}
-            scale={RANGE.scale}
+            min={range.min}
+            max={range.max}
+            scale={range.scale}
             round={roundToTwoDigits}
             nextValue={nextLogValue}
-            valueText={`${describeLoad(load, peakRate)}${isOver ? ", overloaded" : isNear ? ", above max throughput" : ""}`}
+            valueText={`${describeLoad(load, peakRate)}${isOver ? ", overloaded" : isNear ? ", above max throughput" : ""}${description === undefined ? "" : `, ${description}`}`}
             onChange={onChange}
           >
             <span className={styles["beyond"]} />
             {isOver ? (
-              <span className={styles["excess"]} style={{ right: `${(1 - positionOf(load, RANGE)) * 100}%` }} />
+              <span className={styles["excess"]} style={{ right: `${(1 - positionOf(load, range)) * 100}%` }} />
             ) : null}
+            {plan?.stepLoads.map((start) => (
+              <span key={start} className={styles["stepMarker"]} style={{ left: percent(start) }} />
+            ))}
             {hasLimitMarker ? <span className={styles["limitMarker"]} style={{ left: percent(loadLimit) }} /> : null}
             {isInRange(saturationLoad) ? <span className={styles["saturationMarker"]} /> : null}
           </Slider>
-          <div className={styles["labels"]}>
+          <div className={styles["labels"]} data-plan={plan !== undefined}>
             <div className={styles["belowSaturation"]}>
               {hasLimitMarker ? <span className={styles["limit"]}>Max throughput {formatLoad(loadLimit)}</span> : null}
+              {plan === undefined ? null : <span className={styles["hint"]}>Drag to preview the plan</span>}
               <span className={styles["start"]} aria-hidden="true">
-                {formatMultiple(RANGE.min)}
+                {formatMultiple(range.min)}
               </span>
             </div>
             {saturationLoad === null ? null : (
               <span className={styles["saturation"]}>Saturates at {formatLoad(saturationLoad)}</span>
             )}
             <div className={styles["end"]} aria-hidden="true">
-              <span>{formatMultiple(RANGE.max)}</span>
+              <span>{formatMultiple(range.max)}</span>
             </div>
           </div>
         </div>

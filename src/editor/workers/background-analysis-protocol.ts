@@ -3,6 +3,7 @@ import { guessTypes } from "#src/core/assumptions/guess.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { optimizationIds } from "#src/core/what-if/optimization-experiment.ts";
 import type { BackgroundAnalysisRequest, BackgroundAnalysisResponse } from "#src/editor/session/ports.ts";
 import { shallowDesignSchema, whatIfEffectsSchema } from "./analysis-protocol.ts";
@@ -11,6 +12,7 @@ import { shallowDesignSchema, whatIfEffectsSchema } from "./analysis-protocol.ts
 export type BackgroundAnalysisMessage = { readonly type: "study" } & BackgroundAnalysisRequest;
 
 const load = v.pipe(v.number(), v.finite(), v.gtValue(0));
+const headroom = v.pipe(v.number(), v.minValue(0), v.ltValue(1));
 
 /** Checks only that the edit is an object. The commands that apply it validate it fully. */
 const designEdit = v.custom<DesignEdit>((value) => typeof value === "object" && value !== null);
@@ -20,12 +22,9 @@ const messageSchema = v.object({
   type: v.literal("study"),
   design: shallowDesignSchema,
   question: v.variant("type", [
-    v.object({
-      type: v.literal("plan"),
-      load,
-      headroom: v.pipe(v.number(), v.minValue(0), v.ltValue(1)),
-      mayReduce: v.boolean(),
-    }),
+    v.object({ type: v.literal("plan"), load, headroom, mayReduce: v.boolean() }),
+    v.object({ type: v.literal("scaling"), load, headroom }),
+    v.object({ type: v.literal("sized-step"), load, plan: v.custom<ScalingPlan>(isPlainRecord) }),
     v.object({ type: v.literal("certainty"), load }),
     v.object({ type: v.literal("what-if"), load, supposed: whatIfEffectsSchema }),
     v.object({ type: v.literal("backing"), load, supposed: whatIfEffectsSchema, withFixes: v.boolean() }),
@@ -45,6 +44,8 @@ const messageSchema = v.object({
 const responseSchema = v.variant("type", [
   v.object({ type: v.literal("progress"), done: v.number(), total: v.nullable(v.number()) }),
   v.object({ type: v.literal("plan"), plan: v.looseObject({ headroom: v.number() }) }),
+  v.object({ type: v.literal("scaling"), plan: v.looseObject({ steps: v.array(v.looseObject({})) }) }),
+  v.object({ type: v.literal("sized-step"), step: v.looseObject({ load: v.number() }) }),
   v.object({ type: v.literal("certainty"), certainty: v.looseObject({ samples: v.number() }) }),
   v.object({ type: v.literal("what-if"), whatIf: v.looseObject({ load: v.number() }), isComplete: v.boolean() }),
   v.object({ type: v.literal("backing"), backing: v.looseObject({ deciding: v.array(v.looseObject({})) }) }),

@@ -7,6 +7,8 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { computeFixEffect } from "#src/core/findings/fix-effect.ts";
 import { runSupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
+import type { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
+import type { sizeStep } from "#src/core/planning/scaling/size-step.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -25,6 +27,8 @@ export interface BackgroundAnalysisRunOptions {
     catalog: Catalog,
     options: ExperimentOptions,
   ) => Generator<Progress, Result<readonly OptimizationExperiment[], readonly Problem[]>, undefined>;
+  /** Passed in only for the queries that need it, so that the other analyses don't download the search. */
+  readonly scaling?: { readonly planScaling: typeof planScaling; readonly sizeStep: typeof sizeStep } | undefined;
 }
 
 /** This interval is short enough for the progress bar to move smoothly. */
@@ -38,7 +42,7 @@ export function runBackgroundAnalysis(
   { design, question }: BackgroundAnalysisMessage,
   options: BackgroundAnalysisRunOptions,
 ): void {
-  const { catalog, post, nowMs, runTrials } = options;
+  const { catalog, post, nowMs, runTrials, scaling } = options;
   let lastProgressMs = nowMs();
   const runToCompletion = <Value, Step extends Progress>(
     run: Generator<Step, Value, undefined>,
@@ -60,6 +64,24 @@ export function runBackgroundAnalysis(
       case "plan": {
         const outcome = runToCompletion(planInstances(design, catalog, question));
         post(outcome.ok ? { type: "plan", plan: outcome.value } : { type: "problem", problems: outcome.problem });
+        return;
+      }
+      case "scaling": {
+        if (scaling === undefined) throw new Error("The scaling search isn't loaded");
+        let stepCount = 0;
+        const outcome = runToCompletion(scaling.planScaling(design, catalog, question), ({ done, total, steps }) => {
+          if (steps.length !== stepCount) post({ type: "progress", done, total, steps });
+          stepCount = steps.length;
+        });
+        post(outcome.ok ? { type: "scaling", plan: outcome.value } : { type: "problem", problems: outcome.problem });
+        return;
+      }
+      case "sized-step": {
+        if (scaling === undefined) throw new Error("The scaling search isn't loaded");
+        post({
+          type: "sized-step",
+          step: runToCompletion(scaling.sizeStep(design, catalog, question.plan, question.load)),
+        });
         return;
       }
       case "certainty": {

@@ -4,7 +4,14 @@ import { expect } from "./test.ts";
 /** Section headings in display order. Some sections, such as "Accepted risks", appear only if they have content. */
 export const sectionsByTab = {
   Overview: ["Bottlenecks", "Journeys", "Top risks", "Assumptions"],
-  Performance: ["Latency vs. load", "Utilization by component", "Latency percentiles", "Request paths", "Traces"],
+  Performance: [
+    "Scaling plan",
+    "Latency vs. load",
+    "Utilization by component",
+    "Latency percentiles",
+    "Request paths",
+    "Traces",
+  ],
   Risks: [
     "Overloaded components",
     "Single points of failure",

@@ -26,6 +26,7 @@ export const searchTerms: readonly SearchTerms[] = [
     label: "Show utilization by component",
     synonyms: "capacity, utilization, utilisation, headroom, saturation, CPU, memory usage, over capacity",
   },
+  { label: "Plan scaling", synonyms: "scaling plan, 100x" },
   { label: "Plan capacity", synonyms: "capacity planning, right-sizing" },
   { label: "Show latency vs. load", synonyms: "load curve, scalability" },
   {

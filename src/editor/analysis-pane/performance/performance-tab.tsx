@@ -2,16 +2,21 @@ import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { allDetails } from "#src/editor/session/ports.ts";
 import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
 import { selectJourney } from "#src/editor/shared/select-journey.ts";
+import { useDetails } from "#src/editor/shared/use-details.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
-import { PaneNote } from "../pane-text.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { showCapacityPlan } from "../scaling/scaling-actions.ts";
 import type { JourneyViewProps } from "./journey-view.ts";
 import { LatencyPercentiles } from "./latency-percentiles.tsx";
 import { LoadCurveSection } from "./load-curve-section.tsx";
@@ -20,7 +25,11 @@ import styles from "./performance.module.css";
 import { RequestPaths } from "./request-paths.tsx";
 import { UtilizationSection } from "./utilization-section.tsx";
 
+const LazyScalingPanel = lazyComponent(async () => (await import("../scaling/scaling-panel.tsx")).ScalingPanel);
+
 export function PerformanceTab() {
+  const session = useSessionCommands();
+  const previewEditor = useUi(scalingPreviewSlice, (preview) => preview?.editor ?? null);
   const { traces } = usePaneSlots();
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
@@ -29,7 +38,7 @@ export function PerformanceTab() {
   if (!hasTraffic(design)) {
     return (
       <EmptyState title="No traffic yet" actions={<AddTrafficButton />}>
-        Set a request rate to see latency and utilization.
+        Set a request rate to see latency, utilization, and a scaling plan.
       </EmptyState>
     );
   }
@@ -45,12 +54,33 @@ export function PerformanceTab() {
   const { p50, p99 } = journey.latencyMs;
   const method = journey.exactness.kind === "simulated" ? ", simulated" : "";
   const summary = p99 === null ? "" : `p50 ${formatCompactDuration(p50)}, p99 ${formatCompactDuration(p99)}${method}`;
+  const scalingPlan = (
+    <PaneSection id="scaling" aside="What to change as load grows" isCollapsible>
+      <LazyScalingPanel />
+    </PaneSection>
+  );
+  // The other sections describe the design as it is, so they would contradict the canvas.
+  if (previewEditor !== null) {
+    return (
+      <TabBody>
+        {scalingPlan}
+        <EditorContext value={previewEditor}>
+          <PreviewUtilization />
+        </EditorContext>
+      </TabBody>
+    );
+  }
   return (
     <TabBody>
+      {scalingPlan}
       {report.journeys.length > 1 ? <JourneySelect {...view} /> : null}
       <LoadCurveSection {...view} />
       <PeakBacklogSection design={design} report={report} />
-      <UtilizationSection design={design} report={report} />
+      <UtilizationSection
+        design={design}
+        report={report}
+        aside={<PaneLink onClick={() => showCapacityPlan(session)}>Plan capacity</PaneLink>}
+      />
       <PaneSection id="percentiles" aside={summary} isCollapsible>
         <LatencyPercentiles {...view} />
       </PaneSection>
@@ -62,6 +92,13 @@ export function PerformanceTab() {
       </PaneSection>
     </TabBody>
   );
+}
+
+function PreviewUtilization() {
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  useDetails(allDetails);
+  return report === null ? null : <UtilizationSection design={design} report={report} aside="In the preview" />;
 }
 
 function JourneySelect({ design, report, journey }: JourneyViewProps) {

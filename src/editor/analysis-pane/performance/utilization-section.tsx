@@ -1,13 +1,11 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
-import { isPlannerOpenSlice } from "#src/editor/ui-store/pane-slices.ts";
-import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/gauge.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
@@ -17,7 +15,6 @@ import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
 import { InstanceCount } from "./instance-count.tsx";
 import styles from "./performance.module.css";
-import { PlannerDialog } from "./planner-dialog.tsx";
 
 const initialRows = 5;
 const rowsPerPage = 50;
@@ -29,15 +26,18 @@ const columnSets = [
 
 type ColumnSet = (typeof columnSets)[number]["value"];
 
+interface UtilizationSectionProps {
+  readonly design: Design;
+  readonly report: AnalysisReport;
+  readonly aside: ReactNode;
+}
+
 /** Lists each component's utilization with its capacity or its queueing delay, busiest first. */
-export function UtilizationSection({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
-  const session = useSessionCommands();
+export function UtilizationSection({ design, report, aside }: UtilizationSectionProps) {
   const highlight = useHighlight();
   const selectedId = useSession(({ selectedNodes }) => (selectedNodes.size === 1 ? [...selectedNodes][0] : null));
-  const isPlanning = useUi(isPlannerOpenSlice);
   const [maxRows, setMaxRows] = useState(initialRows);
   const [columnSet, setColumnSet] = useState<ColumnSet>("capacity");
-  const setPlanning = (isOpen: boolean) => uiStore(session).set(isPlannerOpenSlice, isOpen);
   const rows = report.nodes.filter((node) => node.capacityPerSecond !== null);
   if (rows.length === 0) {
     return (
@@ -48,7 +48,7 @@ export function UtilizationSection({ design, report }: { readonly design: Design
   }
   const hiddenCount = rows.length - maxRows;
   return (
-    <PaneSection id="utilization" aside={<PaneLink onClick={() => setPlanning(true)}>Plan capacity</PaneLink>}>
+    <PaneSection id="utilization" aside={aside}>
       <div className={styles["utilization"]}>
         <Table
           caption="Utilization by component"
@@ -69,7 +69,6 @@ export function UtilizationSection({ design, report }: { readonly design: Design
         ) : null}
         <SegmentedControl label="Columns" value={columnSet} options={columnSets} onChange={setColumnSet} />
       </div>
-      <PlannerDialog open={isPlanning} onClose={() => setPlanning(false)} />
     </PaneSection>
   );
 }

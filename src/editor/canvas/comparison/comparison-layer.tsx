@@ -2,7 +2,12 @@ import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { type CanvasComparison, comparisonFocusSlice, comparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import {
+  type CanvasComparison,
+  comparisonFocusSlice,
+  comparisonSlice,
+  undimmedComparisonSlice,
+} from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
@@ -17,7 +22,8 @@ import { layoutRemovedItems, type RemovedItem, type RemovedItems } from "./remov
  * load.
  */
 export function ComparisonLayer() {
-  const comparison = useUi(comparisonSlice);
+  const undimmed = useUi(undimmedComparisonSlice);
+  const comparison = useUi(comparisonSlice) ?? undimmed;
   return comparison === null ? null : <ComparisonMarkers comparison={comparison} />;
 }
 

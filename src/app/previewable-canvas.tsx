@@ -1,0 +1,48 @@
+import { Suspense } from "react";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { ScalingHostProps } from "#src/editor/analysis-pane/scaling/scaling-host.tsx";
+import { Canvas } from "#src/editor/canvas/canvas.tsx";
+import { tabOfPage } from "#src/editor/session/pane-pages.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { expandedSectionsSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { planSettingsSlice, scalingBlockerSlice, useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { EditorContext, useSession } from "#src/editor/ui-store/use-session.ts";
+import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { PresenceLayerHost } from "#src/features/collaboration/ui/presence-layer-host.tsx";
+import { openFollower } from "./sessions.ts";
+
+const LazyScalingHost = lazyComponent<ScalingHostProps>(
+  async () => (await import("#src/editor/analysis-pane/scaling/scaling-host.tsx")).ScalingHost,
+  () => <FailedOverlay />,
+);
+
+/** The canvas, which shows the scaling plan's preview instead of the design while there is one. */
+export function PreviewableCanvas() {
+  const shownEditor = useShownEditor();
+  const isPlanOpen = useIsPlanOpen();
+  return (
+    <>
+      <Suspense>{isPlanOpen ? <LazyScalingHost openFollower={openFollower} /> : null}</Suspense>
+      <EditorContext value={shownEditor}>
+        <Canvas Overlay={PresenceLayerHost} />
+      </EditorContext>
+    </>
+  );
+}
+
+/** The plan stays open if the pane closes, because the pane covers the canvas on a phone. */
+function useIsPlanOpen(): boolean {
+  const isExpanded = useUi(expandedSectionsSlice, ({ scaling }) => scaling === true);
+  const hasSteps = useUi(planSettingsSlice, ({ mode }) => mode === "steps");
+  const isAllowed = useUi(scalingBlockerSlice, (blocker) => blocker === null);
+  const isShown = useSession(
+    ({ requestedPage, redaction, design }) =>
+      isExpanded &&
+      tabOfPage(requestedPage?.page ?? "overview") === "performance" &&
+      redaction === null &&
+      hasTraffic(design),
+  );
+  const isPresenting = useUi(presentationSlice, (presentation) => presentation !== null);
+  return isShown && hasSteps && isAllowed && !isPresenting;
+}

@@ -1,0 +1,113 @@
+import { ArrowRight, CircleAlert } from "lucide-react";
+import { nodeName } from "#src/core/design/names.ts";
+import {
+  describeChangeReason,
+  describeSloMiss,
+  formatLatencyContributor,
+  formatPlannedSlo,
+} from "#src/core/planning/instances/describe-plan.ts";
+import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import type { Verdict } from "#src/core/results/verdict-report.ts";
+import { formatCount, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { Fact, FactList } from "../performance/fact-list.tsx";
+import styles from "./scaling.module.css";
+
+const maxContributors = 3;
+
+const formatMetCount = ({ slos }: Verdict): string => `${slos.filter(({ met }) => met).length} of ${slos.length}`;
+const formatBusy = (value: number | null): string => (value === null ? "unbounded" : formatUtilization(value));
+const formatLatency = (ms: number | null): string => (ms === null ? "unbounded" : formatDurationMs(ms));
+
+/** Shows a capacity plan's changes, its effect on SLOs, and the problems that scaling out can't fix. */
+export function CapacityResult({ plan }: { readonly plan: InstancePlan }) {
+  const design = useSession((state) => state.design);
+  const { before, after } = plan;
+  const missed = plan.targets.filter(({ outcome }) => outcome !== "met");
+  return (
+    <>
+      <FactList>
+        <Fact label="Saturates at">
+          <BeforeAfter before={formatLimit(before.maxLoad)} after={formatLimit(after.maxLoad)} />
+        </Fact>
+        <Fact label="Monthly cost">
+          <BeforeAfter before={formatMoney(before.monthlyCost)} after={formatMoney(after.monthlyCost)} />
+        </Fact>
+        {after.verdict.slos.length === 0 ? null : (
+          <Fact label="SLOs met">
+            <BeforeAfter before={formatMetCount(before.verdict)} after={formatMetCount(after.verdict)} />
+          </Fact>
+        )}
+        {plan.targets.map((target) => (
+          <Fact
+            key={`${target.journey} ${target.percentile} ${target.ms}`}
+            label={formatPlannedSlo(design, target)}
+            detail={`SLO ${formatDurationMs(target.ms)}`}
+          >
+            <BeforeAfter before={formatLatency(target.beforeMs)} after={formatLatency(target.afterMs)} />
+          </Fact>
+        ))}
+      </FactList>
+      {plan.changes.length === 0 ? null : (
+        <ul className={styles["changes"]} aria-label="Planned changes">
+          {plan.changes.map((change) => (
+            <li key={change.node}>
+              <p className={styles["facts"]}>
+                <b>{nodeName(design, change.node)}</b>
+                <span>
+                  <BeforeAfter before={formatCount(change.from)} after={formatCount(change.to)} /> instances,{" "}
+                  <BeforeAfter
+                    before={formatBusy(change.utilizationBefore)}
+                    after={formatBusy(change.utilizationAfter)}
+                  />{" "}
+                  utilization
+                </span>
+              </p>
+              <p className={styles["quiet"]}>{describeChangeReason(design, change, plan.headroom)}</p>
+            </li>
+          ))}
+        </ul>
+      )}
+      {plan.stuck.map(({ node, utilization, reason }) => (
+        <div key={node} className={styles["problem"]}>
+          <CircleAlert size={15} aria-hidden="true" />
+          <div>
+            <h4>
+              {nodeName(design, node)} stays{" "}
+              {utilization === null ? "saturated" : `at ${formatUtilization(utilization)} utilization`}
+            </h4>
+            <p>{reason}</p>
+          </div>
+        </div>
+      ))}
+      {missed.map((target) => (
+        <div key={`${target.journey} ${target.percentile} ${target.ms}`} className={styles["problem"]}>
+          <CircleAlert size={15} aria-hidden="true" />
+          <div>
+            <h4>{formatPlannedSlo(design, target)} misses its SLO</h4>
+            <p>{describeSloMiss(design, target)}</p>
+            <ol aria-label="Latency breakdown">
+              {target.contributors.slice(0, maxContributors).map((contributor) => (
+                <li key={contributor.node}>{formatLatencyContributor(design, contributor)}</li>
+              ))}
+            </ol>
+          </div>
+        </div>
+      ))}
+    </>
+  );
+}
+
+function BeforeAfter({ before, after }: { readonly before: string; readonly after: string }) {
+  if (before === after) return after;
+  return (
+    <span className={styles["fromTo"]}>
+      <span className={styles["quiet"]}>{before}</span>
+      <ArrowRight size={12} aria-hidden="true" />
+      <VisuallyHidden> to </VisuallyHidden>
+      {after}
+    </span>
+  );
+}

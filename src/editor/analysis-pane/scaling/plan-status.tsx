@@ -1,0 +1,34 @@
+import { formatCount } from "#src/core/util/format.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
+import styles from "./scaling.module.css";
+
+interface PlanStatusProps {
+  readonly status: "running" | "canceled" | "failed" | "ready";
+  /** The plan's summary, the error, or what the search is doing. */
+  readonly text: string;
+  /** From 0 to 1, or null if it's unknown. */
+  readonly progress?: number | null;
+  readonly stepCount?: number;
+  readonly onCancel: () => void;
+  readonly onRestart: () => void;
+}
+
+/** Shows a search's progress or outcome. One button cancels and restarts, so that it keeps the focus. */
+export function PlanStatus({ status, text, progress = null, stepCount = 0, onCancel, onRestart }: PlanStatusProps) {
+  const isRunning = status === "running";
+  return (
+    <div className={styles["status"]} data-status={status}>
+      <p>
+        <span role="status">{text}</span>
+        {isRunning && stepCount > 0 ? ` ${formatCount(stepCount)} ${stepCount === 1 ? "step" : "steps"} so far` : null}
+      </p>
+      {status === "ready" ? null : (
+        <Button size="small" onClick={isRunning ? onCancel : onRestart}>
+          {isRunning ? "Cancel" : "Restart"}
+        </Button>
+      )}
+      {isRunning ? <ProgressBar label="Planning" value={progress} /> : null}
+    </div>
+  );
+}

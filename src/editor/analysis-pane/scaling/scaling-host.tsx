@@ -1,0 +1,74 @@
+import { Eye, X } from "lucide-react";
+import { useEffect } from "react";
+import { formatMoney } from "#src/core/util/format.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { previewLoad, type ScalingPreview, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useEditor, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { applyPreview } from "./apply-preview.ts";
+import styles from "./scaling-host.module.css";
+import { syncScalingPlan } from "./sync-scaling-plan.ts";
+import { type OpenFollower, syncScalingPreview } from "./sync-scaling-preview.ts";
+
+export interface ScalingHostProps {
+  readonly openFollower: OpenFollower;
+}
+
+/** Runs the scaling plan while it's mounted, and shows a bar above the canvas during a preview. */
+export function ScalingHost({ openFollower }: ScalingHostProps) {
+  const { session, actions } = useEditor();
+  const preview = useUi(scalingPreviewSlice);
+  useEffect(() => syncScalingPlan(session), [session]);
+  useEffect(() => syncScalingPreview({ session, actions }, openFollower), [session, actions, openFollower]);
+  return preview === null ? null : <PreviewBar session={session} preview={preview} />;
+}
+
+function PreviewBar({ session, preview }: { readonly session: Session; readonly preview: ScalingPreview }) {
+  const isReadOnly = useIsReadOnly();
+  const { monthlyCost } = preview.sized;
+  useEffect(() => {
+    function exitOnEscape(event: KeyboardEvent): void {
+      if (isComposing(event) || event.key !== "Escape" || event.defaultPrevented) return;
+      if (document.querySelector("dialog[open]") === null) previewLoad(session, null);
+    }
+    document.addEventListener("keydown", exitOnEscape);
+    return () => document.removeEventListener("keydown", exitOnEscape);
+  }, [session]);
+  // The bar is about to disappear, so its focus goes to the slider.
+  const focusSlider = () => document.querySelector<HTMLElement>('[role="slider"][aria-label="Load"]')?.focus();
+  return (
+    <div className={styles["frame"]}>
+      <section className={styles["bar"]} aria-label="Scaling plan preview" data-over-drawing>
+        <Eye size={15} aria-hidden="true" />
+        <b>Preview</b>
+        <span className={styles["title"]}>{preview.title}</span>
+        {monthlyCost === null ? null : <span className={styles["cost"]}>{formatMoney(monthlyCost)}/month</span>}
+        {isReadOnly ? null : (
+          <Button
+            size="small"
+            variant="primary"
+            onClick={() => {
+              focusSlider();
+              applyPreview(session);
+            }}
+          >
+            Apply up to here
+          </Button>
+        )}
+        <IconButton
+          label="Exit preview"
+          shortcut="Escape"
+          size="small"
+          icon={<X />}
+          onClick={() => {
+            focusSlider();
+            previewLoad(session, null);
+          }}
+        />
+      </section>
+    </div>
+  );
+}
