@@ -90,9 +90,16 @@ test("a candidate goes through the steps with metrics hidden, then gets an evalu
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(100);
 
   await goToPhase(page, "Wrap up");
+  await page.getByLabel("Plan for 10× the load").fill("Shard the database, and put a CDN in front.");
+  await expect(region(page, "Scaling plan for 10×")).toHaveCount(0);
   await page.getByLabel("Bottleneck at 10× the load").selectOption("PostgreSQL");
   await pressButton(page, "Lock answer");
   await expect(region(page, "Checks")).toContainText("Met: You named the bottleneck");
+  await expect(region(page, "Scaling plan for 10×")).toContainText(
+    "You named PostgreSQL, which the plan also changes first",
+    { timeout: 30_000 },
+  );
+  await expect(region(page, "Scaling plan for 10×")).toContainText("You mention sharding");
   await finishInterview(page);
   await expect(region(page, "Next steps").getByRole("listitem")).toHaveCount(3);
   await pressButton(page, /^Not met: Meets the requirements/);

@@ -5,6 +5,7 @@ import { openInterviewFile } from "./recording/open-interview-file.ts";
 import { renderCompactDiagram } from "./report/compact-diagram.ts";
 import { compareWithReference } from "./report/compare-with-reference.ts";
 import { buildInterviewReport } from "./report/interview-report.ts";
+import { compareGrowthPlan } from "./steps/compare-growth-plan.ts";
 import { findBottleneck } from "./steps/find-bottleneck.ts";
 
 /** Tasks that are too slow for the main thread. Requests and responses are plain data. */
@@ -13,6 +14,7 @@ export const interviewTasks = {
   provoke: generatePrompts,
   study: analyzeRecording,
   bottleneck: findBottleneck,
+  growth: compareGrowthPlan,
   report: buildInterviewReport,
   reference: compareWithReference,
   diagram: renderCompactDiagram,

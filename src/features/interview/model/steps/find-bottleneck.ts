@@ -11,7 +11,7 @@ import { findUnconnectedJourney } from "../evaluation/evaluate-test.ts";
 import { byId } from "../questions/spec-to-design.ts";
 import type { Bottleneck } from "../round/events.ts";
 
-const growthFactor = 10;
+export const growthFactor = 10;
 /** Components that saturate at loads within this factor of each other tie as the bottleneck. */
 const tieFactor = 1.1;
 
@@ -19,21 +19,13 @@ const tieFactor = 1.1;
  * Finds the bottleneck at 10× the load. A sketch is sized for that load first. Otherwise, the answer would depend on
  * how instance counts were rounded, not on the design.
  */
-export function findBottleneck({ design, spec, question, confirmations }: EvaluationRequest): Bottleneck {
+export function findBottleneck(request: EvaluationRequest): Bottleneck {
+  const { design, spec, question, confirmations } = request;
   const isSketch = question.roles !== undefined;
   const analyzed = analyzeRequest({ design, question, confirmations, spec: isSketch ? withGrowth(spec) : spec });
-  if (analyzed === null || findUnconnectedJourney(analyzed) !== null)
-    return { nodes: [], isCertain: false, text: "The bottleneck can't be computed until every journey has a path." };
-  if (
-    isSketch &&
-    confirmations !== undefined &&
-    [...spec.journeys.keys()].some((id) => !confirmations.journeys.includes(id))
-  )
-    return {
-      nodes: [],
-      isCertain: false,
-      text: "The bottleneck can't be computed until every journey's path is confirmed.",
-    };
+  const missing = findMissingPaths(analyzed, request);
+  if (analyzed === null || missing !== null)
+    return { nodes: [], isCertain: false, text: `The bottleneck can't be computed until ${missing}.` };
   const saturated = analyzed.report.breakingLoads.filter(({ load }) => load < (isSketch ? 1 : growthFactor));
   const [first] = saturated;
   if (first === undefined) return findBusiest(analyzed, design, isSketch);
@@ -45,6 +37,17 @@ export function findBottleneck({ design, spec, question, confirmations }: Evalua
     ? `After the rest of the design scales out for 10× the load, ${names} ${nodes.length === 1 ? "is" : "are"} still overloaded.`
     : `${names} ${nodes.length === 1 ? "saturates" : "saturate"} first.`;
   return { nodes, isCertain: true, text };
+}
+
+/** Returns a clause that says what the design's paths still need, or null if they're complete. */
+export function findMissingPaths(
+  analyzed: AnalyzedDesign | null,
+  { spec, question, confirmations }: EvaluationRequest,
+): string | null {
+  if (analyzed === null || findUnconnectedJourney(analyzed) !== null) return "every journey has a path";
+  if (question.roles === undefined || confirmations === undefined) return null;
+  const isConfirmed = [...spec.journeys.keys()].every((id) => confirmations.journeys.includes(id));
+  return isConfirmed ? null : "every journey's path is confirmed";
 }
 
 function withGrowth(spec: Design): Design {

@@ -13,6 +13,7 @@ import type { Review, ReviewState } from "#src/features/interview/state/review.t
 import { ResultIcon } from "../condition-results.tsx";
 import { ApiTables, EntityTables } from "../data-model/tables.tsx";
 import { DeepDiveAnswer } from "../deep-dives/deep-dive-answer.tsx";
+import { GrowthPlan } from "../steps/growth-plan.tsx";
 import { StepSection } from "../steps/step-section.tsx";
 import { StepSummary } from "../steps/step-summary.tsx";
 import stepStyles from "../steps/steps.module.css";
@@ -73,7 +74,7 @@ export function ItemsByStep({
 }
 
 function renderAnswers(
-  { log }: Review,
+  { log, engine }: Review,
   { recording, round }: Pick<ReviewState, "recording" | "round">,
   { phase }: ReviewItem,
   deepDive: DeepDive | undefined,
@@ -83,6 +84,13 @@ function renderAnswers(
   if (phase === "api") return <ApiTables design={lastDesign(recording)} answer={answer} />;
   if (phase === "entities") return <EntityTables design={lastDesign(recording)} answer={answer} />;
   if (phase === "draw" || phase === "break") return null;
+  if (phase === "close")
+    return (
+      <div className={stepStyles["stack"]}>
+        <StepSummary log={log} phase={phase} />
+        <GrowthPlan log={log} engine={engine} />
+      </div>
+    );
   if (phase !== "deepen") return <StepSummary log={log} phase={phase} />;
   return (deepDive === undefined ? answer.deepDives : [deepDive]).map((topic) => (
     <div key={topic.id} className={stepStyles["stack"]}>

@@ -17,6 +17,7 @@ import {
 import { recordBottleneck } from "#src/features/interview/state/record-bottleneck.ts";
 import { AssessmentList } from "./assessment-list.tsx";
 import { EntryField } from "./entry-field.tsx";
+import { GrowthPlan } from "./growth-plan.tsx";
 import { LockAndCompare } from "./lock-and-compare.tsx";
 import type { StepProps } from "./step-props.ts";
 import styles from "./steps.module.css";
@@ -66,7 +67,12 @@ export function WrapUpStep({ candidateSession }: StepProps): ReactElement {
         disabled={isLocked}
         onChange={(text) => log.add({ type: "entry", step: "close", id: bottleneckId, text })}
       />
-      <LockAndCompare log={log} step="close" hint="Then see the computed bottleneck." checklist={wrapUpChecklist}>
+      <LockAndCompare
+        log={log}
+        step="close"
+        hint="Then see the computed bottleneck and scaling plan."
+        checklist={wrapUpChecklist}
+      >
         {isComputing ? (
           <p role="status">
             {error === null
@@ -74,7 +80,10 @@ export function WrapUpStep({ candidateSession }: StepProps): ReactElement {
               : `Couldn't compute the bottleneck: ${error}. Reopen this step to try again.`}
           </p>
         ) : (
-          <AssessmentList assessments={assessWrapUp(recording, round)} />
+          <>
+            <AssessmentList assessments={assessWrapUp(recording, round)} />
+            <GrowthPlan log={log} engine={candidateSession.engine} />
+          </>
         )}
       </LockAndCompare>
     </>

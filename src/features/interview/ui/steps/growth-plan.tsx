@@ -1,0 +1,62 @@
+import { Check, Minus } from "lucide-react";
+import { type ReactElement, useCallback } from "react";
+import { entryText } from "#src/features/interview/model/round/step-state.ts";
+import { bottleneckId } from "#src/features/interview/model/steps/wrap-up.ts";
+import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
+import type { InterviewEngine } from "#src/features/interview/state/ports.ts";
+import { latestDesignRequest } from "#src/features/interview/state/record-bottleneck.ts";
+import { useLoaded } from "../use-loaded.ts";
+import { StepSection } from "./step-section.tsx";
+import styles from "./steps.module.css";
+
+interface GrowthPlanProps {
+  readonly log: InterviewLog;
+  readonly engine: InterviewEngine;
+}
+
+/** Shows the scaling plan for 10× the load, and compares the candidate's wrap-up with it. */
+export function GrowthPlan({ log, engine }: GrowthPlanProps): ReactElement {
+  const response = useLoaded(
+    useCallback(() => {
+      const { round } = log.store.getState();
+      const answer = { text: entryText(round, "close", "growth"), bottleneck: entryText(round, "close", bottleneckId) };
+      return engine.call("growth", { ...latestDesignRequest(log), answer });
+    }, [log, engine]),
+  );
+  const { steps = [], remarks = [], stop = null } = response?.ok === true ? response.value : {};
+  return (
+    <StepSection title="Scaling plan for 10×" note="Computed, not scored">
+      <p role="status">
+        {response === null
+          ? "Computing the plan…"
+          : response.ok
+            ? response.value.summary
+            : `Couldn't compute the plan: ${response.problem}. Reopen this step to try again.`}
+      </p>
+      {steps.length > 0 && (
+        <ol className={styles["planSteps"]} aria-label="Steps">
+          {steps.map(({ title, loadRange, cost, bottleneck, sizes, tradeOffs }) => (
+            <li key={`${loadRange} ${title}`}>
+              <b>{title}</b>
+              <p>{cost === null ? loadRange : `${loadRange}, ${cost}`}</p>
+              <p className={styles["quiet"]}>
+                {bottleneck === null ? sizes.join("; ") : [bottleneck, ...tradeOffs].join(" ")}
+              </p>
+            </li>
+          ))}
+        </ol>
+      )}
+      {stop !== null && <p>{stop}</p>}
+      {remarks.length > 0 && (
+        <ul className={styles["results"]} aria-label="Your answer and the plan">
+          {remarks.map(({ agrees, text }) => (
+            <li key={text} data-met={agrees || undefined}>
+              {agrees ? <Check aria-hidden="true" /> : <Minus aria-hidden="true" />}
+              {text}
+            </li>
+          ))}
+        </ul>
+      )}
+    </StepSection>
+  );
+}
