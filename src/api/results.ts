@@ -9,12 +9,14 @@ import { offeredFixes, withOfferedFixes } from "#src/core/findings/offered-fixes
 import { topActions } from "#src/core/findings/top-actions.ts";
 import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
+import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
+import { scalingOmission } from "#src/io/report/sections/scaling.ts";
 import { unwrapOrThrow } from "./design-error.ts";
 import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
 import type { Circumstances } from "./types.ts";
@@ -60,6 +62,10 @@ export function reportContextOf(
     report: withOfferedFixes(report, full ? offeredFixes(state) : {}),
     actions: topActions(state, report),
     curve: runToCompletion(loadCurve(analysis)),
+    scalingPlan:
+      scalingOmission(state) === null
+        ? unwrapOrThrow(run("Designs tried for the scaling plan", planScaling(design, catalog)))
+        : undefined,
     measured: compareAllMeasurements(design, catalog),
     keyAssumptions: findKeyAssumptions(state),
     verdictChanges: findVerdictChanges(state),

@@ -27,7 +27,7 @@ export function withProgress<Output, Step extends Progress>(
     const nowMs = Date.now();
     if (nowMs < nextMs) continue;
     const { done, total } = step.value;
-    const line = `${label}: ${formatCount(done)} of ${formatCount(total)}`;
+    const line = `${label}: ${formatCount(done)}${total === null ? "" : ` of ${formatCount(total)}`}`;
     stderr.write(stderr.isTTY ? `\r${line}\u001b[K` : `${line}\n`);
     isShown = true;
     nextMs = nowMs + (stderr.isTTY ? TERMINAL_MS : LOG_MS);

@@ -13,6 +13,7 @@ import { openFile } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { heading, list, type ReportDocument, table } from "#src/io/report/document.ts";
 import { type PaperSize, pageMargins } from "#src/io/report/page-layout.ts";
+import type { ReportContext } from "#src/io/report/report-context.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { svgText } from "#src/io/svg/svg-text.ts";
@@ -118,20 +119,33 @@ async function expectFourPages(document: ReportDocument, paper: PaperSize) {
   return read.pages;
 }
 
-test.each(bySize({ small: ["url-shortener", "microservices-platform"], full: templates.map(({ id }) => id) }))(
+const contexts = new Map<string, ReportContext>();
+
+async function templateContext(id: string): Promise<ReportContext> {
+  const context = contexts.get(id) ?? reportContextOf(await templateDesign(id), { date: "2026-12-22" });
+  contexts.set(id, context);
+  return context;
+}
+
+test.each(bySize({ small: ["microservices-platform"], full: templates.map(({ id }) => id) }))(
   "the report for %s has at most four filled pages, no text below 7 pt, and its actions on page one",
   async (id) => {
-    const document = buildReport(reportContextOf(await templateDesign(id), { date: "2026-12-22" }));
+    const document = buildReport(await templateContext(id));
     await expectFourPages(document, "a4");
     expect(await findMissingText(document, await expectFourPages(document, "letter"))).toEqual([]);
   },
 );
 
-test("a report with long names, many journeys, and long goals still fits on four pages", async () => {
-  const design = await templateDesign("microservices-platform");
+test("a report with long names, many journeys, long goals, and a long scaling plan fits on four pages", async () => {
+  const { design, scalingPlan, report: _, ...context } = await templateContext("microservices-platform");
+  if (scalingPlan === undefined) throw new Error("Expected a scaling plan");
   const long = (name = "") => `${name} of the regional order fulfillment and inventory reconciliation platform`;
   const journeys = [...design.journeys.values()].flatMap((journey) =>
-    range(4).map((index) => ({ ...journey, id: `${journey.id}-${index}`, name: long(`${journey.name} ${index}`) })),
+    range(4).map((index) => ({
+      ...journey,
+      id: journey.id + "-".repeat(index),
+      name: long(`${journey.name} ${index}`),
+    })),
   );
   const crowded = {
     ...design,
@@ -143,7 +157,11 @@ test("a report with long names, many journeys, and long goals still fits on four
     nodes: new Map([...design.nodes].map(([id, node]) => [id, { ...node, name: long(node.name) }])),
     journeys: new Map(journeys.map((journey) => [journey.id, journey])),
   };
-  await expectFourPages(buildReport(reportContextOf(crowded, { date: "2026-12-22" })), "letter");
+  const steps = range(12).flatMap(() => scalingPlan.steps.map((step) => ({ ...step, design: crowded })));
+  const action = { title: long("Add a standby"), benefit: long(long()), monthlyCost: 120, riskKeys: [], edits: [] };
+  const results = { ...context, scalingPlan: { ...scalingPlan, steps }, actions: [action, action, action] };
+  const pages = await expectFourPages(buildReport(contextOf(crowded, results)), "letter");
+  expect(stripWhitespace(pages.join(""))).toMatch(/Latencyversusload.*Scalingplan.*tosee\d+moresteps/);
 });
 
 test("PDF, HTML, and Markdown have the same text for designs with unusual names", async () => {

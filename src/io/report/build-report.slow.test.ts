@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { reportContextOf } from "#src/api/results.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -8,12 +9,13 @@ import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { findMalformedRows } from "#tests/support/io/markdown.ts";
 import { contextOf, contextWithOutages, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
-import { sampleOf } from "#tests/support/sample-size.ts";
+import { range, sampleOf } from "#tests/support/sample-size.ts";
 import { escapeMarkdown } from "../markdown-text.ts";
 import { openFile } from "../open-file.ts";
 import { templates } from "../templates/templates.ts";
 import { buildReport } from "./build-report.ts";
 import { type Blocks, richCell } from "./document.ts";
+import type { ReportContext } from "./report-context.ts";
 
 const full = { isFull: true };
 const reportFor = (design: Design, options = {}) =>
@@ -29,6 +31,42 @@ function withJourneys(design: Design, changes: Partial<Journey>): Design {
     journeys: new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ...changes }])),
   };
 }
+
+function sketch(text: string): Design {
+  const opened = openFile("a.line.txt", new TextEncoder().encode(text), kindDirectory);
+  if (!opened.ok) throw new Error(`Can't read ${text}`);
+  return opened.value;
+}
+
+describe("the report's scaling plan", () => {
+  const date = "2026-12-22";
+  const sectionOf = (context: ReportContext) =>
+    /## Scaling plan\n(.*?)\n## /s.exec(reportMarkdown(context).replaceAll(/[\u00a0\u202f]/g, " "))?.[1] ?? "";
+
+  test("has a row for each step, and lists the steps' assumptions once", () => {
+    const context = reportContextOf(sketch("users 1000/s -> app -> postgres"), { date });
+    const steps = context.scalingPlan?.steps ?? [];
+    const assumptions = steps.flatMap(({ change }) => change.moves.flatMap((move) => move.assumptions));
+    expect(sectionOf(context)).toContain("Reaches 100× peak load");
+    expect(sectionOf(context).match(/^\| [\d.]+× /gm)).toHaveLength(steps.length);
+    expect(assumptions).not.toEqual([]);
+    for (const each of assumptions) expect(reportMarkdown(context).split(escapeMarkdown(each))).toHaveLength(2);
+  });
+
+  test("explains a stop at a vendor quota, and doesn't repeat a missed SLO", () => {
+    const design = withJourneys(sketch("users 10/s -> app -> stripe"), { latencyTargets: [{ percentile: 99, ms: 5 }] });
+    const section = sectionOf(reportContextOf(design, { date }));
+    expect(section).toMatch(/It ignores \d SLOs? that no scaling change can meet.*Why it stops:.*Stripe/s);
+    expect(section).not.toContain("5 ms SLO");
+  });
+
+  test("isn't computed for more than 30 components", () => {
+    const names = range(30).map((index) => `service ${index}`);
+    const context = reportContextOf(sketch(`users 10/s -> ${names.join(" -> ")}`), { date });
+    expect(context.scalingPlan).toBeUndefined();
+    expect(sectionOf(context)).toContain("Omitted, because the design has more than 30 components.");
+  });
+});
 
 describe("the report's first page", () => {
   test("passes a design that meets its SLOs, names its first limit, and shows the editor's tiles", async () => {
@@ -61,9 +99,7 @@ describe("the report's first page", () => {
   });
 
   test("doesn't fail a design that's overloaded only at an assumed capacity", () => {
-    const sketch = openFile("a.line.txt", new TextEncoder().encode("users 90000/s -> app -> postgres"), kindDirectory);
-    if (!sketch.ok) throw new Error("Expected a design");
-    expect(reportFor(sketch.value)).toContain("**AT RISK: May be overloaded");
+    expect(reportFor(sketch("users 90000/s -> app -> postgres"))).toContain("**AT RISK: May be overloaded");
   });
 
   test("gives no verdict for an empty design", () => {

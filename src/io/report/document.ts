@@ -163,6 +163,11 @@ export function caption(...sentences: readonly string[]): Blocks {
   return content === "" ? [] : [lead("subtitle", content)];
 }
 
+/** Returns up to `maxCount` items, followed by the number of omitted ones. */
+export function firstItems(items: readonly string[], maxCount: number): readonly string[] {
+  return items.length <= maxCount ? items : [...items.slice(0, maxCount), `(${items.length - maxCount} more)`];
+}
+
 /** Returns true for a number with an optional unit, or a placeholder: "38,200/s", "12 days", "–". */
 function isAmount(cell: string): boolean {
   return (

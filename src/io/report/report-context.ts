@@ -19,7 +19,7 @@ export interface ReportContext {
   readonly actions?: readonly TopAction[] | undefined;
   /** Absent if it wasn't computed. */
   readonly curve?: readonly LoadCurvePoint[] | undefined;
-  /** Absent if it wasn't computed. See `hasScalingPlan`. */
+  /** Absent if it wasn't computed. See `scalingOmission`. */
   readonly scalingPlan?: ScalingPlan | undefined;
   /** The sensitivity analysis. Null if the design has no ranges. */
   readonly certainty: SensitivityResult | null;

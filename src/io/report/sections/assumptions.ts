@@ -5,7 +5,7 @@ import { availabilityCaveat } from "#src/core/metrics/availability-text.ts";
 import { describeCostBasis, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { type Blocks, caption, heading, list, sizedTable, strong } from "../document.ts";
+import { type Blocks, caption, firstItems, heading, list, sizedTable, strong } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 
 /** Lists the defaults and guesses that matter most, and what the metrics leave out. */
@@ -21,13 +21,13 @@ export function assumptionSection(context: ReportContext, limit: RowLimit): Bloc
   const planned = new Set(scalingPlan?.steps.flatMap(({ change }) => change.moves.flatMap((move) => move.assumptions)));
   const model = [
     "Results are steady-state predictions of a queueing model.",
-    ...describeRefinement(design, report).slice(0, limit(2)),
+    ...firstItems(describeRefinement(design, report), limit(2)),
   ];
   const cost =
     report.cost.monthlyTotal === null ? [] : [describeCostBasis(report), formatCostExclusions(design, report)];
   const notes = [
-    ["Scaling plan", [...planned].slice(0, limit(6))],
-    ["Model", [...model, ...report.warnings.slice(0, limit(2))]],
+    ["Scaling plan", firstItems([...planned], limit(6))],
+    ["Model", [...model, ...firstItems(report.warnings, limit(2))]],
     ["Availability", [availabilityCaveat]],
     ["Cost", cost],
   ] as const;

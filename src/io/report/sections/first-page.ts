@@ -72,11 +72,12 @@ function tiles({ design, report }: ReportContext): Block {
   return { type: "tiles", items };
 }
 
-function actionSection({ design, actions }: ReportContext): Blocks {
+function actionSection({ design, actions, scalingPlan }: ReportContext): Blocks {
   if (actions === undefined) return [];
+  const growth = scalingPlan?.steps[0]?.p99Ms == null ? "" : " To prepare for growth, see the scaling plan.";
   return [
     heading(2, "Top actions"),
-    ...text(actions.length === 0 ? "Plimsoll found no change to recommend at this load." : ""),
+    ...text(actions.length === 0 ? `Plimsoll found no change to recommend at this load.${growth}` : ""),
     ...sizedTable(
       [
         ["#", 16],

@@ -1,4 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { type Bar, type Blocks, caption, heading } from "../document.ts";
@@ -44,6 +45,8 @@ function latencyBar({ design }: ReportContext, journey: JourneyReport, colors: M
   const nodeTimes = breakdown.map(({ node, serviceMs, waitMs }) => ({
     id: node,
     name: nodeName(design, node),
+    // Keeps unrelated components apart if their times happen to be equal.
+    kind: design.nodes.get(ownerId(node))?.kind,
     ms: serviceMs + (waitMs ?? 0),
   }));
   const network = { name: "Network", ms: breakdown.reduce((sum, { networkMs }) => sum + networkMs, 0) };

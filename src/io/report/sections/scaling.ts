@@ -1,20 +1,87 @@
-import { type Blocks, heading, text } from "../document.ts";
+import { formatUnits } from "#src/core/component-api/captions.ts";
+import {
+  describeScalingPlan,
+  describeStep,
+  describeStop,
+  type StepText,
+} from "#src/core/planning/scaling/describe-step.ts";
+import type { ScalingStep, SizeRange } from "#src/core/planning/scaling/scaling-plan.ts";
+import { NO_VALUE } from "#src/core/util/format.ts";
+import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 
-/** Above this size, the search would take much longer than the rest of the report. */
+/** Planning takes longer than the rest of a report, and its time grows faster than the design's size. */
 const maxPlannedComponents = 30;
 
-/** Whether a report on this design includes a scaling plan. */
-function hasScalingPlan({ design, catalog }: Pick<ReportContext, "design" | "catalog">): boolean {
+const whereToFind = 'Use the Performance tab or "plimsoll plan --steps"';
+
+/** Explains why a report has no scaling plan. Returns null if it should have one. */
+export function scalingOmission({
+  design,
+  catalog,
+  whatIfEffects,
+}: Pick<ReportContext, "design" | "catalog" | "whatIfEffects">): string | null {
+  if (whatIfEffects.length > 0) return "Omitted for a what-if scenario.";
   const components = [...design.nodes.values()].filter(({ kind }) => catalog.get(kind)?.isContainer !== true);
-  return components.length <= maxPlannedComponents;
+  return components.length > maxPlannedComponents
+    ? `Omitted, because the design has more than ${maxPlannedComponents} components. ${whereToFind} to compute it.`
+    : null;
 }
 
-export function scalingSection(context: ReportContext, _limit: RowLimit): Blocks {
-  return hasScalingPlan(context)
-    ? []
-    : [
-        heading(2, "Scaling plan"),
-        ...text(`Omitted, because the design has more than ${maxPlannedComponents} components.`),
-      ];
+/** Lists the plan's steps. Its assumptions are in the Assumptions section. */
+export function scalingSection(context: ReportContext, limit: RowLimit): Blocks {
+  const { scalingPlan: plan, writtenOn } = context;
+  const title = heading(2, "Scaling plan");
+  if (plan === undefined) {
+    const omission = scalingOmission(context);
+    return omission === null ? [] : [title, ...text(omission)];
+  }
+  // The verdict already says that there's no traffic.
+  if (plan.steps[0]?.change.type === "add-traffic") return [];
+  // Page one already shows the SLOs that no scaling change meets.
+  const planned = plan.steps.filter(({ change }) => change.type !== "review-slo");
+  const ignoredCount = plan.steps.length - planned.length;
+  const steps = planned.map((step) => describeStep(withChangedSizesFirst(step), plan, new Date(`${writtenOn}T12:00`)));
+  const hasChanges = planned.some(({ change, sizes }) => change.moves.length + sizes.length > 0);
+  const shown = steps.slice(0, limit(8));
+  const otherCount = steps.length - shown.length;
+  const stop = describeStop(plan);
+  const summary = [
+    describeScalingPlan({ ...plan, steps: planned }),
+    steps.find(({ overBudget }) => overBudget !== null)?.overBudget ?? [],
+    ignoredCount === 0 ? [] : `It ignores ${formatUnits(ignoredCount, "SLO")} that no scaling change can meet.`,
+  ];
+  return [
+    title,
+    ...text(summary.flat().join(" ")),
+    ...sizedTable(
+      [
+        ["Load", 58],
+        ["Change", 172],
+        ["Reason and trade-off", 180],
+        ["Monthly cost", 60, "number"],
+        ["p99", 44, "number"],
+      ],
+      hasChanges ? shown.map((step, index) => stepRow(step, shown.slice(0, index), limit)) : [],
+    ),
+    ...caption(otherCount > 0 ? `${whereToFind} to see ${formatUnits(otherCount, "more step")}.` : ""),
+    ...(stop === null ? [] : text(strong("Why it stops:"), ` ${stop.bottleneck} ${stop.reason}`)),
+  ];
+}
+
+/** Only the first few sizes fit, so they start with the components that the step changes. */
+function withChangedSizesFirst(step: ScalingStep): ScalingStep {
+  const isChanged = ({ node }: SizeRange) => Number(step.change.moves.some((move) => move.node === node));
+  return { ...step, sizes: step.sizes.toSorted((a, b) => isChanged(b) - isChanged(a)) };
+}
+
+function stepRow(step: StepText, earlier: readonly StepText[], limit: RowLimit): readonly Cell[] {
+  const tradeOffs = step.tradeOffs.filter((each) => !earlier.some((other) => other.tradeOffs.includes(each)));
+  return [
+    { text: step.loadRange, note: step.date ?? "" },
+    { text: step.title, isStrong: true, note: firstItems(step.sizes, limit(3)).join("; ") },
+    { text: step.bottleneck ?? "", note: firstItems(tradeOffs, limit(3)).join(" ") },
+    step.cost?.replace("/month", "") ?? NO_VALUE,
+    step.p99 ?? NO_VALUE,
+  ];
 }

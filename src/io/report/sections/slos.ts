@@ -50,8 +50,20 @@ export function sloSection(context: ReportContext, maxRows: number): Blocks {
       ],
       ranked.slice(0, maxRows).map((row) => sloRow(context, row)),
     ),
-    ...caption(others.length === 0 ? "" : `Other journeys: ${formatCount(others.length)} (${othersStatus}).`),
+    ...caption(
+      others.length === 0 ? "" : `Other journeys: ${formatCount(others.length)} (${othersStatus}).`,
+      ranked.slice(0, maxRows).some(differsFromTile)
+        ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
+        : "",
+    ),
   ];
+}
+
+function differsFromTile({ journey, slos }: RankedJourney): boolean {
+  const slo = slos.find(({ type }) => type === "latency");
+  const { p99 } = journey.latencyMs;
+  if (slo?.type !== "latency" || slo.percentile !== 99 || !isEvaluated(slo) || p99 === null) return false;
+  return formatDurationMs(slo.actual) !== formatDurationMs(p99);
 }
 
 function sloRow({ design }: ReportContext, row: RankedJourney): readonly Cell[] {
