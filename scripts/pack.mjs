@@ -1,7 +1,7 @@
 // Builds the npm package: the editor in dist/editor, and the CLI and library in dist/node. npm runs this script before
 // packing, which includes installs from a Git URL.
 import "./lib/node-version.mjs";
-import { copyFileSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { ensureInstalled } from "./install.mjs";
 import { buildForNode } from "./lib/bundle.mjs";
@@ -23,7 +23,8 @@ const { exportSharedCode, omitSharedCode } = await import("./lib/shared-code.mjs
 rmSync(folder, { recursive: true, force: true });
 const entries = { plimsoll: "src/cli/main.ts", api: "src/api/api.ts" };
 await buildForNode(entries, folder, licenses, [omitSharedCode(entryPoints, "../editor")]);
-copyFileSync(join(root, "src/api/types.ts"), join(folder, "api.d.ts"));
+const declarations = ["types", "result-types"].map((name) => readFileSync(join(root, `src/api/${name}.ts`), "utf8"));
+writeFileSync(join(folder, "api.d.ts"), declarations.join("\n").replace(/^(?:import|export) type [{*][^;]*;\n/gm, ""));
 
 await build({
   configFile: join(root, "vite.config.ts"),

@@ -6,6 +6,7 @@ import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { defaultPaperSize, paperSizes } from "#src/io/report/page-layout.ts";
@@ -19,6 +20,7 @@ import { openWithOptions } from "./open-with-options.ts";
 import { checkOptions, isIsoDate } from "./options.ts";
 import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
 import { measurementsField, planFormat, reportContextOf, solvedStateOf, whatIfFormat } from "./results.ts";
+import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
 import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
 import { today } from "./today.ts";
@@ -60,10 +62,22 @@ export const whatIf: typeof Promised.whatIf = (file, options = {}) => {
   return { ...whatIfFormat, ...consequencesOf(prepared, catalog, { load: options.load ?? 1, withSpared: true }) };
 };
 
-export const plan: typeof Promised.plan = (file, options = {}) => ({
-  ...planFormat,
-  ...unwrapOrThrow(computeInstancePlan(validateInput(file, options), catalog, options)),
-});
+export function plan(
+  file: Promised.Design,
+  options: Promised.PlanOptions & { steps: true },
+): Promised.Plan & Promised.ScalingSteps;
+export function plan(file: Promised.Design, options?: Promised.PlanOptions): Promised.Plan;
+export function plan(file: Promised.Design, { steps = false, ...options }: Promised.PlanOptions = {}): Promised.Plan {
+  if (typeof steps !== "boolean") throwInvalidValue("steps", `is ${steps}`, "a boolean");
+  const design = validateInput(file, options);
+  if (steps) checkScalingLoad(options);
+  const scaling = steps ? unwrapOrThrow(computeScalingPlan(design, catalog, options)) : null;
+  return {
+    ...planFormat,
+    ...unwrapOrThrow(computeInstancePlan(design, catalog, { ...options, ...(scaling && { load: scaling.load }) })),
+    ...(scaling && scalingFieldsOf(scaling)),
+  };
+}
 
 export const calibrate: typeof Promised.calibrate = (file, { results = {}, ...options } = {}) => {
   const readings = Object.entries(results).flatMap(([name, content]) => readRuns(name, content));

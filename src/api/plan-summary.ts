@@ -13,6 +13,11 @@ import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts
 import { formatCount, formatDurationMs, formatMoney, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 
+/** True if the planned design meets its SLOs, the budget, and the headroom. */
+export function isPlanMet({ stuck, after }: InstancePlan): boolean {
+  return stuck.length === 0 && after.verdict.passed;
+}
+
 /** Formats an instance plan as text, with one line per change and per latency SLO. */
 export function formatPlanSummary(design: Design, plan: InstancePlan): string {
   const lines = [

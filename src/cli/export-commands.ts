@@ -85,8 +85,9 @@ export function addExportCommands(root: Command): void {
     .action(async () => print((await import("#src/io/schema/json-schema.ts")).schemaText()));
   root
     .command("mcp")
-    .description("run a Model Context Protocol (MCP) server for the files in the current directory")
-    .action(async () => (await import("./mcp-command.ts")).runMcpCommand());
+    .description("run a Model Context Protocol (MCP) server for the files in one folder")
+    .option("--folder <folder>", "the only folder to read and write (default: the current directory)")
+    .action(async ({ folder }: { folder?: string }) => (await import("./mcp-command.ts")).runMcpCommand(folder));
   root
     .command("open")
     .description("serve the editor locally (the default command)")

@@ -1,13 +1,25 @@
+import { statSync } from "node:fs";
+import { resolve } from "node:path";
 import { serveMcp } from "#src/mcp/server.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import { writePng } from "./render/png.ts";
 import { writeOutput } from "./write-output.ts";
 
-export function runMcpCommand(): void {
+export function runMcpCommand(folder = "."): void {
+  if (!isFolder(folder))
+    throw new InvalidInputError([`${folder}: $: can't open the folder; expected an existing folder`]);
   serveMcp({
-    folder: process.cwd(),
+    folder: resolve(folder),
     write: writeOutput,
     rasterize: (svg) =>
       writePng(svg, 1).catch((error: unknown) => (error instanceof InvalidInputError ? null : Promise.reject(error))),
   });
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import * as library from "#src/api/api.ts";
 import { runCli } from "#tests/support/run-cli.ts";
 
 let folder = "";
@@ -54,6 +55,29 @@ test("plan exits with 1 for an impossible SLO only with --check, and with 2 for 
   expect(status).toBe(1);
   expect(stdout).toMatch(/even with no queueing, so more instances can't meet the 2\sms SLO/u);
   expect(plimsoll("plan", "shop.plimsoll.json", "--headroom", "1").status).toBe(2);
+});
+
+test("plan --steps plans for 100× by default, and gives the same steps as the library", () => {
+  const sketch = "users 1000/s -> app -> postgres";
+  writeFileSync(join(folder, "sketch.line.txt"), sketch);
+  const json = JSON.parse(plimsoll("plan", "sketch.line.txt", "--steps", "--json").stdout);
+  const design = library.readDesign(plimsoll("convert", "sketch.line.txt", "-", "--to", "json").stdout);
+  const plan = library.plan(design, { steps: true });
+  expect(json).toEqual(JSON.parse(JSON.stringify(plan)));
+  expect(json).toMatchObject({ format: "plimsoll-plan", load: 100, stop: null });
+  expect(plan.steps.length).toBeGreaterThan(1);
+  expect([...plan.steps.map(({ fromLoad }) => fromLoad), 100]).toEqual([1, ...plan.steps.map(({ toLoad }) => toLoad)]);
+  for (const step of plan.steps) expect(library.analyze(step.design, { load: step.toLoad }).verdict.passed).toBe(true);
+  const { status, stdout } = plimsoll("plan", "sketch.line.txt", "--steps", "--check");
+  expect(status).toBe(0);
+  expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
+  for (const { change } of plan.steps) expect(stdout.replace(/\n */g, " ")).toContain(change.title);
+});
+
+test("plan --steps --check exits with 1 if no step can meet an SLO", () => {
+  const { status, stdout } = plimsoll("plan", "slow.plimsoll.json", "--steps", "--load", "3", "--check");
+  expect(stdout).toContain("1. Review the latency SLO of buy");
+  expect(status).toBe(1);
 });
 
 test("analyze prints intervals only if the design has ranges, including with a scenario", () => {

@@ -1,33 +1,54 @@
 import { catalog } from "#library/catalog.ts";
-import { formatPlanSummary } from "#src/api/plan-summary.ts";
+import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
 import { planFormat } from "#src/api/results.ts";
+import { formatScalingSummary, isScalingPlanMet, scalingFieldsOf } from "#src/api/scaling-summary.ts";
+import type { Problem } from "#src/core/design/document.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
+import type { Result } from "#src/core/util/result.ts";
 import { exitCodes, formatErrorLine, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
+import { withProgress } from "./progress.ts";
 import { readDesign } from "./read-design.ts";
 
 export interface PlanCommandOptions extends ImportFlags {
   readonly load: number;
   readonly headroom: number;
+  readonly steps?: boolean;
   readonly reduce?: boolean;
   readonly check?: boolean;
   readonly json?: boolean;
 }
 
+const textWidth = { min: 50, default: 80, max: 100 };
+
 /**
- * Prints the minimum instance counts for a design. Returns exit code 1 if `check` is set and the plan misses a goal.
+ * Prints the minimum instance counts for a design, or its scaling plan. Returns exit code 1 if `check` is set and the
+ * plan misses a goal.
  */
 export function plan(file: string, options: PlanCommandOptions, print: (text: string) => void): number {
   const design = readDesign(file, options);
   const { load, headroom } = options;
-  const outcome = computeInstancePlan(design, catalog, { load, headroom, mayReduce: options.reduce === true });
-  if (!outcome.ok) throw new InvalidInputError(outcome.problem.map((problem) => formatErrorLine(file, problem)));
-  const instancePlan = outcome.value;
+  const unwrap = <Value>(outcome: Result<Value, readonly Problem[]>): Value => {
+    if (!outcome.ok) throw new InvalidInputError(outcome.problem.map((problem) => formatErrorLine(file, problem)));
+    return outcome.value;
+  };
+  const planInstances = () =>
+    unwrap(computeInstancePlan(design, catalog, { load, headroom, mayReduce: options.reduce === true }));
+  const formatJson = (fields: object): string => JSON.stringify({ ...planFormat, ...fields }, null, 2);
+  const exitCodeFor = (isMet: boolean) => (options.check === true && !isMet ? exitCodes.targetMissed : exitCodes.done);
+  if (options.steps !== true) {
+    const instancePlan = planInstances();
+    print(options.json === true ? formatJson(instancePlan) : formatPlanSummary(design, instancePlan));
+    return exitCodeFor(isPlanMet(instancePlan));
+  }
+  if (load < 1) throw new InvalidInputError([`--load is ${load}; expected at least 1 with --steps`]);
+  const scalingPlan = unwrap(withProgress("Planning", planScaling(design, catalog, { load, headroom })));
+  const width = Math.min(textWidth.max, Math.max(textWidth.min, process.stdout.columns || textWidth.default));
   print(
     options.json === true
-      ? JSON.stringify({ ...planFormat, ...instancePlan }, null, 2)
-      : formatPlanSummary(design, instancePlan),
+      ? formatJson({ ...planInstances(), ...scalingFieldsOf(scalingPlan) })
+      : formatScalingSummary(design, scalingPlan, { width, today: new Date() }),
   );
-  const isMet = instancePlan.stuck.length === 0 && instancePlan.after.verdict.passed;
-  return options.check === true && !isMet ? exitCodes.targetMissed : exitCodes.done;
+  return exitCodeFor(isScalingPlanMet(scalingPlan));
 }

@@ -8,6 +8,7 @@ import {
   secondsAfterChange,
 } from "#src/core/metrics/simulation/run-defaults.ts";
 import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
+import { defaultScalingLoad } from "#src/core/planning/scaling/scaling-plan.ts";
 import { levels } from "#src/features/interview/model/questions/question.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { type AnalyzeOptions, analyze } from "./analyze-command.ts";
@@ -88,7 +89,7 @@ export function createProgram(): Command {
     .action(async (file: string, options) => (await import("./simulate-command.ts")).simulate(file, options, print));
   root
     .command("plan")
-    .description("find the minimum instance counts that meet the headroom and latency SLOs")
+    .description("find the minimum instance counts that meet the SLOs, or a scaling plan (--steps)")
     .argument("<file>", `design file, ${importedInput}`)
     .addOption(loadOption())
     .option(
@@ -96,6 +97,11 @@ export function createProgram(): Command {
       "fraction of spare capacity per component",
       createNumberParser(numberRules.headroom),
       defaultHeadroom,
+    )
+    .addOption(
+      new Option("--steps", `plan architecture changes too, step by step (--load defaults to ${defaultScalingLoad})`)
+        .implies({ load: defaultScalingLoad })
+        .conflicts("reduce"),
     )
     .option("--reduce", "also remove unneeded instances")
     .option("--check", "exit with 1 if the plan misses an SLO, the budget, or the headroom")

@@ -82,7 +82,7 @@ describe.each([
     expect(verdict.passed).toBe(passed);
     expect(risks.some(({ rule }) => rule.startsWith("target."))).toBe(!passed);
     expect((await library.report(file, { as: "markdown" })).replaceAll("\\", "")).toMatch(text);
-    expect(formatForMcp(readDesign(save(file)), {}, false)[0]).toMatch(text);
+    expect(formatForMcp(readDesign(save(file)), {}, false).lines[0]).toMatch(text);
     const version = (source: Design) => {
       const design = readDesign(save(source));
       return { design, catalog, report: reportOf(design) };

@@ -1,24 +1,70 @@
-import { lstatSync, readFileSync, realpathSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  fstatSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  type Stats,
+  statSync,
+} from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { kindDirectory } from "#library/catalog.ts";
-import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
-import { openWithOptions } from "#src/api/open-with-options.ts";
-import type { ImportOptions } from "#src/api/types.ts";
-import type { Design } from "#src/core/design/document.ts";
-import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { DesignError, throwInvalidValue } from "#src/api/design-error.ts";
 import { checksum } from "#src/core/util/checksum.ts";
-import { detectFormat } from "#src/io/import/detect-format.ts";
+import { formatBytes } from "#src/core/util/format.ts";
 import { maxFileBytes } from "#src/io/import/identify-file.ts";
-import { summarizeImport } from "#src/io/import/summarize-import.ts";
-import { findInputFiles } from "./find-input-files.ts";
 
 /** Services that the host program provides to the MCP tools. */
 export interface McpEnvironment {
+  /** The absolute path of the only folder that the tools can read and write. */
   readonly folder: string;
   /** Writes a file atomically. */
   readonly write: (path: string, content: string, mayReplace: boolean) => void;
   /** Resolves to null if no PNG renderer is installed. */
   readonly rasterize: (svg: string) => Promise<Uint8Array | null>;
+}
+
+/** A path inside the server's folder. Errors use `argument` and `name`, so they never show where a link leads. */
+export interface FolderPath {
+  readonly argument: string;
+  /** The path as the caller wrote it. */
+  readonly name: string;
+  /** The absolute path, with all symbolic links resolved. */
+  readonly path: string;
+}
+
+const reasonsByErrorCode: Readonly<Record<string, string>> = {
+  ENOENT: "it's missing, or a symbolic link in its path is broken",
+  ELOOP: "its symbolic links form a loop",
+  ENOTDIR: "its path goes through a file",
+  EEXIST: "a file is in the way",
+  EACCES: "permission is denied",
+  EPERM: "permission is denied",
+  EROFS: "the file system is read-only",
+  ENOSPC: "the disk is full",
+  EDQUOT: "the disk is full",
+  ENAMETOOLONG: "its name is too long",
+  ERR_INVALID_ARG_VALUE: "its name is invalid",
+};
+
+function rejectPath({ argument, name }: Omit<FolderPath, "path">, problem: string, expected: string): never {
+  return throwInvalidValue(argument, `${JSON.stringify(name)} ${problem}`, expected);
+}
+
+/** Runs a file operation, and replaces a system error, whose message has absolute paths, with a plain one. */
+function accessPath<Output>(target: Omit<FolderPath, "path">, verb: string, operation: () => Output): Output {
+  try {
+    return operation();
+  } catch (error) {
+    if (error instanceof DesignError) throw error;
+    // The host's `write` has the code only in its message.
+    const [, codeInMessage = "unknown error"] = /\((E[A-Z]+)\)/.exec(String(error)) ?? [];
+    const code = error instanceof Error && "code" in error ? String(error.code) : codeInMessage;
+    const reason = reasonsByErrorCode[code];
+    return rejectPath(target, `can't be ${verb}${reason ? `, because ${reason}` : ` (${code})`}`, "another path");
+  }
 }
 
 const pathExists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
@@ -27,80 +73,74 @@ const pathExists = (path: string): boolean => lstatSync(path, { throwIfNoEntry: 
 const realPath = (path: string): string =>
   pathExists(path) || dirname(path) === path ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
 
-function isWithin(folder: string, resolvedPath: string): boolean {
-  const relativePath = relative(realpathSync(folder), resolvedPath);
+/** Throws a system error if the path can't be resolved. */
+export function isWithin(folder: string, path: string): boolean {
+  const relativePath = relative(realpathSync(folder), realPath(path));
   return !isAbsolute(relativePath) && relativePath.split(sep)[0] !== "..";
 }
 
-export function pathWithin(folder: string, file: string): string {
-  const path = realPath(resolve(folder, file));
-  return !isWithin(folder, path)
-    ? throwInvalidValue(
-        "file",
-        "is outside the server's working directory",
-        "a path inside the directory where the server started",
-      )
-    : path;
+export function pathWithin(folder: string, argument: string, name: string): FolderPath {
+  return accessPath({ argument, name }, "opened", () => {
+    const path = realPath(resolve(folder, name));
+    return isWithin(folder, path)
+      ? { argument, name, path }
+      : rejectPath({ argument, name }, "is outside the server's folder", "a path inside it (--folder sets the folder)");
+  });
 }
 
-/** Returns null if the file doesn't exist. */
-export const fingerprintOf = (path: string): string | null =>
-  pathExists(path) ? checksum(readFileSync(path, "utf8")).slice(-8) : null;
-
-export interface DesignArguments extends Pick<ImportOptions, "rate" | "samplingRate"> {
-  readonly design?: object | string;
-  readonly file?: string;
+export function isFolder(target: FolderPath): boolean {
+  return accessPath(target, "opened", () => statSync(target.path, { throwIfNoEntry: false })?.isDirectory() === true);
 }
 
-const maxSummaryRows = 3;
-
-/** Loads the design from a tool call's `design` or `file` argument, along with notes to include in the response. */
-export function loadDesignArgument(
-  { design, file, ...options }: DesignArguments,
-  folder: string,
-): { readonly design: Design; readonly messages: readonly string[] } {
-  const open = (input: Parameters<typeof openWithOptions>[0], ...messages: string[]) => {
-    const opened = openWithOptions(input, options);
-    if (!opened.ok) {
-      // In a folder or an included file, a line number alone doesn't locate the error.
-      const { file: path, problems } = opened.problem;
-      const prefix =
-        file === undefined || design !== undefined || path === "" || path === basename(file) ? "" : `${path}: `;
-      throw new DesignError(problems.map((problem) => ({ ...problem, message: prefix + problem.message })));
-    }
-    const { notes, imported } = opened.value;
-    const summary =
-      imported === undefined
-        ? []
-        : summarizeImport(imported.source, imported.preview, opened.value.design, maxSummaryRows);
-    const hint =
-      imported && opened.value.design.journeys.size === 0 ? ['No traffic is set. Pass "rate" to compute metrics.'] : [];
-    return {
-      design: opened.value.design,
-      messages: [...messages, ...summary, ...hint, ...notes.slice(0, 5).map(({ message }) => `Note: ${message}`)],
-    };
+/** Reads a regular file. Rejects a pipe, socket, or device, because reading it could block the server forever. */
+export function readRegularFile(target: FolderPath, maxBytes: number = maxFileBytes): Buffer {
+  const check = (stats: Stats | undefined): void => {
+    if (stats === undefined) rejectPath(target, "doesn't exist", "a path relative to the server's folder");
+    if (!stats.isFile())
+      rejectPath(target, stats.isDirectory() ? "is a folder" : "is a pipe, socket, or device", "a regular file");
+    if (stats.size > maxBytes)
+      rejectPath(target, `is too large (${formatBytes(stats.size)})`, `a file of at most ${formatBytes(maxBytes)}`);
   };
-  if (typeof design === "object")
-    return { design: unwrapOrThrow(readDesignValue(design, kindDirectory)), messages: [] };
-  if (design !== undefined) {
-    // The text syntax has the same arrows as D2, and takes priority.
-    const isTextSyntax =
-      !/^\s*\{/.test(design) && (detectFormat(design.replace(/\r\n?/g, "\n"))?.folder ?? "d2") === "d2";
-    return open({ files: [{ path: isTextSyntax ? "-.line.txt" : "-", bytes: Buffer.from(design) }] });
-  }
-  const path = pathWithin(
-    folder,
-    file ?? throwInvalidValue("$", "no design was provided", 'a "design" or "file" argument'),
-  );
-  const stats = lstatSync(path, { throwIfNoEntry: false });
-  if (!stats?.isFile() && !stats?.isDirectory()) throwInvalidValue("file", "not found", "a design file");
-  if (stats.isFile() && stats.size > maxFileBytes)
-    throwInvalidValue("file", `is too large (${stats.size} bytes)`, "a file of at most 50 MB");
-  const input = findInputFiles(
-    [path],
-    (named) => readFileSync(named),
-    (other) => isWithin(folder, realPath(other)),
-  );
-  if (stats.isFile()) return open(input, `File fingerprint: ${fingerprintOf(path)}`);
-  return input.notice === null ? open(input) : open(input, `Note: ${input.notice}`);
+  return accessPath(target, "read", () => {
+    check(statSync(target.path, { throwIfNoEntry: false }));
+    // Another process can replace the file after the check, so open it without blocking and check again.
+    const descriptor = openSync(target.path, constants.O_RDONLY | constants.O_NONBLOCK);
+    try {
+      check(fstatSync(descriptor));
+      return readFileSync(descriptor);
+    } finally {
+      closeSync(descriptor);
+    }
+  });
+}
+
+export const fingerprintOf = (content: Buffer | string): string => checksum(content.toString()).slice(-8);
+
+/** Checks that the caller can write a design file. Overwriting requires the file's current fingerprint. */
+export function checkWritable(target: FolderPath, replaces: string | undefined): { readonly exists: boolean } {
+  if (!target.path.endsWith(".plimsoll.json"))
+    rejectPath(target, "isn't a design file name", "a name that ends in .plimsoll.json");
+  const exists = accessPath(target, "opened", () => pathExists(target.path));
+  if (exists && fingerprintOf(readRegularFile(target)) !== replaces)
+    throwInvalidValue(
+      "replaces",
+      "the file exists, and its fingerprint is missing or out of date",
+      "the current fingerprint from analyze_design",
+    );
+  return { exists };
+}
+
+/** Writes a design file, and returns its new fingerprint. */
+export function writeDesignFile(
+  target: FolderPath,
+  content: string,
+  replaces: string | undefined,
+  { write }: McpEnvironment,
+): string {
+  const { exists } = checkWritable(target, replaces);
+  accessPath(target, "written", () => {
+    mkdirSync(dirname(target.path), { recursive: true });
+    write(target.path, content, exists);
+  });
+  return fingerprintOf(content);
 }

@@ -12,6 +12,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatRateAndLoad } from "#src/core/metrics/format-verdict.ts";
+import { bottleneckOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
@@ -23,22 +24,26 @@ import { formatRiskText } from "#src/io/report/block-format.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { formatKeyRisksTitle, keyMetrics, keyRisks } from "#src/io/report/sections/summary-page.ts";
 import { buildSloRows, verdictOf } from "#src/io/report/sections/verdict.ts";
-
-/** Put the most important lines first, because long responses are truncated. */
-export type ResponseLines = readonly string[];
+import type { ToolResponse } from "./tool.ts";
 
 export const analyticModelNote =
   "Metrics come from the analytic queueing model, or a short simulation if no formula comes close. analyze_design lists the model used for each journey.";
 
-export function formatKindSearch(query: string): ResponseLines {
+export function formatKindSearch(query: string): ToolResponse {
   const matches = [query, ...query.split(/[\s,]+/)].flatMap((term) =>
     searchComponents(catalog.values(), term).slice(0, 4),
   );
-  if (matches.length === 0) return [`No match. All component types: ${[...catalog.keys()].join(", ")}`];
-  return [...new Set(matches.map(({ choice: { kind } }) => `${kind}: ${catalog.get(kind)?.summary}`))];
+  const kinds = [...new Set(matches.map(({ choice }) => choice.kind))];
+  return {
+    lines:
+      kinds.length === 0
+        ? [`No match. All component types: ${[...catalog.keys()].join(", ")}`]
+        : kinds.map((kind) => `${kind}: ${catalog.get(kind)?.summary}`),
+    data: { kinds },
+  };
 }
 
-export function formatKindSettings(id: string, withHelp: boolean): ResponseLines {
+export function formatKindSettings(id: string, withHelp: boolean): ToolResponse {
   const form =
     id === "connection"
       ? edgeSettingFields
@@ -48,17 +53,18 @@ export function formatKindSettings(id: string, withHelp: boolean): ResponseLines
           "unknown component type",
           `"connection" or one of ${[...catalog.keys()].join(", ")}`,
         ));
-  return form.map(({ name, title, help, unit, defaultValue, choices, source }) => {
+  const lines = form.map(({ name, title, help, unit, defaultValue, choices, source }) => {
     const allowedValues = choices?.map(({ value }) => value).join("|") ?? unit;
     return `${name} = ${JSON.stringify(defaultValue)}${allowedValues === "" ? "" : ` (${allowedValues})`}: ${title}${withHelp ? `. ${help} [${formatDefaultSource(source)}]` : ""}`;
   });
+  return { lines, data: { settings: form.map(({ name }) => name) } };
 }
 
-export function formatAnalysisResponse(design: Design, options: Circumstances, isDetailed: boolean): ResponseLines {
+export function formatAnalysisResponse(design: Design, options: Circumstances, isDetailed: boolean): ToolResponse {
   const state = solvedStateOf(design, options);
   const report = withOfferedFixes(refinedReport(state), offeredFixes(state));
   const context = { design, catalog, report, certainty: null, whatIf: null, whatIfEffects: [], writtenOn: "" };
-  return [
+  const lines = [
     verdictOf(context),
     ...keyMetrics(context).map(({ value, label, explanation }) => `${value} ${label}. ${explanation}`),
     ...report.breakingLoads
@@ -87,15 +93,28 @@ export function formatAnalysisResponse(design: Design, options: Circumstances, i
     ...report.warnings,
     ...(isDetailed ? describeComponents(context) : []),
   ];
+  const data = {
+    passed: report.verdict.passed,
+    maxThroughputPerSecond: maxThroughputOf(report),
+    bottleneck: bottleneckOf(report),
+    monthlyCost: report.cost.monthlyTotal,
+    journeys: report.journeys.map(({ id, offeredPerSecond, latencyMs: { p50, p99 } }) => ({
+      id,
+      offeredPerSecond,
+      p50Ms: p50,
+      p99Ms: p99,
+    })),
+  };
+  return { lines, data };
 }
 
-export function formatSimulationResponse(design: Design, { report, comparison }: DesignRunReport): ResponseLines {
+export function formatSimulationResponse(design: Design, { report, comparison }: DesignRunReport): ToolResponse {
   const formatters = { ms: formatDurationMs, ratio: formatPercent, perSecond: formatRate, count: String };
   const reportedMetrics = ["completedPerSecond", "errorRate", "p50", "p99"];
   const rows = comparison.rows.filter(({ part, figure }) =>
     part.type === "journey" ? reportedMetrics.includes(figure) : figure === "utilization",
   );
-  return [
+  const lines = [
     `Simulated ${report.replications} × ${report.seconds} s with seed ${report.seed}. ± shows the 95% confidence interval. ${comparison.withoutTheory ?? ""}`.trim(),
     summarizeCompletion(design, report),
     // A scenario that changes over time has no analytic results to compare with, so list the simulated metrics alone.
@@ -109,6 +128,15 @@ export function formatSimulationResponse(design: Design, { report, comparison }:
       return `${name}, ${figure}: ${format(measured.value)} ± ${format(measured.halfWidth95)}${theory === null ? "" : `; analytic ${format(theory)} (${verdict})`}`;
     }),
   ];
+  const journeys = report.journeys.map(({ id, offeredPerSecond, completedPerSecond, errorRate, latencyMs }) => ({
+    id,
+    offeredPerSecond,
+    completedPerSecond,
+    errorRate,
+    p50Ms: latencyMs.p50.value,
+    p99Ms: latencyMs.p99.value,
+  }));
+  return { lines, data: { seed: report.seed, seconds: report.seconds, journeys } };
 }
 
 /** The maximum number of outages that fit in a response. */
@@ -118,7 +146,7 @@ export function formatWhatIfResponse(
   design: Design,
   { load = 1, scenario }: Circumstances,
   without: string | undefined,
-): ResponseLines {
+): ToolResponse {
   const isSelected = (id: string) => id === without || nodeName(design, id).toLowerCase() === without?.toLowerCase();
   const result = whatIf(unwrapOrThrow(prepareWithScenario(design, scenario)), catalog, {
     load,
@@ -133,7 +161,7 @@ export function formatWhatIfResponse(
     );
   const reported =
     without === undefined ? rankOutages(design, result).map(({ consequence }) => consequence) : result.consequences;
-  return [
+  const lines = [
     ...(without === undefined ? [`${formatWhatIfHeadline(result)}.`] : []),
     analyticModelNote,
     ...reported.map(
@@ -141,4 +169,11 @@ export function formatWhatIfResponse(
         `If ${formatOutageName(design, consequence.loss)} fails: ${describeConsequence(design, consequence).join(" ")}`,
     ),
   ];
+  const outages = reported.map(({ loss, verdict, failedPerSecond, recoveryMs }) => ({
+    target: loss.target,
+    verdict,
+    failedPerSecond,
+    recoveryMs,
+  }));
+  return { lines, data: { outages } };
 }

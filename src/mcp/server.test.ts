@@ -106,17 +106,17 @@ test("save_design overwrites a file only if the caller passes its current finger
   expect(readFileSync(join(folder, file), "utf8")).toContain("Redis");
 });
 
-test("MCP tools reject paths outside the working directory", async () => {
+test("MCP tools reject paths outside the server's folder", async () => {
   symlinkSync(parentFolder, join(folder, "up"));
   const outside = join(parentFolder, "a.plimsoll.json");
   for (const file of ["../a.plimsoll.json", "up/a.plimsoll.json", outside]) {
-    expect(await callTool("save_design", { design, file })).toContain("is outside the server's working directory");
-    expect(await callTool("analyze_design", { file })).toContain("is outside the server's working directory");
+    expect(await callTool("save_design", { design, file })).toContain("is outside the server's folder");
+    expect(await callTool("analyze_design", { file })).toContain("is outside the server's folder");
   }
   expect(existsSync(outside)).toBe(false);
 });
 
-test("imports a file with a rate, and reads the files that it includes only inside the working directory", async () => {
+test("imports a file with a rate, and reads the files that it includes only inside the server's folder", async () => {
   const service = (name: string) => `services:\n  ${name}:\n    build: .\n    ports: ["80:80"]\n`;
   writeFileSync(join(folder, "inside.yaml"), service("inner"));
   writeFileSync(join(parentFolder, "outside.yaml"), service("outer"));
@@ -140,6 +140,84 @@ test("reports the file in a folder that is too large or broken, and doesn't foll
   expect(await callTool("analyze_design", { file: "shop/traces.json" })).toMatch(/^Rejected: .*too large/s);
   writeFileSync(join(shop, "compose.yaml"), `${compose}"hunter2\n`);
   const rejected = await callTool("analyze_design", { file: "shop" });
-  expect(rejected).toMatch(/^Rejected: .*compose\.yaml: The YAML is invalid/s);
+  expect(rejected).toMatch(/^Rejected: .*shop\/compose\.yaml:\d+: The YAML is invalid/s);
   expect(imported + rejected).not.toContain("hunter2");
+});
+
+test("describes itself and its tools, and returns the main metrics as structured content", async () => {
+  expect(client.getInstructions()).toContain(folder);
+  const { tools } = await client.listTools();
+  expect(tools.filter(({ title, outputSchema }) => !title || !outputSchema)).toEqual([]);
+  expect(await callTool("save_design", { design })).toMatch(/^Rejected: .*required.*file/s);
+  const queue = {
+    format: "plimsoll",
+    version: 1,
+    nodes: [
+      { id: "web", kind: "client" },
+      { id: "api", kind: "service", settings: { concurrency: 1, capacityPerSecond: 200, latencyMs: 5 } },
+    ],
+    edges: [{ source: "web", target: "api", settings: { networkMs: 0 } }],
+    journeys: [{ id: "buy", source: "web", ratePerSecond: 100 }],
+  };
+  const analyze = async (load: number) =>
+    (await client.callTool({ name: "analyze_design", arguments: { design: queue, load } })).structuredContent;
+  // In an M/M/1 queue, p99 = ln(100) / (200 − 100) s.
+  expect(await analyze(1)).toMatchObject({
+    summary: expect.stringContaining("Max throughput"),
+    passed: true,
+    bottleneck: "api",
+    journeys: [{ id: "buy", p99Ms: expect.closeTo(10 * Math.log(100), 0) }],
+  });
+  expect(await analyze(3)).toMatchObject({ passed: false, journeys: [{ p99Ms: null }] });
+});
+
+test.each([
+  ["Mermaid", "flowchart LR\n web --> api --> db[(pg)]"],
+  ["D2", "web -> api\napi -> db\ndb: Orders {\n  shape: cylinder\n}"],
+  ["Docker Compose", "```yaml\nservices:\n  db:\n    image: postgres\n```"],
+])("detects %s in the design argument", async (format, text) => {
+  expect(await callTool("analyze_design", { design: text })).toMatch(new RegExp(`^Imported .*${format}`));
+});
+
+test("explains input that it can't use instead of ignoring it", async () => {
+  expect(await callTool("analyze_design", { design: 'resource "aws_instance" "web" {\n}' })).toMatch(
+    /^Rejected: .*terraform show -json/,
+  );
+  expect(await callTool("analyze_design", { design, file: "other.yaml" })).toContain(`"file" wasn't read`);
+  const tooLong = await callTool("simulate_design", { design: "web 500k/s -> api x9000", seconds: 60 });
+  expect(tooLong).toMatch(/^Rejected: .*"seconds" or "load"/);
+});
+
+test("save_design imports a source file with the files that it's merged with", async () => {
+  writeFileSync(join(folder, "base.yaml"), "services:\n  db:\n    image: postgres\n");
+  writeFileSync(join(folder, "more.yaml"), "services:\n  sessions:\n    image: redis\n    profiles: [full]\n");
+  const args = { source: "base.yaml", with: ["more.yaml"], profiles: ["full"], file: "imported.plimsoll.json" };
+  expect(await callTool("save_design", args)).toMatch(/^Saved/);
+  expect(readFileSync(join(folder, args.file), "utf8")).toContain('"kind": "cache"');
+  expect(await callTool("analyze_design", { file: "base.yaml", with: ["../x.yaml"] })).toMatch(/^Rejected: with: /);
+});
+
+const designStart = '{ "format": "plimsoll", "version": 1,\n';
+
+test.each([
+  ["hunter2=value", /^Rejected: broken: .*supported format/],
+  ['{ "token": hunter2 }', /^Rejected: broken:1:12: /],
+  [`${designStart}hunter2 }`, /^Rejected: broken:2:1: .*JSON is incomplete/],
+  [`${designStart}"hunter2": 1 }`, /^Rejected: broken:2:1: \$: Unknown key/],
+  [`${designStart}"nodes": [{ "id": "a", "kind": "hunter2" }] }`, /\$\.nodes\[0\]\.kind: Unknown component type/],
+  [
+    `${designStart}"nodes": [{ "id": "a", "kind": "cache", "settings": { "hitRatio": "hunter2" } }] }`,
+    /settings\.hitRatio: .*; expected a number/,
+  ],
+  [
+    `${designStart}"nodes": [{ "id": "hunter2", "kind": "cache" }], "edges": [{ "source": "hunter2", "target": "hunter22" }] }`,
+    /target: Nothing has this ID; expected an existing \w+ ID$/,
+  ],
+  ["<mxfile><diagram><hunter2></diagram></mxfile>", /XML is invalid/],
+  ["gantt\n title hunter2", /^Rejected/],
+])("locates the error in %j without quoting the file", async (content, expected) => {
+  writeFileSync(join(folder, "broken"), content);
+  const response = await callTool("analyze_design", { file: "broken" });
+  expect(response).toMatch(expected);
+  expect(response + (await callTool("calibrate_design", { design, results: ["broken"] }))).not.toContain("hunter");
 });

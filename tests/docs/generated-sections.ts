@@ -7,9 +7,10 @@ import { categories, categoryTitles } from "#src/editor/shared/category-titles.t
 import { formats } from "#src/io/formats/formats.ts";
 import { jsonSchema } from "#src/io/schema/json-schema.ts";
 import { linkLimits } from "#src/io/share-link/link.ts";
-import { loadDesignArgument } from "#src/mcp/file-access.ts";
 import { formatAnalysisResponse } from "#src/mcp/format-responses.ts";
-import { inputs, tools } from "#src/mcp/tools.ts";
+import { inputs } from "#src/mcp/inputs.ts";
+import { loadDesignArgument } from "#src/mcp/load-design.ts";
+import { tools } from "#src/mcp/tools.ts";
 import { securityHeadersFor } from "#src/server/security-headers.mjs";
 import { e2eFiles, findE2eTests } from "../architecture/e2e-tests.ts";
 import { formatKeyTable, listKeys } from "./design-file-keys.ts";
@@ -83,13 +84,10 @@ function formatServerConfigs(): string {
   ].join("\n\n");
 }
 
-/** Formats the function declarations or the result types from src/api/types.ts as a code block. */
-function formatApiTypes(section: "functions" | "results"): string {
-  const source = readText("src/api/types.ts");
-  const resultsStart = source.indexOf("export interface Analysis ");
-  // Starting at the first doc comment skips the file header.
-  const functions = source.slice(source.indexOf("/**"), resultsStart);
-  return codeBlock("ts", section === "functions" ? functions : source.slice(resultsStart));
+/** Formats a file of the library's public types as a code block, from the first occurrence of `start`. */
+function formatApiTypes(file: string, start: string): string {
+  const source = readText(`src/api/${file}`);
+  return codeBlock("ts", source.slice(source.indexOf(start)));
 }
 
 const linkDestinations: Readonly<Record<keyof typeof linkLimits, string>> = {
@@ -103,8 +101,8 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
   "file-keys": () => formatKeyTable(listKeys(jsonSchema())),
   kinds: formatComponentTypes,
   commands: () => formatCommandHelp(createProgram()).join("\n\n"),
-  functions: () => formatApiTypes("functions"),
-  results: () => formatApiTypes("results"),
+  functions: () => formatApiTypes("types.ts", "/**"),
+  results: () => formatApiTypes("result-types.ts", "export "),
   formats: () =>
     formatTable(
       ["Format", "Extension", "Includes", "Omits"],
@@ -120,11 +118,14 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
     ),
   tools: () =>
     formatTable(
-      ["Tool", "Description", "Arguments"],
+      ["Tool", "Description", "Arguments", "Result fields"],
       Object.entries(tools).map(([name, tool]) => [
         inlineCode(name),
         tool.description,
-        tool.argumentNames.map(inlineCode).join(", "),
+        tool.argumentNames
+          .map((key) => inlineCode(key) + (tool.required?.includes(key) ? " (required)" : ""))
+          .join(", "),
+        Object.keys(tool.outputs).map(inlineCode).join(", "),
       ]),
     ),
   inputs: () =>
@@ -135,7 +136,7 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
   answer: () => {
     const example = readDesign(readCodeBlocks("docs/design-file.md", "json").at(-1) ?? "");
     const { design } = loadDesignArgument({ design: example }, "");
-    return codeBlock("text", formatAnalysisResponse(design, {}, false).join("\n"));
+    return codeBlock("text", formatAnalysisResponse(design, {}, false).lines.join("\n"));
   },
   headers: formatServerConfigs,
   "prove-only-tests": () =>

@@ -111,7 +111,7 @@ function parse(xml: string, budget: { tags: number }, line: number | undefined):
     if (!(error instanceof XmlError))
       return fail({ message: "The draw.io XML is nested too deeply.", line: line ?? 1 });
     // The rest of the parser's message quotes the file.
-    const cause = error.message.split(/ \(line |: /, 1)[0]?.slice(0, 80) ?? "";
+    const cause = error.message.split(/ \(line |: | for element /, 1)[0]?.slice(0, 80) ?? "";
     const message = `The draw.io XML is invalid: ${cause.charAt(0).toLowerCase()}${cause.slice(1)}.`;
     return fail({ message, line: line ?? error.line + createLineCounter(xml)(xml.search(/\S/)) - 1 });
   }

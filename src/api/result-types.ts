@@ -1,0 +1,360 @@
+// The results of the package's public API. This file ships in the type declarations, so it has no imports.
+
+export interface Analysis {
+  readonly format: "plimsoll-analysis";
+  readonly version: 1;
+  readonly load: number;
+  readonly verdict: Verdict;
+  /**
+   * The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts. Null if there is
+   * none.
+   */
+  readonly loadLimit: {
+    /**
+     * Multiple of the peak load, just below the point where `cause` occurs. 0 if a latency SLO is missed at any load.
+     */
+    readonly load: number;
+    /** `ejection` means that a proxy's passive ejection fails 1% of its requests. */
+    readonly cause: "saturation" | "latency" | "retry-storm" | "ejection";
+    /** ID of the component that saturates, is overloaded by retries, or is ejected. */
+    readonly node: string | null;
+    /** ID of the journey that misses its latency SLO. */
+    readonly journey: string | null;
+    /** Set if the analysis ran out of compute budget, so this limit and `maxLoadWithinTargets` may be too high. */
+    readonly isUpperBound?: true;
+  } | null;
+  /** Highest multiple of the peak load at which no component is saturated. Null if nothing limits the load. */
+  readonly maxLoad: number | null;
+  /** Like `maxLoad`, but every latency SLO must also be met. 0 if an SLO is missed at any load. */
+  readonly maxLoadWithinTargets: number | null;
+  /** Component IDs, in the order that they saturate as load increases. */
+  readonly breaksFirst: readonly string[];
+  readonly outages: { readonly availability: number; readonly downtimeMinutesPerYear: number };
+  /** In US dollars. Null if no component has a price. */
+  readonly cost: { readonly monthlyTotal: number | null };
+  readonly journeys: readonly AnalysedJourney[];
+  readonly nodes: readonly AnalysedPart[];
+  readonly edges: readonly { readonly id: string; readonly callsPerSecond: number; readonly bytesPerSecond: number }[];
+  readonly risks: readonly Risk[];
+  readonly warnings: readonly string[];
+  /** The prediction for each measurement. Absent if the design has none. */
+  readonly measurements?: readonly MeasurementComparison[];
+  /** The traffic, types, and settings that Plimsoll guessed. Those that can change the verdict come first. */
+  readonly guesses: readonly {
+    readonly type: "connection" | "rate" | "type" | "product" | "worker" | "replica";
+    /**
+     * ID of what the guess is about: a connection if `type` is "connection", a journey if it's "rate", and otherwise a
+     * component.
+     */
+    readonly record: string;
+    /** IDs of the inference rules that made the guess. */
+    readonly rules: readonly string[];
+    /** The guessed values, by setting name. A "rate" guess has the key `mix`: "reads", "writes", or "both". */
+    readonly values: Readonly<Record<string, unknown>>;
+    /**
+     * `subject`, `label`, `reason`, `effect`, and `alternatives` are display text, which can change between versions.
+     */
+    readonly subject: string;
+    readonly label: string;
+    readonly reason: string;
+    readonly effect: string;
+    readonly alternatives: readonly string[];
+    /**
+     * True if an alternative would change the verdict, or change whether any component exceeds its capacity. Null if
+     * the design is too large to test the alternatives.
+     */
+    readonly changesVerdict: boolean | null;
+  }[];
+  /**
+   * Results that were too expensive to compute, for a journey, a component, or the whole design. Absent if there are
+   * none.
+   */
+  readonly omitted?: readonly {
+    readonly what: "means" | "percentiles" | "paths" | "load-limit" | "risks";
+    readonly journey?: string;
+    readonly node?: string;
+  }[];
+}
+
+export interface Verdict {
+  /** Every SLO is met, the design is stable, and every loop ends. If false, `--check` exits with 1. */
+  readonly passed: boolean;
+  /** A queue grows without bound or a journey completes no requests. */
+  readonly overloaded: boolean;
+  /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */
+  readonly unboundedLoopEdge?: string;
+  /** Set if random bursts start a retry storm at the component `node` within a day on average. */
+  readonly collapse?: { readonly node: string; readonly meanSeconds: number };
+  readonly slos: readonly {
+    /**
+     * `target` and `actual` are in milliseconds (latency), a fraction of requests (availability), or US dollars per
+     * month (budget).
+     */
+    readonly type: "latency" | "availability" | "budget";
+    readonly journey?: string;
+    readonly percentile?: number;
+    readonly target: number;
+    /** Null if latency is unbounded or the journey has no traffic. */
+    readonly actual: number | null;
+    readonly met: boolean;
+    /** Set if the percentile was too expensive to compute. `actual` is then null and `met` is false. */
+    readonly isNotEvaluated?: true;
+  }[];
+}
+
+export type Percentiles<Value> = Readonly<Record<"mean" | "p50" | "p90" | "p95" | "p99" | "p999", Value>>;
+
+export interface AnalysedJourney {
+  readonly id: string;
+  readonly offeredPerSecond: number;
+  readonly completedPerSecond: number | null;
+  /** Latency of completed requests. Null if it's unbounded. */
+  readonly latencyMs: Percentiles<number | null>;
+  readonly availability: number;
+  readonly maxPerSecond: number | null;
+  readonly bottleneck: string | null;
+  /** True if the journey meets all of its SLOs or has none. */
+  readonly meetsTargets: boolean;
+  readonly targets: readonly Readonly<{ percentile: number; ms: number; actualMs: number | null; met: boolean }>[];
+  /** The paths that the journey's requests take. */
+  readonly paths: readonly Readonly<{
+    nodes: readonly string[];
+    share: number;
+    latencyMs: Percentiles<number | null>;
+  }>[];
+  readonly breakdown: readonly Readonly<{
+    node: string;
+    visits: number;
+    serviceMs: number;
+    waitMs: number | null;
+    networkMs: number;
+  }>[];
+  /** The method that produced the journey's metrics. */
+  readonly exactness: {
+    /** `simulated` means that a short seeded simulation refined the metrics, because no formula comes close. */
+    readonly kind: "exact" | "approximation" | "simulated";
+    readonly model: string;
+    /** Why no formula comes close. On an `approximation`, it means that a short simulation couldn't refine it. */
+    readonly reason?: string;
+    /** If simulated: the half-width of the 95% confidence interval of the mean and p99 latency. */
+    readonly halfWidth95Percent?: number;
+  };
+  /** The latency that the formulas give. Set only if `exactness.kind` is `simulated`. */
+  readonly analyticLatencyMs?: Percentiles<number | null>;
+}
+
+export interface AnalysedPart {
+  readonly id: string;
+  readonly arrivalsPerSecond: number;
+  readonly rejectedPerSecond: number;
+  /** Fraction of servers that are busy. */
+  readonly utilization: number;
+  readonly saturated: boolean;
+  readonly capacityPerSecond: number | null;
+  /** Capacity divided by arrival rate. */
+  readonly headroom: number | null;
+  /** Mean time until a random burst starts a retry storm. Set if retries can overload it; null if no storm can last. */
+  readonly timeToCollapseSeconds?: number | null;
+  readonly queueLength: number | null;
+  readonly waitMs: Pick<Percentiles<number | null>, "mean" | "p99">;
+  /** Queueing delay, service time, and added delay at this component, excluding downstream calls. */
+  readonly residenceMs: Pick<Percentiles<number | null>, "mean" | "p99">;
+  /** The backlog from a daily peak or an average burst that exceeds capacity. `drainMs` is null if it never drains. */
+  readonly peakBacklog?: Readonly<Record<"overloadMs" | "maxBacklog" | "maxDelayMs" | "drainMs", number | null>>;
+  /** Instances in use. Null if the component serves no requests. */
+  readonly instances: number | null;
+  /** Set if Plimsoll chose `instances`, to keep utilization at or below 70% at peak load with one instance down. */
+  readonly autoSized?: true;
+  /** Instances needed to keep utilization at or below 70%. */
+  readonly instancesNeeded: number | null;
+  readonly availability: number;
+  readonly monthlyCost: number | null;
+}
+
+export interface Risk extends Readonly<Record<"title" | "impact" | "detection" | "response" | "prevention", string>> {
+  readonly rule: string;
+  readonly severity: "critical" | "high" | "medium" | "low";
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+  /** Supporting metrics. Each key ends with its unit. */
+  readonly evidence: Readonly<Record<string, number | string | null>>;
+}
+
+/** An estimate with a 95% confidence interval of `value` ± `halfWidth95`. Null if there are too few samples. */
+export type Measured = Readonly<{ value: number | null; halfWidth95: number | null }>;
+
+export interface Simulation {
+  readonly format: "plimsoll-simulation";
+  readonly version: 1;
+  readonly seed: number;
+  readonly seconds: number;
+  readonly events: number;
+  /** Set if any run ended in a self-sustaining retry storm. */
+  readonly collapse?: {
+    /** ID of the component that retries overloaded. */
+    readonly node: string;
+    /** When each run collapsed, including the warm-up. Null for a run that didn't. */
+    readonly atSeconds: readonly (number | null)[];
+    /** Mean time to collapse. Null if the scenario changes over time. */
+    readonly meanSeconds: number | null;
+    /** If set, the metrics cover only the time before each collapse, which totals this. */
+    readonly steadySeconds: number | null;
+  };
+  readonly journeys: readonly Readonly<{
+    id: string;
+    offeredPerSecond: number;
+    completedPerSecond: number;
+    errorRate: number;
+    latencyMs: Percentiles<Measured>;
+  }>[];
+  readonly nodes: readonly Readonly<{
+    id: string;
+    arrivalsPerSecond: number;
+    utilization: number;
+    queueLength: number;
+  }>[];
+}
+
+export interface Consequences {
+  readonly format: "plimsoll-what-if";
+  readonly version: 1;
+  readonly load: number;
+  readonly consequences: readonly {
+    /** The type and ID of what fails: an instance, component, zone, connection, or scenario. */
+    readonly loss: { readonly scope: string; readonly target: string };
+    readonly verdict: "lost" | "degraded" | "fine";
+    readonly failedPerSecond: number;
+    /** Components that the outage newly saturates. */
+    readonly saturated: readonly { readonly node: string; readonly utilization: number }[];
+    /** Time to fail over or repair, plus the time to drain the backlog. */
+    readonly recoveryMs: number | null;
+    /** The component that is slowest to recover. `lastsMs` is null if retries keep it overloaded indefinitely. */
+    readonly aftermath: {
+      readonly node: string;
+      readonly lastsMs: number | null;
+      /** Set if an open circuit breaker or a message backlog delays recovery, rather than queued requests. */
+      readonly by?: "breaker" | "messages";
+    } | null;
+  }[];
+}
+
+export interface Plan {
+  readonly format: "plimsoll-plan";
+  readonly version: 1;
+  /** Changes to the instance count, by component. */
+  readonly changes: readonly { readonly node: string; readonly from: number; readonly to: number }[];
+  /** Components whose problem can't be fixed by adding instances. */
+  readonly stuck: readonly { readonly node: string; readonly reason: string }[];
+  readonly before: Plan["after"];
+  readonly after: Readonly<{ instances: number; maxLoad: number | null; monthlyCost: number | null; verdict: Verdict }>;
+}
+
+/** The fields that `steps` adds to a `Plan`, whose own fields still describe adding only instances. */
+export interface ScalingSteps {
+  readonly steps: readonly ScalingStep[];
+  /** Why the plan ends before its load, such as a vendor quota. Null if it gets there. */
+  readonly stop: Readonly<{ load: number; bottleneck: ScalingBottleneck; reason: string }> | null;
+}
+
+/** One architecture and the loads that it serves, as multiples of the peak load. */
+export interface ScalingStep {
+  readonly fromLoad: number;
+  readonly toLoad: number;
+  /** Days until traffic reaches `fromLoad`. Null unless the requirements set a growth rate. */
+  readonly neededInDays: number | null;
+  /** The limit that forces the change. Null if the step keeps today's architecture. */
+  readonly bottleneck: ScalingBottleneck | null;
+  readonly change: {
+    /** `review-slo` means that no change meets an SLO even at today's load, so later steps ignore that SLO. */
+    readonly type: "instances" | "architecture" | "add-traffic" | "review-slo";
+    readonly title: string;
+    readonly moves: readonly ScalingMove[];
+  };
+  /** Counts, such as instances or shards, at `fromLoad` and at `toLoad`. */
+  readonly sizes: readonly Readonly<{ node: string; type: string; from: number; to: number }>[];
+  /** US dollars per month at `toLoad`. Null if no component has a price. */
+  readonly monthlyCost: number | null;
+  /** p99 latency of the slowest journey at `toLoad`. */
+  readonly p99Ms: number | null;
+  /** The next best change, with its cost and latency at `load`. */
+  readonly runnerUp: Readonly<{
+    move: ScalingMove;
+    load: number;
+    monthlyCost: number | null;
+    p99Ms: number | null;
+  }> | null;
+  /** Changes that would help if the design allowed them. */
+  readonly ruledOut: readonly Readonly<{ type: string; node: string; reason: string }>[];
+  /** The whole design, sized for `toLoad`. It keeps today's traffic, so analyze it with `toLoad` as the load. */
+  readonly design: Design;
+}
+
+export interface ScalingBottleneck {
+  readonly type: "utilization" | "latency" | "availability" | "cost";
+  readonly node?: string | null;
+  readonly journey?: string;
+  readonly description: string;
+}
+
+export interface ScalingMove {
+  /** Such as "cache", "read-replicas", or "shards". */
+  readonly type: string;
+  readonly node: string;
+  readonly title: string;
+  readonly tradeOff: string;
+  readonly assumptions: readonly string[];
+}
+
+export interface MeasurementComparison {
+  readonly target: { readonly type: "component" | "journey"; readonly id: string };
+  readonly measurement: object;
+  /** `predicted` is null if the design is overloaded at that load. `difference` is predicted / measured − 1. */
+  readonly metrics: readonly Readonly<
+    { metric: string; measured: number } & Record<"predicted" | "difference", number | null>
+  >[];
+}
+
+/** `refusals` are conclusions that the data can't support, and `caveats` come from the files. */
+export interface Calibration extends Readonly<Record<"refusals" | "notes" | "caveats", readonly string[]>> {
+  readonly format: "plimsoll-calibration";
+  readonly version: 1;
+  /** ID of the component that was fitted. */
+  readonly adjusted: string | null;
+  /** `status` is "calibrated", "estimated", or null. A `value` of null resets the setting. */
+  readonly changes: readonly Readonly<{ node: string; setting: string; value: unknown; status: string | null }>[];
+  readonly before: readonly MeasurementComparison[];
+  readonly after: readonly MeasurementComparison[];
+}
+
+/** Null means that the file doesn't have the value. */
+export interface LoadTestRun
+  extends Readonly<Record<"requests" | "completedPerSecond" | "errorRate" | "users", number | null>> {
+  readonly tool: string;
+  readonly latencyMs: Readonly<Record<"mean" | "p50" | "p90" | "p95" | "p99", number | null>>;
+  readonly caveats: readonly { readonly code: string; readonly message: string }[];
+}
+
+export interface Kind {
+  readonly id: string;
+  readonly title: string;
+  readonly category: string;
+  readonly summary: string;
+  readonly settings: readonly Readonly<{
+    name: string;
+    help: string;
+    unit: string;
+    default: unknown;
+    source: { readonly text: string };
+  }>[];
+}
+
+/** A design file as a plain object. You can modify it, because every function validates its input. */
+export interface Design {
+  format: "plimsoll";
+  version: 1;
+  name?: string;
+  journeys?: { source: string; id?: string; ratePerSecond?: number; [key: string]: unknown }[];
+  nodes?: { id: string; kind: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
+  edges?: { source: string; target: string; settings?: Record<string, unknown>; [key: string]: unknown }[];
+  [key: string]: unknown;
+}

@@ -1,0 +1,81 @@
+import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
+
+/** The JSON Schema of every tool argument. */
+export const inputs = {
+  design: {
+    anyOf: [{ type: "object" }, { type: "string" }],
+    description:
+      "A design as JSON (see the plimsoll://format resource), the content of a file to import, or text syntax, such as: web 1k/s -> lb -> api x4 -> redis, pg",
+  },
+  file: {
+    type: "string",
+    description:
+      "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform JSON, traces, or a diagram). For save_design, the file to write.",
+  },
+  rate: { type: "number", description: "Peak requests per second for an imported file" },
+  samplingRate: { type: "number", description: "Fraction of requests that imported traces contain (default: 1)" },
+  page: { type: "integer", description: "Page, diagram, or view to import, starting at 1" },
+  profiles: { type: "array", items: { type: "string" }, description: "Compose profiles to enable" },
+  with: {
+    type: "array",
+    items: { type: "string" },
+    description: "Paths to more files to merge into an import, such as an override or traces",
+  },
+  load: { type: "number", description: "Multiple of the peak load (default: 1, or 100 for a plan with steps)" },
+  scenario: { type: "string", description: "ID of a scenario in the design" },
+  detail: {
+    type: "string",
+    enum: ["summary", "parts"],
+    description: 'Use "parts" to include every component, or every setting with its source',
+  },
+  words: { type: "string", description: "Search terms, such as redis or queue" },
+  kind: { type: "string", description: 'ID of a component type, or "connection" for connection settings' },
+  seed: { type: "integer", description: "Random seed; the same seed gives the same results (default: 1)" },
+  seconds: {
+    type: "number",
+    maximum: 60,
+    description: "Simulated seconds per run (default: depends on the design)",
+  },
+  without: {
+    type: "string",
+    description: "ID or name of the component, zone, or region that fails (default: each one in turn)",
+  },
+  headroom: { type: "number", description: "Fraction of spare capacity per component (default: 0.3)" },
+  steps: {
+    type: "boolean",
+    description: "Plan architecture changes too, such as caches, replicas, and shards, as steps from today's load",
+  },
+  step: { type: "integer", minimum: 1, description: "Number of a step whose design file to return. Implies steps." },
+  results: {
+    type: "array",
+    items: { type: "string" },
+    description: "Paths to results of k6, JMeter, Locust, Gatling, wrk, wrk2, vegeta, or hey",
+  },
+  measurements: {
+    type: "array",
+    items: { type: "object" },
+    description: 'One entry per load, such as { "ratePerSecond": 800, "p50Ms": 12, "p99Ms": 90 }',
+  },
+  component: { type: "string", description: "ID of the component that was measured" },
+  journey: { type: "string", description: "ID of the journey that was measured (default: the busiest)" },
+  adjust: { type: "string", description: "ID of the component to fit for a journey (default: the most plausible)" },
+  endpoint: { type: "string", description: "Use only the results' requests to this endpoint" },
+  instances: { type: "integer", description: "Number of the component's instances in the test" },
+  source: { type: "string", description: "Path to a file or folder to import and save, instead of design" },
+  theme: { type: "string", enum: imageThemes, description: "Color theme of the image (default: light)" },
+  background: { type: "string", enum: imageBackgrounds, description: "Background of the image (default: canvas)" },
+  title: {
+    anyOf: [{ type: "string" }, { type: "boolean" }],
+    description: "Title of the image, or true for the design's name",
+  },
+  legend: { type: "boolean", description: "Add a legend to the image" },
+  replaces: {
+    type: "string",
+    description: "Fingerprint of the file to overwrite. Every response that reads a file includes its fingerprint.",
+  },
+};
+
+export type InputName = keyof typeof inputs;
+
+/** The arguments of every tool that reads a design. */
+export const designInputs = ["design", "file", "rate", "samplingRate", "page", "profiles", "with"] as const;

@@ -1,0 +1,110 @@
+import { basename, dirname, posix } from "node:path";
+import { kindDirectory } from "#library/catalog.ts";
+import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
+import { openWithOptions } from "#src/api/open-with-options.ts";
+import type { ImportOptions } from "#src/api/types.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { explainUnsupported } from "#src/io/import/explain-unsupported.ts";
+import { identifyFile } from "#src/io/import/identify-file.ts";
+import { summarizeImport } from "#src/io/import/summarize-import.ts";
+import type { OpenedDesign } from "#src/io/open-file.ts";
+import { describeFileError } from "./describe-file-error.ts";
+import { fingerprintOf, isFolder, isWithin, pathWithin, readRegularFile } from "./file-access.ts";
+import { findInputFiles } from "./find-input-files.ts";
+
+export interface DesignArguments extends Pick<ImportOptions, "rate" | "samplingRate" | "page" | "profiles"> {
+  readonly design?: object | string;
+  readonly file?: string;
+  readonly with?: readonly string[];
+}
+
+export interface LoadedDesign {
+  readonly design: Design;
+  /** Notes to include in the response. */
+  readonly messages: readonly string[];
+  /** Set if the design came from a file. */
+  readonly fingerprint?: string;
+}
+
+const maxSummaryRows = 3;
+const maxNotes = 5;
+
+/**
+ * Loads the design from a tool call's `design` or `file` argument.
+ * @param fileArgument the name of the `file` argument in errors
+ */
+export function loadDesignArgument(args: DesignArguments, folder: string, fileArgument = "file"): LoadedDesign {
+  const { design, file } = args;
+  if (design === undefined)
+    return file === undefined
+      ? throwInvalidValue("$", "no design was provided", `a "design" or "${fileArgument}" argument`)
+      : loadFile(file, args, folder, fileArgument);
+  const loaded =
+    typeof design === "string"
+      ? loadText(design, args)
+      : { design: unwrapOrThrow(readDesignValue(design, kindDirectory)), messages: [] };
+  const unread = [...(file === undefined ? [] : [fileArgument]), ...(args.with?.length ? ["with"] : [])];
+  const notes = unread.map((name) => `Note: "${name}" wasn't read, because "design" is set.`);
+  return { ...loaded, messages: [...notes, ...loaded.messages] };
+}
+
+function loadText(text: string, options: DesignArguments): LoadedDesign {
+  const input = { path: "-", bytes: Buffer.from(text) };
+  const { format, isDesign, isLoadTest } = identifyFile(input);
+  // Any text parses as the text syntax, so rule out the rest first. Only a known unsupported format has a line number.
+  const isOtherFormat =
+    format !== null ||
+    isDesign ||
+    isLoadTest ||
+    /^\s*(?:\{|\[\s*\{)/.test(text) ||
+    explainUnsupported("-", text, false).line !== undefined;
+  const opened = openWithOptions({ files: [isOtherFormat ? input : { ...input, path: "-.line.txt" }] }, options);
+  if (opened.ok) return summarize(opened.value, []);
+  throw new DesignError(
+    opened.problem.problems.map(({ line, ...problem }) =>
+      line === undefined ? problem : { ...problem, message: `Line ${line}: ${problem.message}` },
+    ),
+  );
+}
+
+function loadFile(file: string, args: DesignArguments, folder: string, argument: string): LoadedDesign {
+  const main = pathWithin(folder, argument, file);
+  const others = (args.with ?? []).map((name) => pathWithin(folder, "with", name));
+  const contents = new Map(
+    [main, ...others].filter((target) => !isFolder(target)).map((target) => [target.path, readRegularFile(target)]),
+  );
+  const input = findInputFiles(
+    [main.path, ...others.map(({ path }) => path)],
+    (path) => contents.get(path) ?? new Uint8Array(),
+    (path) => isWithin(folder, path),
+  );
+  const content = contents.get(main.path);
+  const opened = openWithOptions(input, args);
+  if (!opened.ok) {
+    const { file: path, problems } = opened.problem;
+    const isMain = path === "" || (content !== undefined && path === basename(main.path));
+    const name = isMain ? file : posix.join(content === undefined ? file : dirname(file), path);
+    throw new Error(problems.map((problem) => describeFileError(name, problem)).join("\n"));
+  }
+  const notices = input.notice === null ? [] : [`Note: ${input.notice}`];
+  return { ...summarize(opened.value, notices), ...(content && { fingerprint: fingerprintOf(content) }) };
+}
+
+function summarize({ design, notes, imported }: OpenedDesign, messages: readonly string[]): LoadedDesign {
+  return {
+    design,
+    messages: [
+      ...messages,
+      ...(imported ? summarizeImport(imported.source, imported.preview, design, maxSummaryRows) : []),
+      ...(imported && design.journeys.size === 0 ? ['No traffic is set. Pass "rate" to compute metrics.'] : []),
+      ...notes.slice(0, maxNotes).map(({ message }) => `Note: ${message}`),
+      ...(notes.length > maxNotes ? [`Showing ${maxNotes} of ${notes.length} notes.`] : []),
+    ],
+  };
+}
+
+/** Returns the lines that start a response: the file's fingerprint and the notes. */
+export function formatLoadNotes({ fingerprint, messages }: LoadedDesign): readonly string[] {
+  return fingerprint === undefined ? messages : [`File fingerprint: ${fingerprint}`, ...messages];
+}

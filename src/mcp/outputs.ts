@@ -1,0 +1,89 @@
+// The JSON Schemas of the tools' structured results. Each has only the main facts, because the summary has the rest.
+
+const field = (type: string | readonly string[], description: string) => ({ type, description });
+const nullableNumber = (description: string) => field(["number", "null"], description);
+const strings = (description: string) => ({ type: "array", items: { type: "string" }, description });
+const records = (properties: Readonly<Record<string, object>>) => ({
+  type: "array",
+  items: { type: "object", properties, required: Object.keys(properties) },
+});
+
+const componentId = field("string", "Component ID");
+const monthlyCost = nullableNumber("US dollars per month. Null if nothing has a price.");
+const passed = field("boolean", "True if the design meets every SLO and isn't overloaded");
+const fingerprint = field("string", 'Pass it in "replaces" to overwrite the file');
+const journey = {
+  id: field("string", "Journey ID"),
+  offeredPerSecond: field("number", "Request rate"),
+  p50Ms: nullableNumber("Median latency. Null if unbounded or unknown."),
+  p99Ms: nullableNumber("p99 latency. Null if unbounded or unknown."),
+};
+
+export const commonOutputs = {
+  summary: field("string", "The response as text"),
+  isTruncated: field("boolean", "True if the summary or a list was cut short"),
+};
+
+export const findOutputs = {
+  kinds: strings("IDs of the matching component types"),
+  settings: strings("Names of the type's settings"),
+};
+
+export const analysisOutputs = {
+  fingerprint,
+  passed,
+  maxThroughputPerSecond: nullableNumber("Highest request rate that meets the latency SLOs without saturation"),
+  bottleneck: field(["string", "null"], "ID of the first component to saturate"),
+  monthlyCost,
+  journeys: records(journey),
+};
+
+export const simulationOutputs = {
+  fingerprint,
+  seed: field("integer", "Random seed"),
+  seconds: field("number", "Simulated seconds per run"),
+  journeys: records({
+    ...journey,
+    completedPerSecond: field("number", "Throughput"),
+    errorRate: nullableNumber("Fraction of requests that fail"),
+  }),
+};
+
+export const whatIfOutputs = {
+  fingerprint,
+  outages: records({
+    target: field("string", "ID of what fails"),
+    verdict: { type: "string", enum: ["lost", "degraded", "fine"] },
+    failedPerSecond: field("number", "Additional requests per second that fail"),
+    recoveryMs: nullableNumber("Time to recover. Null if nothing fails, or if recovery isn't automatic."),
+  }),
+};
+
+export const planOutputs = {
+  fingerprint,
+  passed: field("boolean", "True if the plan meets every SLO, the budget, and the headroom at the load"),
+  load: field("number", "The planned multiple of the peak load"),
+  monthlyCost,
+  changes: records({ node: componentId, from: field("number", "Instances now"), to: field("number", "Planned") }),
+  steps: records({
+    fromLoad: field("number", "Multiple of the peak load at which the step is needed"),
+    toLoad: field("number", "Multiple of the peak load that the step serves"),
+    bottleneck: field(["string", "null"], "The limit that forces the change"),
+    change: field("string", "The change to make"),
+    monthlyCost,
+  }),
+  design: field("object", 'The design file of the step in "step", sized for its toLoad'),
+};
+
+export const calibrationOutputs = {
+  fingerprint,
+  isSaved: field("boolean", "True if the file was overwritten"),
+  changes: records({
+    component: field("string", "Component name"),
+    setting: field("string", "Setting title"),
+    before: field("string", "Old value, with its unit"),
+    after: field("string", "Fitted value, with its unit"),
+  }),
+};
+
+export const saveOutputs = { file: field("string", "Path of the saved file"), fingerprint, passed };

@@ -1,0 +1,61 @@
+import { catalog } from "#library/catalog.ts";
+import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
+import { formatPlanSummary, isPlanMet } from "#src/api/plan-summary.ts";
+import { checkScalingLoad, formatScalingSummary, isScalingPlanMet } from "#src/api/scaling-summary.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
+import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
+import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
+import { analyticModelNote } from "./format-responses.ts";
+import type { ToolArguments, ToolContext, ToolResponse } from "./tool.ts";
+
+export async function planDesign(design: Design, args: ToolArguments, context: ToolContext): Promise<ToolResponse> {
+  if (args.steps === true || args.step !== undefined)
+    return formatScalingResponse(design, await searchSteps(design, args, context), args.step);
+  const plan = unwrapOrThrow(computeInstancePlan(design, catalog, args));
+  return {
+    lines: [analyticModelNote, formatPlanSummary(design, plan)],
+    data: {
+      passed: isPlanMet(plan),
+      load: plan.load,
+      monthlyCost: plan.after.monthlyCost,
+      changes: plan.changes.map(({ node, from, to }) => ({ node, from, to })),
+    },
+  };
+}
+
+/** Yields to the event loop during the search, so that the server can answer other calls and cancel this one. */
+async function searchSteps(design: Design, args: ToolArguments, context: ToolContext): Promise<ScalingPlan> {
+  checkScalingLoad(args);
+  const search = planScaling(design, catalog, args);
+  for (;;) {
+    const next = search.next();
+    if (next.done) return unwrapOrThrow(next.value);
+    context.reportProgress(next.value.done, next.value.total);
+    await new Promise((resolve) => setImmediate(resolve));
+    args.signal?.throwIfAborted();
+  }
+}
+
+function formatScalingResponse(design: Design, plan: ScalingPlan, stepNumber: number | undefined): ToolResponse {
+  const chosen =
+    stepNumber === undefined
+      ? undefined
+      : (plan.steps[stepNumber - 1] ??
+        throwInvalidValue("step", `is ${stepNumber}`, `a step number from 1 to ${plan.steps.length}`));
+  const steps = plan.steps.map((step) => {
+    const { title, bottleneck } = describeStep(step, plan);
+    return { fromLoad: step.fromLoad, toLoad: step.toLoad, bottleneck, change: title, monthlyCost: step.monthlyCost };
+  });
+  const hint =
+    chosen === undefined
+      ? 'To get a step\'s design file, pass its number in "step".'
+      : `The design of step ${stepNumber} has today's traffic, so analyze it with "load": ${chosen.toLoad}.`;
+  return {
+    lines: [formatScalingSummary(design, plan), "", hint, analyticModelNote],
+    data: { passed: isScalingPlanMet(plan), load: plan.load, monthlyCost: steps.at(-1)?.monthlyCost ?? null, steps },
+    ...(chosen && { designFile: printDesignFile(chosen.design) }),
+  };
+}

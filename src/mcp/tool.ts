@@ -1,0 +1,44 @@
+import type { CalibrateOptions, DrawOptions, SimulateOptions } from "#src/api/types.ts";
+import type { McpEnvironment } from "./file-access.ts";
+import type { InputName } from "./inputs.ts";
+import type { DesignArguments } from "./load-design.ts";
+
+export interface ToolArguments
+  extends DesignArguments,
+    SimulateOptions,
+    DrawOptions,
+    Omit<CalibrateOptions, "results" | "replace">,
+    Partial<Record<"detail" | "words" | "kind" | "without" | "replaces" | "source", string>> {
+  readonly results?: readonly string[];
+  readonly headroom?: number;
+  readonly steps?: boolean;
+  readonly step?: number;
+}
+
+export interface ToolContext extends McpEnvironment {
+  /** Notifies the client, if it asked for progress. `total` is null if it's unknown. */
+  readonly reportProgress: (done: number, total: number | null) => void;
+}
+
+export interface ToolResponse {
+  /** Put the most important lines first, because long responses are truncated. */
+  readonly lines: readonly string[];
+  /** The structured result, which must match the tool's `outputs`. */
+  readonly data: Readonly<Record<string, unknown>>;
+  /** A design file that the caller asked for. It's never truncated. */
+  readonly designFile?: string;
+  readonly png?: Uint8Array | null;
+}
+
+export interface Tool {
+  readonly title: string;
+  readonly description: string;
+  readonly argumentNames: readonly InputName[];
+  readonly required?: readonly InputName[];
+  /** The JSON Schema of each field in the response's `data`. */
+  readonly outputs: Readonly<Record<string, object>>;
+  /** The fields that every response has. Defaults to none. */
+  readonly requiredOutputs?: readonly string[];
+  readonly writes?: true;
+  readonly handler: (args: ToolArguments, context: ToolContext) => Promise<ToolResponse>;
+}
