@@ -74,7 +74,7 @@ test.each<[MoveType, Parameters<typeof forum>[0], RegExp]>([
   ["cache", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
   ["read-replicas", { read: { consistency: "strong" } }, /Browse requires strong consistency/],
   ["queue", { read: { consistency: "read-your-writes" } }, /Browse requires read-your-writes/],
-  ["batching", { write: { name: "Checkout" } }, /Users must know that the write in Checkout succeeded/],
+  ["queue", { write: { name: "Checkout" } }, /Users must know that the write in Checkout succeeded/],
   ["cache", { write: { ratePerSecond: 1200 } }, /75% of calls to db are writes/],
   ["shards", { db: { hotShardShare: 0.95 } }, /shards can't split a hot key/],
 ])("%s is ruled out for %j", (type, options, reason) => {
@@ -107,6 +107,10 @@ test("twice the vCPUs halve utilization and cost more", () => {
   const costOf = (each: Design) => reportAt(analyze(each), 1).nodes.find(({ id }) => id === "db")?.monthlyCost ?? 0;
   expect(utilizationOf(larger)).toBeCloseTo(0.25, 6);
   expect(costOf(larger)).toBeGreaterThan(1.5 * costOf(design));
+});
+
+test("batching isn't offered if the design rules out the queue that it needs", () => {
+  expect(applyMove(forum({ write: { name: "Checkout" } }), catalog, { type: "batching", node: "db" })).toBeNull();
 });
 
 test("a vendor's quota has no move, and the explanation names it", () => {

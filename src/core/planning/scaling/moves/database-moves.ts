@@ -13,10 +13,18 @@ function hasTopology(node: ResolvedNode): boolean {
   return isDatabase(node) && "shards" in node.settings && !isUsageBilled(node) && !isSingleThreaded(node);
 }
 
+/**
+ * Whether a database has one primary per shard. More instances would shard it without saying so, so it grows only by
+ * moves. A database that already partitions its data across several instances only needs more of those.
+ */
+export function hasSinglePrimary(node: ResolvedNode): boolean {
+  return hasTopology(node) && node.settings["instances"] === 1;
+}
+
 /** Spreads reads across the primary and its replicas, and adds a replica if there's none that can serve them. */
 export const proposeReadReplicas: Propose = (context, database) => {
   const { settings, node } = database;
-  if (!hasTopology(database) || settings["instances"] !== 1) return null;
+  if (!hasSinglePrimary(database)) return null;
   const replicas = replicasOf(context.compiled.resolved, database);
   if (replicas.some((replica) => context.flowsAt(replica).some(isRead))) return null;
   const flows = accessEdges(context, database).flatMap((edge) => context.flowsOver(edge));

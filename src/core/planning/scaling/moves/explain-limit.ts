@@ -2,12 +2,14 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
 import { maxShards } from "#src/core/component-api/sharding.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { explainFixedInstances, hotShardAdvice } from "../../instances/scalable-nodes.ts";
+import { explainFixedInstances, hotShardAdvice, maxPlannedInstances } from "../../instances/scalable-nodes.ts";
 import type { Resource } from "../scaling-plan.ts";
 import { isDatabase, isSingleThreaded, isUsageBilled } from "./data-access.ts";
+import { hasSinglePrimary } from "./database-moves.ts";
 import { currentMachineSize, machineSizes } from "./machine-size.ts";
 
 /** Whether a vendor sets a node's capacity and rate limit, so that a plan can't raise them. */
@@ -36,12 +38,14 @@ export function explainLimit({ resolved }: CompiledDesign, nodeId: string, resou
   return explainCapacityLimit(node, name);
 }
 
-function explainVendorLimit({ kind, rawSettings, serving }: ResolvedNode, name: string, resource: Resource): string {
+function explainVendorLimit(resolved: ResolvedNode, name: string, resource: Resource): string {
+  const { node, kind, rawSettings, serving } = resolved;
   const quota = resource === "rate-limit" ? kind.rateLimit(rawSettings)?.ratePerSecond : undefined;
-  const limit =
-    quota === undefined
-      ? `its capacity of ${formatRateOf((serving?.capacityPerSecond ?? 0) * (serving?.instances ?? 1))}`
-      : `its quota of ${formatRateOf(quota)}`;
+  const capacity = formatRateOf((serving?.capacityPerSecond ?? 0) * (serving?.instances ?? 1));
+  const isSet = ["capacityPerSecond", "concurrency", "instances"].some((key) => Object.hasOwn(userSettings(node), key));
+  if (quota === undefined && !isSet)
+    return `The design assumes that ${name} handles ${capacity}, and you can't scale a vendor's service. Enter its real capacity or quota, and plan again.`;
+  const limit = quota === undefined ? `its capacity of ${capacity}` : `its quota of ${formatRateOf(quota)}`;
   return `The vendor of ${name} sets ${limit}, so you can't scale it. Negotiate a higher limit, make fewer calls, or add a second vendor.`;
 }
 
@@ -58,9 +62,11 @@ function explainCapacityLimit(node: ResolvedNode, name: string): string {
     return `Each instance of ${name} applies every write, so more replicas don't help. Replace it with the primary's Replicas per shard setting, so that shards divide its writes.`;
   if (settings["shards"] === maxShards)
     return `${name} has ${formatCount(maxShards)} shards, the most that a design allows. Split it into several databases by domain or region.`;
+  if ((serving?.autoscaling?.maxInstances ?? serving?.instances ?? 0) >= maxPlannedInstances)
+    return `${name} needs more than ${formatCount(maxPlannedInstances)} instances, the most that a plan adds. Use larger machines, reduce its work per request, or split it by domain or region.`;
   if (kind.isContainer)
     return `${name} is one machine, and ${machineSizes(node).at(-1)} vCPUs is the largest size. Move its components to their own machines.`;
-  if (isDatabase(node) && kind.fixedInstances !== undefined) {
+  if (hasSinglePrimary(node) || (isDatabase(node) && kind.fixedInstances !== undefined)) {
     return isSingleThreaded(node)
       ? `${name} serves one request at a time, so a larger machine doesn't help. Move to a database server, such as PostgreSQL.`
       : `${name} has one primary, and ${machineSizes(node).at(-1) ?? currentMachineSize(node)} vCPUs is the largest machine. Make its queries cheaper, or split its data across several databases.`;

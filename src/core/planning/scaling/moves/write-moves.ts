@@ -72,8 +72,8 @@ export const proposeBatching: Propose = (context, database) => {
   });
   const found = findQueuedWrites(context, database);
   const queued = typeof found === "string" ? null : found;
-  if (consumers.length === 0 && queued === null)
-    return typeof found === "string" ? `Batching needs a queue. ${found}` : null;
+  // If the design rules the queue out, that move gives the reason.
+  if (consumers.length === 0 && queued === null) return null;
   const name = context.nameOf(entryOf(context, database));
   return {
     describe: () => ({
