@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
+import { bySize, range } from "#tests/support/sample-size.ts";
+import { assess, searchExhaustively } from "./exhaustive-search.ts";
+import { randomSystem } from "./random-systems.ts";
+
+const tolerance = 1.1;
+
+test.each(bySize({ small: [1, 2], full: range(50) }))(
+  "the plan for system %i costs at most 10% more than the cheapest subset of the moves",
+  (seed) => {
+    const { design, load } = randomSystem(seed);
+    const plan = computeScalingPlan(design, catalog, { load });
+    const last = (plan.ok && plan.value.steps.at(-1)) || expect.unreachable();
+    const waivesSlo = plan.ok && plan.value.steps.some(({ change }) => change.type === "review-slo");
+    if (last.toLoad < load || waivesSlo) {
+      expect(searchExhaustively(design, load, Number.POSITIVE_INFINITY)?.monthlyCost).toBeUndefined();
+      return;
+    }
+    const { monthlyCost, violations } = assess(design, last.design, load);
+    expect(violations).toEqual([]);
+    expect(last.monthlyCost).toBeCloseTo(monthlyCost, 0);
+    // The reference must also come close to the plan, or a weak reference would let any plan pass.
+    const best = searchExhaustively(design, load, tolerance * monthlyCost) ?? expect.unreachable("no reference design");
+    expect(monthlyCost / best.monthlyCost).toBeLessThanOrEqual(tolerance);
+  },
+  600_000,
+);
