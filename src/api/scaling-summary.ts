@@ -56,6 +56,13 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
     values
       .filter((value) => value !== null)
       .flatMap((value, index) => wrapLine(`   ${index === 0 ? label : ""}`.padEnd(labelWidth), value, width));
+  // A constraint usually applies to every later step too, so show it only once.
+  const shownReasons = new Set<string>();
+  const formatRuledOut = (reasons: readonly string[]): readonly string[] => {
+    const unseen = reasons.filter((reason) => !shownReasons.has(reason));
+    for (const reason of unseen) shownReasons.add(reason);
+    return formatFact("Ruled out", ...unseen);
+  };
   const steps = plan.steps.flatMap((step, index) => {
     const text = describeStep(step, plan, today);
     const heading = ["", ...wrapLine(`${index + 1}. `, text.title, width)];
@@ -71,7 +78,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
       ...formatFact("Trade-off", ...text.tradeOffs),
       ...formatFact("Assumptions", ...text.assumptions),
       ...formatFact("Runner-up", text.runnerUp),
-      ...formatFact("Ruled out", ...text.ruledOut),
+      ...formatRuledOut(text.ruledOut),
     ];
   });
   const stop = describeStop(plan);
@@ -86,7 +93,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
           stop.title,
           ...formatFact("Bottleneck", stop.bottleneck),
           ...formatFact("Reason", stop.reason),
-          ...formatFact("Ruled out", ...stop.ruledOut),
+          ...formatRuledOut(stop.ruledOut),
         ]),
   ].join("\n");
 }
