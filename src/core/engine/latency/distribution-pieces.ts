@@ -16,6 +16,9 @@ const ATOM_FOLDING_COST = 1000;
 /** Cost to create, sort, and merge one piece, charged to the solver's computation budget. */
 const STEPS_PER_PIECE = 400;
 
+/** Numerical inversion is accurate to about this probability, so a rarer case doesn't need to be resolved. */
+const MIN_RESOLVED_PROBABILITY = 1e-9;
+
 export interface WeightedPiece {
   readonly weight: number;
   readonly piece: DistributionPiece;
@@ -23,6 +26,14 @@ export interface WeightedPiece {
 
 export function massOf(piece: DistributionPiece): number {
   return piece.atom + piece.smoothMass;
+}
+
+/**
+ * Whether a piece is likely enough to count toward `sharpness`. Otherwise, one narrow case that almost never happens
+ * would make every distribution that contains it up to 40 times as expensive to invert.
+ */
+export function affectsSharpness({ smoothMass }: DistributionPiece, weight = 1): boolean {
+  return weight * smoothMass >= MIN_RESOLVED_PROBABILITY;
 }
 
 /**
@@ -152,6 +163,7 @@ function combine(group: Group): DistributionPiece {
     atom += weight * (piece.atom - delayedAtom);
     smoothMass += weight * (piece.smoothMass + delayedAtom);
     firstMoment += weight * (piece.smoothMass * (delayMs + piece.smoothMeanMs) + delayedAtom * delayMs);
+    if (!affectsSharpness(piece, weight)) continue;
     const spread = Math.sqrt(piece.smoothVarianceMs2);
     sharpness = Math.max(
       sharpness,

@@ -1,7 +1,14 @@
 import type { DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
 import { constantDistribution } from "./constant-distribution.ts";
 import { composeDistribution } from "./distribution-cache.ts";
-import { atomPiece, distributionFromPieces, massOf, shiftPiece, type WeightedPiece } from "./distribution-pieces.ts";
+import {
+  affectsSharpness,
+  atomPiece,
+  distributionFromPieces,
+  massOf,
+  shiftPiece,
+  type WeightedPiece,
+} from "./distribution-pieces.ts";
 import { uncachedProduct } from "./laplace-transform.ts";
 
 /**
@@ -81,7 +88,7 @@ function convolvePieces(pieces: readonly DistributionPiece[]): DistributionPiece
     meanMs = mean;
     smoothMass = mass;
     atom *= piece.atom;
-    sharpness = Math.hypot(sharpness, piece.sharpness);
+    if (affectsSharpness(piece)) sharpness = Math.hypot(sharpness, piece.sharpness);
   }
   const tail = continuous.length === 1 ? only.smoothTail : undefined;
   const endMs = continuous.reduce((end, piece) => end + (piece.smoothEndMs ?? Number.POSITIVE_INFINITY), 0);

@@ -11,6 +11,8 @@ import type { LatencyDistribution } from "../model/latency-distribution.ts";
 const EXPONENTIAL_TOLERANCE = 1e-9;
 /** Minimum squared coefficient of variation of a fitted delay. Below it, the CDF is effectively a step. */
 const MIN_SCV = 1e-4;
+/** A shorter delay counts as 0. Its variance would underflow, which makes it look infinitely narrow. */
+const MIN_FITTED_MS = 1e-150;
 
 /**
  * Queueing delay of an accepted request. With probability `waitProbability`, it has the given moments. Otherwise, it's
@@ -34,7 +36,7 @@ export function fitWaitDistribution({
   conditionalMeanMs,
   conditionalScv,
 }: WaitMoments): LatencyDistribution {
-  if (waitProbability === 0 || conditionalMeanMs === 0) return constantDistribution(0);
+  if (waitProbability === 0 || conditionalMeanMs < MIN_FITTED_MS) return constantDistribution(0);
   return mixture([
     { probability: 1 - waitProbability, distribution: constantDistribution(0) },
     { probability: waitProbability, distribution: fitTwoMoments(conditionalMeanMs, conditionalScv) },

@@ -13,7 +13,7 @@ import type { BranchCorrelation } from "./branch-correlation.ts";
 import { MIN_TIMEOUT_PROBABILITY } from "./call-outcome.ts";
 import { forkJoinOutcome } from "./fork-join-outcome.ts";
 import { inSequence, instantSuccess, type Outcome, successAfter, sumDistributions } from "./outcome.ts";
-import { chainVariants, normalizeVariants, type PathVariant, scaleVariants } from "./path-variants.ts";
+import { atLowResolution, chainVariants, normalizeVariants, type PathVariant, scaleVariants } from "./path-variants.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { steadyStateDistribution } from "./solution-results.ts";
 import type { SolvedFlows } from "./solve-flows.ts";
@@ -26,6 +26,13 @@ const MAX_PATHS = 16;
  */
 const MAX_COMBINATIONS = 32;
 const MAX_LAZY_DEPTH = 32;
+/**
+ * A rarer path gets its percentiles at a lower resolution. It's typically a fallback after many timeouts and retries,
+ * which can cost ten times as much as the whole journey.
+ */
+const RARE_FRACTION = 0.01;
+/** A rarer path isn't listed, because its fraction is far below the accuracy of timeout probabilities. */
+const MIN_LISTED_FRACTION = 1e-12;
 /** Shared callees can make a path exponentially long. A path with more visits than this lists each node once. */
 const MAX_LISTED_VISITS = 1024;
 
@@ -56,12 +63,14 @@ export class JourneyPaths {
     // Process callees first to avoid stack overflow on long call chains.
     for (const routine of calleesFirst(this.prepared.model, entry.routine))
       this.variantsByRoutine.set(routine, this.expandRoutine(routine));
-    return (this.variantsByRoutine.get(entry.routine) ?? []).map(({ fraction, nodes, distribution, isRest }) => ({
+    const variants = this.variantsByRoutine.get(entry.routine) ?? [];
+    const listed = variants.filter(({ fraction }) => fraction >= MIN_LISTED_FRACTION);
+    return listed.map(({ fraction, nodes, distribution, isRest }) => ({
       nodes,
       fraction,
       isRest,
       get distribution() {
-        return distribution();
+        return fraction < RARE_FRACTION ? atLowResolution(distribution()) : distribution();
       },
     }));
   }

@@ -26,6 +26,8 @@ const MIN_FRACTION = 1e-6;
 const MAX_REST_SHIFTS = 8;
 /** Compute cost of creating and sorting one path, charged against the solver's work budget. */
 const STEPS_PER_VARIANT = 300;
+/** The `sharpness` that a low-resolution distribution always resolves. */
+const LOW_SHARPNESS = 8;
 const noNodes: readonly number[] = [];
 
 /**
@@ -140,6 +142,23 @@ export function chainVariants(path: readonly PathVariant[]): PathVariant {
     }),
     isRest: rest >= 0,
   };
+}
+
+/**
+ * Returns the same distribution, but inverted only finely enough for the overall width of each piece, instead of for
+ * the narrowest case within it. Constant delays, the mean, and the variance stay exact.
+ */
+export function atLowResolution(distribution: LatencyDistribution | null): LatencyDistribution | null {
+  if (distribution === null || distribution.pieces.every(({ sharpness }) => sharpness <= LOW_SHARPNESS))
+    return distribution;
+  return composeDistribution("low", [distribution], () => ({
+    meanMs: distribution.meanMs,
+    varianceMs2: distribution.varianceMs2,
+    pieces: distribution.pieces.map((piece) => {
+      const overall = piece.smoothMeanMs / Math.sqrt(piece.smoothVarianceMs2) || 0;
+      return { ...piece, sharpness: Math.min(piece.sharpness, Math.max(LOW_SHARPNESS, overall)) };
+    }),
+  }));
 }
 
 export function scaleVariants(variants: readonly PathVariant[], weight: number): readonly PathVariant[] {
