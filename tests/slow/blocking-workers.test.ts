@@ -48,3 +48,10 @@ describe("the analytic model and the simulation on random designs with blocking 
     expectMeanWithin(meanErrors, TYPICAL_ERROR_PERCENT / 2, fraction);
   });
 });
+
+it("the solvers agree on the tail of the delay at a database that a request calls through one thread and then directly", () => {
+  // In this design, all times at the database and the thread are constant, so no call waits for more than one other.
+  const { metrics } = solveBlockingDesign(424, REQUESTS);
+  expect(metrics.map(({ subject, metric }) => `${subject} ${metric}`)).toContain("node n1 waitP99");
+  expect(metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+});

@@ -36,8 +36,11 @@ export interface LayeredStation {
   readonly inelasticLoadRatio?: number;
   /** Resources that this one calls while blocking a server. Null if it isn't a pool. */
   readonly children: readonly LayeredStation[] | null;
-  /** If a sibling pool also calls this resource: that pool's index and its fraction of the calls. */
-  readonly viaPool: { readonly pool: number; readonly fraction: number } | null;
+  /**
+   * If a sibling pool also calls this resource: that pool's index, its fraction of the calls, and whether every other
+   * call comes after the request has been through that pool.
+   */
+  readonly viaPool: { readonly pool: number; readonly fraction: number; readonly isFirst: boolean } | null;
 }
 
 export type Pool = LayeredStation & { readonly children: readonly LayeredStation[] };

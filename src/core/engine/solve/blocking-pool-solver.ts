@@ -16,6 +16,7 @@ import {
   withBoundedWait,
   withCorrelatedWait,
   withOpenPoolCorrection,
+  withPacedTail,
 } from "./pool-limited-delays.ts";
 import { buildPoolProblem, type PoolProblem } from "./pool-network-input.ts";
 import type { PreparedModel } from "./prepared-model.ts";
@@ -168,7 +169,7 @@ export class BlockingPoolSolver {
         const isLast = children === null || open.meanServiceMs <= serviceMs * (1 + MAX_DOWNSTREAM_WAIT);
         const reduction = Math.min(1, ...(children ?? []).map((child) => reductions[child.stationIndex] ?? 1));
         const wait = isLast
-          ? capAtOpenWait(open, networkWait)
+          ? withPacedTail(station, parts, capAtOpenWait(open, networkWait))
           : {
               ...networkWait,
               waitProbability: networkWait.waitProbability * reduction,

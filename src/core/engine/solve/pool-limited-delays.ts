@@ -2,7 +2,7 @@ import { constantDistribution } from "../latency/constant-distribution.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { type PopulationMetrics, queueMetricsAt, throughputOf } from "../layered/flow-equivalent-server.ts";
-import type { LayeredStation } from "../layered/layered-station.ts";
+import { type LayeredStation, totalServers } from "../layered/layered-station.ts";
 import type { OpenPoolSolution } from "../layered/open-pool.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -43,7 +43,7 @@ const MIN_WAIT = 1e-12;
 /** Returns a station's queueing delay. `factor` scales the delay to correct for non-exponential times. */
 export function waitFromMetrics(
   metrics: PopulationMetrics,
-  { stationIndex, visits, serviceMs, queueGroups }: LayeredStation,
+  { stationIndex, visits, serviceMs, scv, queueGroups, viaPool }: LayeredStation,
   factor: number,
 ): WaitMoments {
   const [flow = 0, waiting = 0, second = 0] = queueMetricsAt(metrics, stationIndex);
@@ -54,10 +54,12 @@ export function waitFromMetrics(
   // The part of the delay's variability that comes from the time between completions, not from the number of requests
   // ahead.
   const departureScv = Math.min(exponentialScv, (flow * serviceMs) / (waiting * (queueGroups[0]?.servers ?? 1)));
+  // At a resource that a nested pool shares, `factor` mostly reflects that pool's size, not the service time.
+  const shapeFactor = viaPool === null ? factor : (1 + scv) / 2;
   return {
     waitProbability,
     conditionalMeanMs: (factor * waiting) / arrivals / waitProbability,
-    conditionalScv: exponentialScv + departureScv * (1 - 1 / Math.max(0.5, factor)),
+    conditionalScv: exponentialScv + departureScv * (1 - 1 / Math.max(0.5, shapeFactor)),
   };
 }
 
@@ -84,6 +86,39 @@ export function capAtOpenWait({ solution }: StationState, wait: WaitMoments): Wa
   const maxMs = solution?.rejectedFraction === 0 ? (solution.meanWaitMs ?? null) : null;
   if (maxMs === null || wait.waitProbability * wait.conditionalMeanMs <= maxMs) return wait;
   return { ...wait, conditionalMeanMs: maxMs / wait.waitProbability };
+}
+
+/**
+ * Shortens the tail of the delay at a resource that requests call through a nested pool and then directly. The mean
+ * stays the same.
+ *
+ * The network solution ignores call order, so it lets direct calls pile up. But each one starts only when a call from
+ * the pool ends, and both kinds share one FIFO queue. So if c pool servers make the fraction f of the calls, about c/f
+ * requests at most are at the resource, which limits the number of completions that a request waits for.
+ */
+export function withPacedTail(
+  station: LayeredStation,
+  stations: readonly LayeredStation[],
+  wait: WaitMoments,
+): WaitMoments {
+  const { viaPool, serviceMs, scv, queueGroups } = station;
+  const pool = stations[viaPool?.pool ?? -1];
+  const servers = totalServers(station);
+  if (viaPool?.isFirst !== true || pool === undefined || queueGroups[0]?.servers !== servers) return wait;
+  const completions = Math.max(1, totalServers(pool) / viaPool.fraction - servers);
+  const meanMs = wait.waitProbability * wait.conditionalMeanMs;
+  if (!(meanMs > 0)) return wait;
+  const completionMs = serviceMs / servers;
+  // The time between completions varies like the service time at one server, and is nearly exponential at many.
+  const completionScv = 1 + (scv - 1) / Math.sqrt(servers);
+  const conditionalMeanMs = Math.min(wait.conditionalMeanMs, Math.max(meanMs, completions * completionMs));
+  // A wait for N ≤ k completions has E[N²] ≤ k·E[N], which bounds the delay's second moment.
+  const maxScv = ((completions + completionScv) * completionMs) / conditionalMeanMs - 1;
+  return {
+    waitProbability: meanMs / conditionalMeanMs,
+    conditionalMeanMs,
+    conditionalScv: Math.min(wait.conditionalScv, Math.max(maxScv, completionScv / completions)),
+  };
 }
 
 /** Sets the queueing delay of a pool's callee. The pool limits its concurrency, so it never rejects or overloads. */

@@ -1,13 +1,14 @@
 import type { Traffic } from "../flow/traffic-equations.ts";
 import type { LayeredStation, Pool } from "../layered/layered-station.ts";
 import type { ParallelWaitFn } from "../layered/pool-network.ts";
+import type { Program } from "../model/analysis-model.ts";
 import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { visitCounter } from "./program-sum.ts";
 import { arrivalScvOf, queueGroupsOf } from "./queue-groups.ts";
 import type { SharedWaits } from "./shared-station-delays.ts";
 import type { StationState } from "./station-types.ts";
-import type { PoolMember, WorkerPool } from "./worker-pools.ts";
+import { bodiesOf, type PoolMember, type WorkerPool } from "./worker-pools.ts";
 
 /** Solver input for a worker pool and its callees (a layered queueing network). */
 export interface PoolProblem {
@@ -63,7 +64,13 @@ export function buildPoolProblem(
         scv: rounded(within?.scv ?? state.serviceScv),
         arrivalScv: arrivalScvOf(spec),
         viaPool:
-          isViaPool && fraction > NEGLIGIBLE ? { pool: stations.indexOf(viaPool), fraction: rounded(fraction) } : null,
+          isViaPool && fraction > NEGLIGIBLE
+            ? {
+                pool: stations.indexOf(viaPool),
+                fraction: rounded(fraction),
+                isFirst: callsPoolFirst(prepared, { station, parentPool, viaPool }, visitsPerCall),
+              }
+            : null,
         children: within !== undefined || prepared.stations[station]?.holds.length === 0 ? null : childrenOf(station),
       },
     ];
@@ -84,6 +91,25 @@ export function buildPoolProblem(
     stations,
     parallelWait: pool.hasForks ? createParallelWaitFn(prepared, stations, traffic) : () => null,
   };
+}
+
+/** Whether the parent pool's requests call the resource directly only after they've been through the nested pool. */
+function callsPoolFirst(
+  prepared: PreparedModel,
+  { station, parentPool, viaPool }: PoolMember & { readonly viaPool: number },
+  visitsPerCall: number,
+): boolean {
+  const stationVisits = visitCounter(prepared.model, station, false);
+  const poolVisits = visitCounter(prepared.model, viaPool, false);
+  const stepsOf = (step: Program): readonly Program[] =>
+    step.op === "sequence" ? step.steps.flatMap(stepsOf) : [step];
+  return bodiesOf(prepared, parentPool).every((body) => {
+    for (const step of stepsOf(body)) {
+      if (stationVisits(step) > visitsPerCall * poolVisits(step) + NEGLIGIBLE) return false;
+      if (poolVisits(step) >= 1) break;
+    }
+    return true;
+  });
 }
 
 /** Rounds off floating-point noise so that different loads produce the same cache key. */
