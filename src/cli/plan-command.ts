@@ -43,7 +43,7 @@ export function plan(file: string, options: PlanCommandOptions, print: (text: st
     return exitCodeFor(isPlanMet(instancePlan));
   }
   if (load < 1) throw new InvalidInputError([`--load is ${load}; expected at least 1 with --steps`]);
-  const scalingPlan = unwrap(withProgress("Planning", planScaling(design, catalog, { load, headroom })));
+  const scalingPlan = unwrap(withProgress("Plan trials", planScaling(design, catalog, { load, headroom })));
   const width = Math.min(textWidth.max, Math.max(textWidth.min, process.stdout.columns || textWidth.default));
   print(
     options.json === true
