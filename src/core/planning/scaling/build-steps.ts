@@ -17,7 +17,7 @@ import { mayRelieve } from "./search/promising-moves.ts";
 import { type Architecture, moveKey } from "./sizing/architecture.ts";
 import { monthlyCostOf, type Search } from "./sizing/fit-capacity.ts";
 import { valueOfSize } from "./sizing/scaler.ts";
-import { type Sizing, sizeArchitecture } from "./sizing/size-architecture.ts";
+import { maxUtilizationOf, type Sizing, sizeArchitecture } from "./sizing/size-architecture.ts";
 import type { Trial } from "./sizing/trial.ts";
 
 /** A finished step, and the sizes that the next one starts from. */
@@ -36,7 +36,7 @@ export function* buildStep(
   const before = previous?.end.architecture ?? planner.today;
   const fromLoad = transition?.load ?? 1;
   const { architecture, values, trial } = end;
-  const start = yield* sizeArchitecture(architecture, fromLoad, planner.constraints, { ceiling: values });
+  const start = yield* sizeArchitecture(architecture, fromLoad, planner.constraints, values);
   const added = architecture.moves.filter((move) => !before.moves.includes(move));
   const bottleneck = transition && (yield* bottleneckOfTransition(planner, before, transition, added));
   const step: ScalingStep = {
@@ -83,7 +83,8 @@ export function slowestP99Ms(trial: Trial): number | null {
 }
 
 export function ruledOutFor({ ruledOut, today }: Planner, bottleneck: Bottleneck): readonly RuledOutMove[] {
-  const node = "node" in bottleneck ? bottleneck.node : null;
+  const isAboutLoad = bottleneck.type !== "utilization" || bottleneck.resource !== "connections";
+  const node = "node" in bottleneck && isAboutLoad ? bottleneck.node : null;
   return ruledOut.filter((move) => move.node === node && mayRelieve(move, bottleneck, today.compiled.resolved));
 }
 
@@ -97,22 +98,25 @@ export function withLatencySource(bottleneck: Bottleneck, trial: Trial): Bottlen
   return { ...bottleneck, node: slowest === undefined ? null : ownerId(slowest.node) };
 }
 
+/** Returns the constraint that an architecture reaches at a load, given its failure at that load or just above it. */
+export function bottleneckAt({ constraints }: Planner, load: number, failure: Sizing): Bottleneck | null {
+  const { violations, overloads, trial } = failure;
+  const [violation] = violations;
+  if (violation?.type !== "utilization") return violation === undefined ? null : withLatencySource(violation, trial);
+  const worst = [...overloads].find(([, { utilization }]) => utilization === violation.utilization);
+  // Somewhere between the two loads, utilization equals its limit.
+  return worst && trial.load > load
+    ? { ...violation, utilization: maxUtilizationOf(constraints, ...worst) }
+    : violation;
+}
+
 function* bottleneckOfTransition(
   planner: Planner,
   before: Architecture,
   { failure, chosen, load }: Transition,
   added: readonly Move[],
 ): Search<Bottleneck | null> {
-  const [violation] = failure?.violations ?? [];
-  if (failure !== null && violation !== undefined) {
-    if (violation.type !== "utilization" || violation.resource === "connections" || failure.trial.load === load)
-      return withLatencySource(violation, failure.trial);
-    // The failure is at the next load that the search tries. Between the two, utilization equals its limit.
-    const [key = ""] =
-      [...failure.overloads].find(([, { utilization }]) => utilization === violation.utilization) ?? [];
-    const { relaxed, maxUtilization } = planner.constraints;
-    return { ...violation, utilization: relaxed.get(key) ?? maxUtilization };
-  }
+  if (failure !== null) return bottleneckAt(planner, load, failure);
   const unchanged = yield* planner.size(before, chosen.trial.load);
   const monthlySavings = monthlyCostOf(unchanged) - monthlyCostOf(chosen);
   return added[0] === undefined ? null : { type: "cost", node: added[0].node, monthlySavings };

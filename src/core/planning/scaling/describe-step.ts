@@ -14,7 +14,17 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import type { Bottleneck, Resource, RunnerUp, ScalingPlan, ScalingStep, SizeRange, SizeType } from "./scaling-plan.ts";
+import type { MoveType } from "./moves/move.ts";
+import type {
+  Bottleneck,
+  Resource,
+  RunnerUp,
+  ScalingChange,
+  ScalingPlan,
+  ScalingStep,
+  SizeRange,
+  SizeType,
+} from "./scaling-plan.ts";
 
 /** The text of one step. Sentences end with a period, and labels don't. Null means that there's nothing to show. */
 export interface StepText {
@@ -60,9 +70,12 @@ export function describeStep(step: ScalingStep, plan: PlanTargets, today?: Date)
     p99: step.p99Ms === null ? null : formatDurationMs(step.p99Ms),
     tradeOffs:
       change.type === "review-slo"
-        ? ["No scaling change meets this SLO even at today's load, so later steps ignore it."]
+        ? ["No scaling change fixes this even at today's load, so later steps ignore it."]
         : [...new Set(change.moves.map(({ tradeOff }) => tradeOff))],
-    assumptions: [...new Set(change.moves.flatMap(({ assumptions }) => assumptions))],
+    assumptions: [
+      ...new Set(change.moves.flatMap(({ assumptions }) => assumptions)),
+      ...(step.fromLoad === 1 ? describeImpliedLoadBalancers(step) : []),
+    ],
     runnerUp: runnerUp && describeRunnerUp(runnerUp),
     ruledOut: [...new Set(step.ruledOut.map(({ reason }) => reason))],
   };
@@ -73,15 +86,52 @@ export function formatStepTitle({ change, sizes, bottleneck, design }: ScalingSt
     case "add-traffic":
       return "Add traffic";
     case "review-slo":
+      if (bottleneck?.type === "retry-storm") return `Limit retries to ${nodeName(design, bottleneck.node)}`;
       return bottleneck !== null && "journey" in bottleneck
         ? `Review the ${bottleneck.type} SLO of ${journeyName(design, bottleneck.journey)}`
         : "Review the SLOs";
     case "instances":
       return sizes.length === 0 ? "Keep today's design" : "Scale today's architecture";
     case "architecture":
-      return joinWithAnd(change.moves.map(({ title }, index) => (index === 0 ? title : lowercaseFirst(title))));
+      return joinWithAnd(
+        moveTitles(design, change).map((title, index) => (index === 0 ? title : lowercaseFirst(title))),
+      );
   }
 }
+
+const groupTitles: Readonly<Partial<Record<MoveType, (names: string) => string>>> = {
+  "larger-machine": (names) => `Move ${names} to larger machines`,
+  cache: (names) => `Add caches in front of ${names}`,
+  "read-replicas": (names) => `Add read replicas to ${names}`,
+  shards: (names) => `Shard ${names}`,
+  pooler: (names) => `Add connection poolers in front of ${names}`,
+};
+
+/** Returns one title per move, or one per type if the same move applies to several components. */
+function moveTitles(design: Design, { moves }: ScalingChange): readonly string[] {
+  const titles = moves.map(({ type, title }) => {
+    const names = moves.filter((move) => move.type === type).map(({ node }) => nodeName(design, node));
+    return (names.length > 1 && groupTitles[type]?.(joinWithAnd(names))) || title;
+  });
+  return [...new Set(titles)];
+}
+
+/** A sketch often leaves out the load balancer that several instances need. */
+function describeImpliedLoadBalancers({ design, sizes }: ScalingStep): readonly string[] {
+  const isCalledByClient = (id: string): boolean =>
+    [...design.edges.values()].some(
+      ({ source, target }) => target === id && design.nodes.get(source)?.kind === "client",
+    );
+  return sizes
+    .filter(({ node, type }) => type === "instances" && balancedKinds.has(design.nodes.get(node)?.kind ?? ""))
+    .filter(({ node }) => isCalledByClient(node))
+    .map(
+      ({ node }) =>
+        `A load balancer spreads requests across the instances of ${nodeName(design, node)}. Its cost isn't included.`,
+    );
+}
+
+const balancedKinds: ReadonlySet<string> = new Set(["service", "web-server", "websocket-gateway"]);
 
 /** Summarizes a plan: "Reaches 100× peak load with 3 architecture changes, for $48,000/month." */
 export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string {
@@ -132,12 +182,13 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       const name = nodeName(design, node);
       const target = formatPercent(1 - headroom);
       if (resource !== "capacity") {
+        const limit = `its ${resourceNames[resource]}`;
+        if (utilization === 1) return `${name} reaches ${limit}.`;
         const used = Number.isFinite(utilization) ? formatUtilization(utilization) : "more than 100%";
-        return `${name} ${utilization > 1 ? "needs" : "uses"} ${used} of its ${resourceNames[resource]} (target: ${target}).`;
+        return `${name} ${utilization > 1 ? "needs" : "reaches"} ${used} of ${limit}.`;
       }
       if (utilization > 1.005) return `${name} is overloaded.`;
-      // The search probes just past a step's end, so a small excess isn't news.
-      return utilization < 1 - headroom + 0.03
+      return formatPercent(utilization) === target
         ? `${name} reaches the ${target} utilization target.`
         : `${name} runs at ${formatUtilization(utilization)} utilization, above the ${target} target.`;
     }
@@ -154,6 +205,8 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       const miss = actual === target ? "falls to" : `is ${actual}, below`;
       return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.`;
     }
+    case "retry-storm":
+      return `Retries can keep ${nodeName(design, bottleneck.node)} overloaded after a burst (a retry storm).`;
     case "cost":
       return `${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month by the end of this step.`;
   }

@@ -4,7 +4,14 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { defaultHeadroom } from "../instances/instance-plan.ts";
-import { type BuiltStep, buildStep, daysUntilLoad, ruledOutFor, withLatencySource } from "./build-steps.ts";
+import {
+  type BuiltStep,
+  bottleneckAt,
+  buildStep,
+  daysUntilLoad,
+  ruledOutFor,
+  withLatencySource,
+} from "./build-steps.ts";
 import { explainLimit } from "./moves/explain-limit.ts";
 import {
   type Bottleneck,
@@ -21,6 +28,7 @@ import { findGoal, findStart } from "./search/find-endpoints.ts";
 import { findNextTransition, sizeForMaxLoad, type Transition } from "./search/order-moves.ts";
 import { isFeasible, Planner } from "./search/planner.ts";
 import type { Search } from "./sizing/fit-capacity.ts";
+import { type SizeValues, valueOfSize } from "./sizing/scaler.ts";
 import type { Sizing } from "./sizing/size-architecture.ts";
 
 type Outcome = Result<ScalingPlan, readonly Problem[]>;
@@ -83,6 +91,11 @@ function* searchSteps(
   show(yield* buildStep(planner, undefined, fixOf(start.sizing), firstEnd));
 
   const goal = yield* findGoal(planner, start.sizing, load);
+  const boundShards = (min: SizeValues): void => {
+    if (goal.sizing.architecture.sizes.some(({ type }) => type === "shards"))
+      planner.constraints = { ...planner.constraints, shards: { min, max: shardCountsOf(goal.sizing) } };
+  };
+  boundShards(new Map());
   const towardGoal = { candidates: goal.sizing.architecture.moves, isMinimal: true };
   const fixed = yield* chooseMoves(planner, today, towardGoal);
   let transition = fixOf(isFeasible(fixed) ? fixed : start.sizing);
@@ -99,8 +112,14 @@ function* searchSteps(
     built.push(yield* buildStep(planner, built.at(-1), transition, end));
     show();
     if (next === null) return goal.beyond && stopAt(planner, end.trial.load, goal.beyond);
+    boundShards(end.values);
     transition = next;
   }
+}
+
+function shardCountsOf({ architecture, values }: Sizing): SizeValues {
+  const shards = architecture.sizes.filter(({ type }) => type === "shards");
+  return new Map(shards.map((size) => [size.key, valueOfSize(size, values)]));
 }
 
 /** A step that asks the user for something and changes nothing. */
@@ -125,14 +144,15 @@ const sloAdvice = {
   latency: "More capacity doesn't shorten this journey enough. Speed up or remove its slowest call, or relax the SLO.",
   availability:
     "Each added shard or instance is one more thing that can fail. Shorten failovers, add a fallback, or relax the SLO.",
+  "retry-storm": "Add a retry budget or a circuit breaker, or lengthen the timeout.",
 } as const;
 
-function stopAt(planner: Planner, load: number, { violations: [violation], trial }: Sizing): ScalingStop | null {
-  if (violation === undefined || violation.type === "cost") return null;
-  const bottleneck = withLatencySource(violation, trial);
+function stopAt(planner: Planner, load: number, failure: Sizing): ScalingStop | null {
+  const bottleneck = bottleneckAt(planner, load, failure);
+  if (bottleneck === null || bottleneck.type === "cost") return null;
   const reason =
-    violation.type === "utilization"
-      ? explainLimit(trial.compiled, violation.node, violation.resource)
-      : sloAdvice[violation.type];
+    bottleneck.type === "utilization"
+      ? explainLimit(failure.trial.compiled, bottleneck.node, bottleneck.resource)
+      : sloAdvice[bottleneck.type];
   return { load, bottleneck, reason, ruledOut: ruledOutFor(planner, bottleneck) };
 }

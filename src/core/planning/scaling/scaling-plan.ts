@@ -52,7 +52,8 @@ export interface ScalingChange {
    * - `instances`: today's architecture, in which only counts grow.
    * - `architecture`: the changes in `moves`.
    * - `add-traffic`: the design has no traffic, so the plan has no other step.
-   * - `review-slo`: no move meets the SLO in `bottleneck` even at today's load. Later steps ignore that SLO.
+   * - `review-slo`: no move meets the SLO or prevents the retry storm in `bottleneck`, even at today's load. Later
+   *   steps ignore it.
    */
   readonly type: "instances" | "architecture" | "add-traffic" | "review-slo";
   /** Empty unless `type` is `architecture`. Several moves share a step if they're needed at about the same load. */
@@ -72,6 +73,8 @@ export type Bottleneck =
       readonly actualMs: number | null;
     }
   | { readonly type: "availability"; readonly journey: string; readonly target: number; readonly actual: number }
+  /** Retries can keep `node` overloaded after a random burst. That happens after `meanSeconds` on average. */
+  | { readonly type: "retry-storm"; readonly node: string; readonly meanSeconds: number }
   /** Nothing is overloaded, but the change saves `monthlySavings` US dollars per month by the end of the step. */
   | { readonly type: "cost"; readonly node: string; readonly monthlySavings: number };
 

@@ -56,6 +56,12 @@ function* dropOrSwapMoves(planner: Planner, start: Sizing, { candidates, kept = 
     best = better(current, without);
     // These two moves cost nearly nothing, so no swap is cheaper.
     if (without === null || best !== current || move.type === "larger-machine" || move.type === "pooler") continue;
+    if (!isFeasible(without) && isFeasible(current)) {
+      // It can take several moves to replace one.
+      const repair = { candidates: candidates.filter((other) => other !== move), isMinimal: true };
+      best = better(best, yield* addMoves(planner, yield* addMoves(planner, without, repair), repair));
+      continue;
+    }
     for (const swap of candidates) {
       if (swap.node !== move.node || current.architecture.moves.includes(swap) || !isPromising(swap, without)) continue;
       best = better(best, yield* planner.sizeVariant(current, [...others, swap]));

@@ -1,6 +1,6 @@
 import type { Search } from "../sizing/fit-capacity.ts";
 import type { Sizing } from "../sizing/size-architecture.ts";
-import { type SloMiss, sloKey } from "../sizing/slo-misses.ts";
+import { isSloMiss, type SloMiss, sloKey } from "../sizing/slo-misses.ts";
 import { chooseMoves } from "./choose-moves.ts";
 import { findMaxLoad, nextLoad } from "./load-grid.ts";
 import { isFeasible, type Planner } from "./planner.ts";
@@ -25,9 +25,9 @@ export function* findStart(planner: Planner): Search<Start> {
     const tolerable = [...sizing.overloads].filter(
       ([key, { utilization }]) => utilization < 1 && !constraints.relaxed.has(key),
     );
-    const misses = sizing.violations.filter((violation): violation is SloMiss => "journey" in violation);
+    const misses = sizing.violations.filter(isSloMiss);
     if (tolerable.length === 0 && misses.length === 0) return { sizing, waived };
-    const missesToday = today.violations.filter((violation): violation is SloMiss => "journey" in violation);
+    const missesToday = today.violations.filter(isSloMiss);
     waived.push(...misses.map((miss) => missesToday.find((other) => sloKey(other) === sloKey(miss)) ?? miss));
     planner.constraints = {
       ...constraints,

@@ -1,6 +1,6 @@
 import type { Architecture } from "../sizing/architecture.ts";
 import type { Search } from "../sizing/fit-capacity.ts";
-import type { Sizing } from "../sizing/size-architecture.ts";
+import { maxUtilizationOf, type Sizing } from "../sizing/size-architecture.ts";
 import { isFeasible, type Planner } from "./planner.ts";
 
 /** Rounds a load of 1 or more down to two significant digits. A plan's inputs don't justify more. */
@@ -42,9 +42,8 @@ export function* findMaxLoad(
 
 /** Estimates the load at which the overloaded resources reach their limits. Infinite if none is overloaded. */
 function loadAtLimit({ constraints }: Planner, { trial, overloads }: Sizing): number {
-  const loads = [...overloads].map(([key, { resource, utilization }]) => {
-    const limit = constraints.relaxed.get(key) ?? (resource === "connections" ? 1 : constraints.maxUtilization);
-    return (trial.load * limit) / utilization;
-  });
+  const loads = [...overloads].map(
+    ([key, usage]) => (trial.load * maxUtilizationOf(constraints, key, usage)) / usage.utilization,
+  );
   return Math.min(Number.MAX_SAFE_INTEGER, ...loads);
 }

@@ -6,7 +6,7 @@ import { updateNode } from "../moves/graph-edits.ts";
 import type { Move, MoveType, RuledOutMove } from "../moves/move.ts";
 import { type Architecture, Architectures } from "../sizing/architecture.ts";
 import { monthlyCostOf, type Search } from "../sizing/fit-capacity.ts";
-import { type SizeValues, valueOfSize } from "../sizing/scaler.ts";
+import { valueOfSize } from "../sizing/scaler.ts";
 import { type Constraints, type Sizing, sizeArchitecture } from "../sizing/size-architecture.ts";
 import { excessOf } from "../sizing/slo-misses.ts";
 
@@ -20,14 +20,14 @@ export const moveEffort: Readonly<Record<MoveType, number>> = {
   pooler: 0.005,
   cdn: 0.007,
   cache: 0.01,
-  "read-replicas": 0.01,
+  "read-replicas": 0.003,
   queue: 0.03,
   batching: 0.04,
   shards: 0.02,
 };
 
-/** Operating a sharded database takes this much more effort each time its shard count doubles. */
-const effortPerShardDoubling = 0.005;
+/** Operating a database takes this much more effort each time its shards or its copies of a shard double. */
+const effortPerDoubling = 0.01;
 
 /** Sizes the architectures that moves make of one design, and caches the results. */
 export class Planner {
@@ -62,11 +62,10 @@ export class Planner {
     return this.#architectures.get(moves);
   }
 
-  *size(architecture: Architecture, load: number, start?: SizeValues): Search<Sizing> {
+  *size(architecture: Architecture, load: number): Search<Sizing> {
     const byLoad = this.#sizings.get(architecture) ?? new Map<number, Sizing>();
     this.#sizings.set(architecture, byLoad);
-    const sizing =
-      byLoad.get(load) ?? (yield* sizeArchitecture(architecture, load, this.#constraints, start && { start }));
+    const sizing = byLoad.get(load) ?? (yield* sizeArchitecture(architecture, load, this.#constraints));
     byLoad.set(load, sizing);
     return sizing;
   }
@@ -88,10 +87,10 @@ export function scoreOf(sizing: Sizing): number {
 }
 
 function effortOf({ architecture, values }: Sizing): number {
-  const shardDoublings = architecture.sizes
-    .filter(({ type }) => type === "shards")
-    .reduce((sum, size) => sum + Math.log2(valueOfSize(size, values)), 0);
-  return architecture.moves.reduce((sum, { type }) => sum + moveEffort[type], effortPerShardDoubling * shardDoublings);
+  const doublings = architecture.sizes
+    .filter(({ type }) => type === "shards" || type === "replicas")
+    .reduce((sum, size) => sum + Math.log2(valueOfSize(size, values) + (size.type === "replicas" ? 1 : 0)), 0);
+  return architecture.moves.reduce((sum, { type }) => sum + moveEffort[type], effortPerDoubling * doublings);
 }
 
 /** Any overload is worse than any missed SLO, because it hides the SLOs. */

@@ -20,7 +20,7 @@ export function isPromising(move: Move, sizing: Sizing): boolean {
 export function mayRelieve(move: Move, bottleneck: Bottleneck, resolved: ResolvedDesign): boolean {
   if (move.type === "redundancy") return bottleneck.type === "availability";
   if (bottleneck.type === "availability" || bottleneck.type === "latency") return move.type !== "pooler";
-  if (bottleneck.type === "cost" || bottleneck.resource === "capacity" || bottleneck.resource === "rate-limit")
+  if (bottleneck.type !== "utilization" || bottleneck.resource === "capacity" || bottleneck.resource === "rate-limit")
     return move.type !== "pooler" && affectedNodes(move, resolved).has(bottleneck.node);
   // Connections and links join a component to its neighbors, so a change on either side can help.
   const node = resolved.nodeById.get(bottleneck.node);

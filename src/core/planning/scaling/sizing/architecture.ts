@@ -2,6 +2,7 @@ import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { applyMove } from "../moves/apply-move.ts";
+import { connectionUsage } from "../moves/connection-limits.ts";
 import { updateNode } from "../moves/graph-edits.ts";
 import { type Move, moveTypes } from "../moves/move.ts";
 import { edgeScalers, rateLimitScaler } from "./limit-scalers.ts";
@@ -65,10 +66,11 @@ function createArchitecture(moves: readonly Move[], design: Design, model: Model
   const { resolved } = model.compiled;
   const scalingUp = new Set(moves.filter(({ type }) => type === "larger-machine").map(({ node }) => node));
   const nodes = resolved.nodes.filter(({ node, serving }) => serving !== null && !isDerivedId(node.id));
+  const connections = connectionUsage(model.compiled);
   const scalers = [
     ...nodes.flatMap((node) => machineScaler(model, node, scalingUp.has(node.node.id)) ?? []),
     ...nodes.flatMap((node) => rateLimitScaler(node) ?? []),
-    ...resolved.edges.filter(({ edge }) => design.edges.has(edge.id)).flatMap(edgeScalers),
+    ...resolved.edges.filter(({ edge }) => design.edges.has(edge.id)).flatMap((edge) => edgeScalers(edge, connections)),
   ];
   const streams = nodes
     .filter(({ settings }) => typeof settings["partitions"] === "number")

@@ -1,6 +1,6 @@
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Architecture } from "./architecture.ts";
-import { rounding, type Scaler, type SizeValues } from "./scaler.ts";
+import { rounding, type Scaler, type SizeBounds, type SizeValues } from "./scaler.ts";
 import { createTrial, modelOf, type Trial, type Usage, type Usages } from "./trial.ts";
 
 /** A computation that yields after each trial, so that its caller can count trials and cancel. */
@@ -9,8 +9,9 @@ export type Search<Value> = Generator<undefined, Value, undefined>;
 export interface CapacityProblem {
   readonly architecture: Architecture;
   readonly catalog: Catalog;
-  readonly load: number;
-  readonly ceiling: SizeValues | null;
+  /** The architecture at its smallest sizes and the load to size it for. */
+  readonly smallest: Trial;
+  readonly bounds: SizeBounds;
   maxUtilizationOf(resource: string, usage: Usage): number;
 }
 
@@ -26,20 +27,19 @@ const maxRounds = 20;
 /** A blocked resource's utilization is unbounded if a callee saturates, so it at most doubles in one round. */
 const maxBlockedGrowth = 2;
 
-/** If twice the capacity leaves more than this fraction of the utilization, a hot key or a lock is the limit. */
-const stalledFraction = 0.9;
+/** A resource that needs this multiple of the capacity that linear scaling predicts has a hot key or a serial limit. */
+const maxInefficiency = 3;
 
 /**
- * Sizes every resource at once with the utilization law, starting from any sizes. Blocking calls and uneven load make
- * capacity nonlinear, so it repeats until nothing needs to grow, and then tries once more to shrink.
+ * Sizes every resource at once with the utilization law. Blocking calls and uneven load make capacity nonlinear, so it
+ * repeats until nothing needs to grow, and then tries once to shrink.
  */
-export function* fitCapacity(problem: CapacityProblem, start: SizeValues): Search<Fit> {
-  const first = (yield* tryValues(problem, start)) ?? (yield* smallest(problem));
-  const estimate = resize(problem, first, first.trial.minimumUsages(), "both");
-  const grown = yield* grow(problem, (estimate && (yield* tryValues(problem, estimate))) ?? first);
+export function* fitCapacity(problem: CapacityProblem): Search<Fit> {
+  const smallest: Fit = { values: new Map(), trial: problem.smallest, overloads: new Map() };
+  const estimate = resize(problem, smallest, problem.smallest.minimumUsages(), "both");
+  const grown = yield* grow(problem, (yield* tryValues(problem, estimate)) ?? smallest);
   if (grown.overloads.size > 0) return grown;
-  const smaller = resize(problem, grown, grown.trial.usages(), "down");
-  const shrunk = smaller && (yield* tryValues(problem, smaller));
+  const shrunk = yield* tryValues(problem, resize(problem, grown, grown.trial.usages(), "down"));
   const regrown = shrunk && (yield* grow(problem, shrunk));
   return regrown?.overloads.size === 0 && monthlyCostOf(regrown) <= monthlyCostOf(grown) ? regrown : grown;
 }
@@ -50,40 +50,32 @@ export function monthlyCostOf({ trial }: Pick<Fit, "trial">): number {
 
 /** Grows sizes until every resource is within its limit or can't grow any further. */
 export function* grow(problem: CapacityProblem, start: Fit): Search<Fit> {
-  const checkpoints = new Map<string, { capacity: number; utilization: number }>();
-  const stalled = new Set<string>();
   let fit = start;
   for (let round = 0; ; round++) {
     const minimum = fit.trial.minimumUsages();
     // A solution is meaningful only after the overloads that need no solution are gone.
-    const usages = overloadsOf(problem, minimum).size > 0 ? minimum : boundedUsages(fit.trial);
+    const isSolvable = overloadsOf(problem, minimum).size === 0;
+    const usages = isSolvable ? boundedUsages(fit.trial) : minimum;
     const overloads = overloadsOf(problem, usages);
-    for (const scaler of problem.architecture.scalers) {
-      const now = { capacity: scaler.capacityOf(fit.values), utilization: utilizationOf(scaler, minimum) };
-      const before = checkpoints.get(scaler.resource);
-      if (before !== undefined && now.capacity < 2 * before.capacity) continue;
-      if (before !== undefined && now.utilization > stalledFraction * before.utilization) stalled.add(scaler.resource);
-      checkpoints.set(scaler.resource, now);
-    }
     // Overshoot more in each round, because capacity that grows sublinearly would otherwise converge slowly.
     const overshoot = 1 + 0.01 * Math.max(0, round - 2) ** 2;
-    const growable = new Map(
-      [...usages]
-        .filter(([key]) => !stalled.has(key))
-        .map(([key, usage]) => [
-          key,
-          { ...usage, utilization: usage.utilization * (overloads.has(key) ? overshoot : 1) },
-        ]),
-    );
-    const values = round < maxRounds ? resize(problem, fit, growable, "up") : null;
-    const next = values && (yield* tryValues(problem, values));
-    if (!next) return { ...fit, overloads };
+    const wanted = new Map(usages);
+    for (const scaler of problem.architecture.scalers) {
+      const usage = overloads.get(scaler.resource);
+      if (usage === undefined) continue;
+      const bound = isSolvable ? Number.POSITIVE_INFINITY : maxInefficiency * linearUtilization(problem, scaler, fit);
+      wanted.set(scaler.resource, { ...usage, utilization: Math.min(usage.utilization * overshoot, bound) });
+    }
+    const next = round < maxRounds ? yield* tryValues(problem, resize(problem, fit, wanted, "up")) : null;
+    if (next === null) return { ...fit, overloads };
     fit = next;
   }
 }
 
-function utilizationOf({ resource }: Scaler, usages: Usages): number {
-  return usages.get(resource)?.utilization ?? 0;
+/** Returns the utilization that a resource would have if its capacity grew in proportion to its sizes. */
+function linearUtilization({ smallest }: CapacityProblem, scaler: Scaler, { values }: Fit): number {
+  const utilization = smallest.minimumUsages().get(scaler.resource)?.utilization ?? 0;
+  return (utilization * scaler.capacityOf(new Map())) / scaler.capacityOf(values);
 }
 
 function boundedUsages(trial: Trial): Usages {
@@ -103,41 +95,39 @@ function overloadsOf(problem: CapacityProblem, usages: Usages): Usages {
 
 /** Returns the sizes that the utilization law gives, or null if nothing changes in the given direction. */
 function resize(
-  { architecture, ceiling, maxUtilizationOf }: CapacityProblem,
-  { values, trial }: Fit,
+  { architecture, bounds, maxUtilizationOf }: CapacityProblem,
+  { values }: Fit,
   usages: Usages,
   direction: "up" | "down" | "both",
 ): SizeValues | null {
-  const next = new Map(values);
+  const resized = new Map(values);
   const growth = new Map<string, number>();
   for (const scaler of architecture.scalers) {
     const usage = usages.get(scaler.resource);
     if (usage === undefined || !Number.isFinite(usage.utilization)) continue;
-    const utilization = usage.utilization / (growth.get(scaler.follows ?? "") ?? 1);
+    const leaderGrowth = growth.get(scaler.follows ?? "");
+    const utilization = usage.utilization / (leaderGrowth ?? 1);
     const maxUtilization = maxUtilizationOf(scaler.resource, usage);
-    const resized = scaler.resize({ trial, values, utilization, maxUtilization, ceiling });
-    const factor = scaler.capacityOf(resized) / scaler.capacityOf(values);
-    const isUp = factor > 1 && utilization > maxUtilization * (1 + rounding);
-    if (factor === 1 || (direction === "up" && !isUp) || (direction === "down" && factor > 1)) continue;
+    const chosen = scaler.resize({ values, resized, utilization, maxUtilization, bounds });
+    const factor = scaler.capacityOf(chosen) / scaler.capacityOf(values);
+    const isNeeded = factor > 1 && utilization > maxUtilization * (1 + rounding);
+    const isAllowed =
+      direction === "both" || leaderGrowth !== undefined || (direction === "up" ? isNeeded : factor < 1);
+    if (factor === 1 || !isAllowed) continue;
     growth.set(scaler.resource, factor);
-    for (const [key, value] of resized) next.set(key, value);
+    for (const [key, value] of chosen) resized.set(key, value);
   }
-  return growth.size === 0 ? null : next;
+  return growth.size === 0 ? null : resized;
 }
 
-/** Returns null if the sizes make the design invalid. */
-function* tryValues({ architecture, catalog, load }: CapacityProblem, given: SizeValues): Search<Fit | null> {
+/** Returns null if there are no sizes to try, or they make the design invalid. */
+function* tryValues(
+  { architecture, catalog, smallest }: CapacityProblem,
+  given: SizeValues | null,
+): Search<Fit | null> {
+  if (given === null) return null;
   yield;
   const { design, values } = architecture.withSizes(given);
-  const model = design === architecture.design ? architecture : modelOf(design, catalog);
-  return model && { values, trial: createTrial(design, catalog, load, model), overloads: new Map() };
-}
-
-function* smallest({ architecture, catalog, load }: CapacityProblem): Search<Fit> {
-  yield;
-  return {
-    values: new Map(),
-    trial: createTrial(architecture.design, catalog, load, architecture),
-    overloads: new Map(),
-  };
+  const model = modelOf(design, catalog);
+  return model && { values, trial: createTrial(design, catalog, smallest.load, model), overloads: new Map() };
 }

@@ -1,9 +1,10 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import { serverPoolSize } from "#src/core/component-api/pooling.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { ConnectionUsage } from "../moves/connection-limits.ts";
 import { isVendorLimit } from "../moves/explain-limit.ts";
 import { updateEdge, updateNode } from "../moves/graph-edits.ts";
-import { createSize, rounding, type Scaler, type Size, valueOfSize } from "./scaler.ts";
+import { createSize, type Demand, rounding, type Scaler, type Size, sizeKey, valueOfSize } from "./scaler.ts";
 import { resourceKey } from "./trial.ts";
 
 /** A pool of more connections per instance than this is a design problem. */
@@ -27,7 +28,10 @@ export function rateLimitScaler(node: ResolvedNode): Scaler | null {
 }
 
 /** Returns the scalers of an edge's connection pool and network link. */
-export function edgeScalers({ edge, source, target, connectionPool, bandwidthBytesPerSecond }: ResolvedEdge): Scaler[] {
+export function edgeScalers(
+  { edge, source, target, connectionPool, bandwidthBytesPerSecond }: ResolvedEdge,
+  connections: readonly ConnectionUsage[],
+): Scaler[] {
   const scalers: Scaler[] = [];
   const node = source.node.id;
   if (bandwidthBytesPerSecond !== null) {
@@ -45,8 +49,15 @@ export function edgeScalers({ edge, source, target, connectionPool, bandwidthByt
     const scaler = limitScaler(resourceKey("pool", edge.id), size, maxPoolSize, (design, value) =>
       pooling ? updateNode(design, node, { poolSize: value }) : updateEdge(design, edge.id, { connectionPool: value }),
     );
+    const limit = pooling && connections.find((usage) => usage.node === target.node.id)?.limit;
+    const resize: Scaler["resize"] = (demand) => {
+      const instances = demand.resized.get(sizeKey("instances", node)) ?? source.serving?.instances ?? 1;
+      // A pooler's instances divide the database's connections among them.
+      const smallest = limit === undefined ? min : Math.max(1, Math.min(min, Math.floor(limit / instances)));
+      return new Map([[size.key, neededValue(size, demand, smallest, maxPoolSize)]]);
+    };
     // Each instance of the caller has its own pool.
-    scalers.push({ ...scaler, follows: resourceKey("capacity", node) });
+    scalers.push({ ...scaler, resize, follows: resourceKey("capacity", node) });
   }
   return scalers;
 }
@@ -61,14 +72,15 @@ function limitScaler(
     resource,
     sizes: [size],
     capacityOf: (values) => valueOfSize(size, values),
-    resize({ values, utilization, maxUtilization }) {
-      const needed = (valueOfSize(size, values) * utilization) / maxUtilization;
-      const value = needed <= size.min * (1 + rounding) ? size.min : Math.min(roundUp(needed), max);
-      return new Map([[size.key, Math.max(size.min, value)]]);
-    },
+    resize: (demand) => new Map([[size.key, neededValue(size, demand, size.min, max)]]),
     apply: (design, values) =>
       valueOfSize(size, values) === size.min ? design : set(design, valueOfSize(size, values)),
   };
+}
+
+function neededValue(size: Size, { values, utilization, maxUtilization }: Demand, min: number, max: number): number {
+  const needed = (valueOfSize(size, values) * utilization) / maxUtilization;
+  return needed <= min * (1 + rounding) ? min : Math.max(min, Math.min(roundUp(needed), max));
 }
 
 /** Rounds up to a whole number with two significant digits. */

@@ -20,8 +20,11 @@ interface Machines {
   readonly vcpus: number;
 }
 
-/** Fewer machines, and then a standard machine size, are worth up to this fraction more vCPUs. */
-const simplicityPremium = 0.04;
+/** Half as many shards, replicas, or instances are worth this fraction more vCPUs. */
+const fewerMachinesPremium = 0.015;
+
+/** A machine size that every provider offers is worth this fraction more vCPUs. */
+const standardSizePremium = 0.02;
 
 const countSettings = { instances: "instances", "max-instances": "maxInstances", shards: "shards" } as const;
 
@@ -37,6 +40,7 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
   const vcpus = createSize("vcpus", id, currentMachineSize(node) || 1);
   const vcpuOptions = canScaleUp ? machineSizes(node) : [vcpus.min];
   const work = once(() => workOf(model, id));
+  const isReplica = node.kind.role === "replica";
   const hotFraction = type === "shards" ? Number(settings["hotShardShare"] ?? 0) : 0;
 
   const read = (values: SizeValues): Machines => ({
@@ -44,43 +48,55 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
     replicas: valueOfSize(replicas, values),
     vcpus: valueOfSize(vcpus, values),
   });
-  /** Relative work of a shard's busiest machine. Every replica applies every write. */
+  /** Relative work of a shard's busiest machine, which the count divides. Every replica applies every write. */
   const workPerMachine = (replicaCount: number): number => {
+    if (isReplica) return work().reads || 1;
     if (!sharesReads) return 1;
     const { reads, writes } = work();
     return writes + reads / (replicaCount + (settings["readFrom"] === "both" ? 1 : 0)) || 1;
   };
-  const capacityOf = (machines: Machines): number =>
-    machines.vcpus / workPerMachine(machines.replicas) / Math.max(hotFraction, 1 / machines.count);
+  /** The work that every instance repeats, which a higher count doesn't divide. */
+  const repeatedWork = (): number => (isReplica ? work().writes : 0);
+  const capacityOf = ({ count, replicas, vcpus }: Machines): number =>
+    vcpus / (repeatedWork() + workPerMachine(replicas) * Math.max(hotFraction, 1 / count));
   const machineCount = (machines: Machines): number =>
     machines.count * (1 + machines.replicas + Number(settings["standbys"] ?? 0));
   const totalVcpus = (machines: Machines): number => machineCount(machines) * machines.vcpus;
 
-  function choose({ values, utilization, maxUtilization, ceiling }: Demand): Machines {
+  function choose({ values, utilization, maxUtilization, bounds }: Demand): Machines {
+    const { ceiling, shards, floor, premium = fewerMachinesPremium } = bounds;
     const demand = utilization * capacityOf(read(values));
-    const most = ceiling === null ? null : read(ceiling);
-    const maxCount = most?.count ?? max;
+    const most = ceiling && read(ceiling);
+    const shardBounds = type === "shards" ? shards : undefined;
+    const minCount = Math.max(min, shardBounds?.min.get(count.key) ?? min, floor?.get(count.key) ?? min);
+    const maxCount = Math.max(minCount, most?.count ?? shardBounds?.max.get(count.key) ?? max);
+    const minReplicas = sharesReads ? (floor?.get(replicas.key) ?? replicas.min) : replicas.min;
     const maxReplicas = sharesReads ? (most?.replicas ?? maxReplicasPerShard) : replicas.min;
-    // Resharding and resizing at once would be two migrations, so only the shard count grows toward the ceiling.
-    const isSizeFixed = most !== null && most.count > min;
-    const sizes = vcpuOptions.filter((size) => (isSizeFixed ? size === most.vcpus : size <= (most?.vcpus ?? size)));
+    const sizes = vcpuOptions.filter((size) => size <= (most?.vcpus ?? size));
     const options: Machines[] = [];
     for (const size of sizes) {
-      for (let replicaCount = replicas.min; replicaCount <= maxReplicas; replicaCount++) {
+      // Within a step, machines reach their final size before their count grows.
+      const countLimit = size < (most?.vcpus ?? size) ? minCount : maxCount;
+      for (let replicaCount = Math.min(minReplicas, maxReplicas); replicaCount <= maxReplicas; replicaCount++) {
         const busy = (demand * workPerMachine(replicaCount)) / size;
-        const needed = Math.ceil(busy / maxUtilization - rounding);
+        const repeated = (demand * repeatedWork()) / size;
+        if (repeated >= maxUtilization) continue;
+        const needed = Math.ceil(busy / (maxUtilization - repeated) - rounding);
         // A tier that grows must also survive the loss of one instance.
-        const spare = type === "instances" && needed > min ? Math.floor(busy + rounding) + 2 : min;
-        const option = { count: Math.min(Math.max(needed, spare), maxCount), replicas: replicaCount, vcpus: size };
+        const spare =
+          type === "instances" && needed > min ? Math.floor(busy / (1 - repeated) + rounding) + 2 : minCount;
+        const option = { count: Math.min(Math.max(needed, spare), countLimit), replicas: replicaCount, vcpus: size };
         if (demand / capacityOf(option) <= maxUtilization * (1 + rounding)) options.push(option);
       }
     }
-    const fewestVcpus = Math.min(...options.map(totalVcpus));
-    const isCustom = ({ vcpus: size }: Machines): number => Number(size !== vcpus.min && !standardSizes.includes(size));
-    const [best] = options
-      .filter((option) => totalVcpus(option) <= fewestVcpus * (1 + simplicityPremium))
-      .sort((a, b) => machineCount(a) - machineCount(b) || isCustom(a) - isCustom(b) || a.vcpus - b.vcpus);
-    const usefulCount = hotFraction > 0 ? Math.max(min, Math.min(maxCount, Math.ceil(1 / hotFraction))) : maxCount;
+    const priceOf = (option: Machines): number => {
+      const isCustom = option.vcpus !== vcpus.min && !standardSizes.includes(option.vcpus);
+      const complexity =
+        (1 + premium) ** Math.log2(option.count) * (1 + fewerMachinesPremium) ** Math.log2(1 + option.replicas);
+      return totalVcpus(option) * complexity * (isCustom ? 1 + standardSizePremium : 1);
+    };
+    const [best] = options.sort((a, b) => priceOf(a) - priceOf(b));
+    const usefulCount = hotFraction > 0 ? Math.max(minCount, Math.min(maxCount, Math.ceil(1 / hotFraction))) : maxCount;
     return best ?? { count: usefulCount, replicas: maxReplicas, vcpus: sizes.at(-1) ?? vcpus.min };
   }
 
@@ -135,7 +151,8 @@ function countRange(
     "members" in settings ||
     findSharedCoreUsage(compiled.resolved).has(node.index) ||
     kind.check({ ...node.node.settings, [setting]: min + 1 }).length > 0;
-  const maximum = kind.form.find(({ name }) => name === setting)?.maximum ?? maxPlannedInstances;
+  const field = kind.form.find(({ name }) => name === setting);
+  const maximum = kind.role === "replica" ? maxReplicasPerShard : (field?.maximum ?? maxPlannedInstances);
   return { type, min, max: isFixed ? min : Math.max(min, Math.min(maximum, maxPlannedInstances)) };
 }
 

@@ -1,28 +1,38 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { SizeType } from "../scaling-plan.ts";
-import type { Trial } from "./trial.ts";
 
 /** A number that a plan can raise without changing the architecture. */
 export interface Size {
   readonly key: string;
   readonly node: string;
   readonly type: SizeType;
-  /** The value in the architecture's design. A plan never goes below it. */
+  /** The value in the architecture's design. A plan goes below it only to fit a pooler within a connection limit. */
   readonly min: number;
 }
 
 /** Values by size key. A missing size has its minimum. */
 export type SizeValues = ReadonlyMap<string, number>;
 
-/** What one resource needs. */
+/** The load on one resource, and the bounds on its sizes. */
 export interface Demand {
-  readonly trial: Trial;
-  /** The sizes in `trial`. */
+  /** The sizes at which `utilization` was measured. */
   readonly values: SizeValues;
+  /** The new sizes of the resources that were resized before this one. */
+  readonly resized: SizeValues;
   readonly utilization: number;
   readonly maxUtilization: number;
+  readonly bounds: SizeBounds;
+}
+
+export interface SizeBounds {
   /** The sizes of the same architecture at a higher load, which the result must be able to grow into. */
-  readonly ceiling: SizeValues | null;
+  readonly ceiling?: SizeValues;
+  /** Shard counts of the previous step and the last one. Merging shards is a migration that no plan should need. */
+  readonly shards?: { readonly min: SizeValues; readonly max: SizeValues };
+  /** The shards or replicas that a database needs for its connections. */
+  readonly floor?: SizeValues;
+  /** Half as many shards or instances are worth this fraction more vCPUs. */
+  readonly premium?: number;
 }
 
 /** Chooses the sizes that determine one resource's capacity. */
@@ -49,7 +59,7 @@ export function sizeKey(type: SizeType, id: string): string {
 }
 
 export function valueOfSize({ key, min }: Size, values: SizeValues): number {
-  return Math.max(min, values.get(key) ?? min);
+  return values.get(key) ?? min;
 }
 
 /** Relative tolerance for rounding errors in utilization. */

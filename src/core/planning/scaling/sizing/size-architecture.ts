@@ -1,13 +1,14 @@
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { computeLatencyContributors } from "../../instances/latency-breakdown.ts";
-import type { Bottleneck } from "../scaling-plan.ts";
+import type { Bottleneck, SizeType } from "../scaling-plan.ts";
 import type { Architecture } from "./architecture.ts";
 import { type CapacityProblem, type Fit, fitCapacity, grow, monthlyCostOf, type Search } from "./fit-capacity.ts";
-import type { SizeValues } from "./scaler.ts";
+import { type SizeBounds, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
 import { excessOf, findSloMisses, type SloMiss, sloKey } from "./slo-misses.ts";
-import type { Trial } from "./trial.ts";
+import { createTrial, type Trial, type Usage } from "./trial.ts";
 
 export interface Constraints {
   readonly catalog: Catalog;
@@ -16,6 +17,7 @@ export interface Constraints {
   readonly relaxed: ReadonlyMap<string, number>;
   /** `sloKey` of each SLO that no move meets even at today's load. */
   readonly waived: ReadonlySet<string>;
+  readonly shards?: SizeBounds["shards"];
 }
 
 /** An architecture at its cheapest sizes for a load. */
@@ -25,42 +27,83 @@ export interface Sizing extends Fit {
   readonly violations: readonly Bottleneck[];
 }
 
-export interface SizingOptions {
-  /** Sizes to start from. They affect the number of trials rather than the result. */
-  readonly start?: SizeValues;
-  readonly ceiling?: SizeValues;
-}
-
 /** Below this utilization, queueing is negligible, so more capacity can't meet an SLO. */
 const minUtilization = 0.05;
 
 const maxSloRounds = 30;
+const maxConnectionRounds = 4;
+
+/** Each shard is one more thing that can fail, so these premiums for fewer machines can meet an availability SLO. */
+const availabilityPremiums = [0.25, 1, 10];
+
+export function maxUtilizationOf({ relaxed, maxUtilization }: Constraints, key: string, { resource }: Usage): number {
+  // Connection usage is already a worst case: it counts every connection that the pools can open.
+  return relaxed.get(key) ?? (resource === "connections" ? 1 : maxUtilization);
+}
 
 /** Finds the cheapest sizes that keep an architecture within the utilization target and its SLOs. */
 export function* sizeArchitecture(
   architecture: Architecture,
   load: number,
   constraints: Constraints,
-  { start = new Map(), ceiling }: SizingOptions = {},
+  ceiling?: SizeValues,
 ): Search<Sizing> {
-  const problem: CapacityProblem = {
+  yield;
+  const { catalog, shards, waived } = constraints;
+  let problem: CapacityProblem = {
     architecture,
-    load,
-    catalog: constraints.catalog,
-    ceiling: ceiling ?? null,
-    // A connection limit is already a worst case: it counts every connection that the pools can open.
-    maxUtilizationOf: (key, { resource }) =>
-      constraints.relaxed.get(key) ?? (resource === "connections" ? 1 : constraints.maxUtilization),
+    catalog,
+    smallest: createTrial(architecture.design, catalog, load, architecture),
+    bounds: { ...(ceiling && { ceiling }), ...(shards && { shards }) },
+    maxUtilizationOf: (key, usage) => maxUtilizationOf(constraints, key, usage),
   };
-  const fit = yield* fitCapacity(problem, start);
-  const worstFirst = (violations: readonly Bottleneck[]): readonly Bottleneck[] =>
-    [...violations].sort((a, b) => excessOf(b) - excessOf(a));
-  if (fit.overloads.size > 0) {
-    const violations = [...fit.overloads.values()].map((usage) => ({ type: "utilization" as const, ...usage }));
-    return { ...fit, architecture, violations: worstFirst(violations) };
+  let sizing = yield* solve(problem, waived);
+  for (let round = 0; round < maxConnectionRounds; round++) {
+    const bounds = withServersForConnections(problem.bounds, sizing);
+    if (bounds === null) break;
+    const spread = yield* solve({ ...problem, bounds }, waived);
+    if (totalExcessOf(spread.violations) >= totalExcessOf(sizing.violations) && spread.overloads.size > 0) break;
+    [problem, sizing] = [{ ...problem, bounds }, spread];
   }
-  const { fit: final, misses } = yield* meetSlos(problem, fit, constraints.waived);
-  return { ...final, architecture, violations: worstFirst(misses) };
+  const canScaleUp = architecture.moves.some(({ type }) => type === "larger-machine");
+  for (const premium of canScaleUp ? availabilityPremiums : []) {
+    if (!sizing.violations.some(({ type }) => type === "availability")) break;
+    const compact = yield* solve({ ...problem, bounds: { ...problem.bounds, premium } }, waived);
+    if (compact.overloads.size > 0) break;
+    sizing = compact;
+  }
+  return sizing;
+}
+
+/**
+ * Each server has its own connection limit. Returns bounds with more shards, or else more replicas, for each database
+ * that runs out of connections. Returns null if none can have more.
+ */
+function withServersForConnections(bounds: SizeBounds, { architecture, overloads, values }: Sizing): SizeBounds | null {
+  const raised = [...overloads.values()].flatMap(({ node, resource, utilization }) => {
+    const sizeOf = (type: SizeType) =>
+      architecture.sizes.find(({ key, min }) => key === sizeKey(type, node) && min > 0);
+    const size = resource === "connections" ? (sizeOf("shards") ?? sizeOf("replicas")) : undefined;
+    if (size === undefined) return [];
+    const [primaries, limit] = size.type === "shards" ? [0, maxShards] : [1, maxReplicasPerShard];
+    const count = valueOfSize(size, values);
+    const max = (bounds.ceiling ?? bounds.shards?.max)?.get(size.key) ?? limit;
+    const needed = Math.min(Math.ceil((count + primaries) * utilization * 1.05) - primaries, max);
+    return needed > count ? [[size.key, needed] as const] : [];
+  });
+  return raised.length === 0 ? null : { ...bounds, floor: new Map([...(bounds.floor ?? []), ...raised]) };
+}
+
+function totalExcessOf(violations: readonly Bottleneck[]): number {
+  return violations.reduce((sum, violation) => sum + excessOf(violation), 0);
+}
+
+function* solve(problem: CapacityProblem, waived: ReadonlySet<string>): Search<Sizing> {
+  const sized = yield* fitCapacity(problem);
+  const overloads = [...sized.overloads.values()].map((usage) => ({ type: "utilization" as const, ...usage }));
+  const { fit, misses } = overloads.length > 0 ? { fit: sized, misses: [] } : yield* meetSlos(problem, sized, waived);
+  const violations = [...overloads, ...misses].sort((a, b) => excessOf(b) - excessOf(a));
+  return { ...fit, architecture: problem.architecture, violations };
 }
 
 interface SloFit {
@@ -74,7 +117,7 @@ interface SloFit {
  */
 function* meetSlos(problem: CapacityProblem, start: Fit, waived: ReadonlySet<string>): Search<SloFit> {
   const check = (fit: Fit): SloFit => ({ fit, misses: findSloMisses(fit.trial, fit.trial.solution(), waived) });
-  const totalExcess = ({ misses }: SloFit): number => misses.reduce((sum, miss) => sum + excessOf(miss), 0);
+
   const initial = check(start);
   if (initial.misses.length === 0) return initial;
   const idle = solveModel(start.trial.prepared, start.trial.load * 1e-6, { details: false });
@@ -100,13 +143,13 @@ function* meetSlos(problem: CapacityProblem, start: Fit, waived: ReadonlySet<str
       if (grown.overloads.has(key) || (limits.get(key) ?? 0) < minUtilization) exhausted.add(key);
     }
     const next = [...grown.overloads.keys()].every((key) => keys.includes(key)) ? check(grown) : null;
-    if (next !== null && totalExcess(next) < totalExcess(current)) current = next;
-    else if (next === null || Number.isFinite(totalExcess(current))) for (const key of keys) exhausted.add(key);
+    if (next !== null && totalExcessOf(next.misses) < totalExcessOf(current.misses)) current = next;
+    else for (const key of keys) exhausted.add(key);
   }
   if (current.misses.length > 0) return current;
   for (const [key, limit] of limits.size > 1 ? [...limits] : []) {
     limits.delete(key);
-    const relaxed = yield* fitCapacity(limited, current.fit.values);
+    const relaxed = yield* fitCapacity(limited);
     const isCheaper = relaxed.overloads.size === 0 && monthlyCostOf(relaxed) < monthlyCostOf(current.fit);
     if (isCheaper && check(relaxed).misses.length === 0) current = { fit: relaxed, misses: [] };
     else limits.set(key, limit);
@@ -125,8 +168,10 @@ function mostQueued(
   exhausted: ReadonlySet<string>,
 ): readonly string[] {
   const waits = new Map<string, number>();
-  for (const journey of new Set(misses.map((miss) => trial.compiled.model.journeyIds.indexOf(miss.journey))))
-    for (const { node, waitMs } of computeLatencyContributors(trial, trial.load, journey))
+  for (const miss of misses) if (miss.type === "retry-storm") waits.set(miss.node, Number.MAX_SAFE_INTEGER);
+  const { journeyIds } = trial.compiled.model;
+  for (const journey of new Set(misses.flatMap((miss) => ("journey" in miss ? miss.journey : []))))
+    for (const { node, waitMs } of computeLatencyContributors(trial, trial.load, journeyIds.indexOf(journey)))
       waits.set(ownerId(node), (waits.get(ownerId(node)) ?? 0) + (waitMs ?? Number.MAX_SAFE_INTEGER));
   const { lines, monthlyTotal } = trial.cost();
   const longest = Math.max(0, ...waits.values());

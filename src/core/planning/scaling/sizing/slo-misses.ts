@@ -1,22 +1,37 @@
 import { hasRequests, successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
+import { retryCollapse } from "#src/core/compile/results/retry-collapse.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { retrySafeLoads } from "#src/core/engine/solve/retry-stability.ts";
+import { computeSaturationLoads } from "#src/core/engine/solve/saturation-loads.ts";
+import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import type { Bottleneck } from "../scaling-plan.ts";
 import type { Model } from "./trial.ts";
 
-export type SloMiss = Extract<Bottleneck, { readonly journey: string }>;
+/** A constraint that only a solved design reveals. A retry storm fails the verdict just as a missed SLO does. */
+export type SloMiss = Exclude<Bottleneck, { readonly type: "utilization" | "cost" }>;
+
+export function isSloMiss(bottleneck: Bottleneck): bottleneck is SloMiss {
+  return bottleneck.type !== "utilization" && bottleneck.type !== "cost";
+}
 
 export function sloKey(miss: SloMiss): string {
+  if (miss.type === "retry-storm") return `${miss.node} ${miss.type}`;
   return `${miss.journey} ${miss.type === "latency" ? miss.percentile : miss.type}`;
 }
 
 /** Returns the missed latency and availability SLOs, except the waived ones. It leaves a latency miss's `node` null. */
-export function findSloMisses({ compiled }: Model, solution: Solution, waived: ReadonlySet<string>): SloMiss[] {
+export function findSloMisses(
+  { compiled, prepared }: Model,
+  solution: Solution,
+  waived: ReadonlySet<string>,
+): SloMiss[] {
   const { model, resolved } = compiled;
-  const misses: SloMiss[] = [];
+  const misses = findRetryStorms({ compiled, prepared }, solution.load);
   let uptime: readonly number[] | undefined;
   for (const [index, result] of solution.journeys.entries()) {
     const journey = model.journeyIds[index] ?? "";
@@ -39,6 +54,18 @@ export function findSloMisses({ compiled }: Model, solution: Solution, waived: R
   return misses.filter((miss) => !waived.has(sloKey(miss)));
 }
 
+function findRetryStorms({ compiled, prepared }: Model, load: number): SloMiss[] {
+  const safeLoads = retrySafeLoads(prepared);
+  const exposed = [...safeLoads].filter(([, safeLoad]) => safeLoad <= load);
+  if (exposed.length === 0) return [];
+  const { secondsAt } = retryCollapse(compiled, prepared, computeSaturationLoads(prepared), safeLoads);
+  return exposed.flatMap(([index]) => {
+    const meanSeconds = secondsAt(index, load) ?? minStableSeconds;
+    const node = ownerId(compiled.model.nodeIds[index] ?? "");
+    return meanSeconds > 0 && meanSeconds < minStableSeconds ? [{ type: "retry-storm", node, meanSeconds }] : [];
+  });
+}
+
 /** Stands in for the log of an unbounded ratio, so that other misses still count. */
 const unboundedExcess = 20;
 
@@ -51,6 +78,8 @@ export function excessOf(bottleneck: Bottleneck): number {
       return bottleneck.actualMs === null ? unboundedExcess : Math.log(bottleneck.actualMs / bottleneck.targetMs);
     case "availability":
       return Math.min(unboundedExcess, Math.log((1 - bottleneck.actual) / (1 - bottleneck.target)));
+    case "retry-storm":
+      return Math.log(minStableSeconds / bottleneck.meanSeconds);
     case "cost":
       return 0;
   }
