@@ -290,7 +290,7 @@ export interface ScalingStep {
 }
 
 export interface ScalingBottleneck {
-  readonly type: "utilization" | "latency" | "availability" | "cost";
+  readonly type: "utilization" | "latency" | "availability" | "retry-storm" | "cost";
   readonly node?: string | null;
   readonly journey?: string;
   readonly description: string;

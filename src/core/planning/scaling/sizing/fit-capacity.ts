@@ -101,23 +101,25 @@ function resize(
   direction: "up" | "down" | "both",
 ): SizeValues | null {
   const resized = new Map(values);
-  const growth = new Map<string, number>();
+  let hasChanged = false;
   for (const scaler of architecture.scalers) {
     const usage = usages.get(scaler.resource);
     if (usage === undefined || !Number.isFinite(usage.utilization)) continue;
-    const leaderGrowth = growth.get(scaler.follows ?? "");
-    const utilization = usage.utilization / (leaderGrowth ?? 1);
+    const inherited = [...(scaler.follows ?? [])].reduce(
+      (factor, [key, initial]) => (factor * (resized.get(key) ?? initial)) / (values.get(key) ?? initial),
+      1,
+    );
+    const utilization = usage.utilization / inherited;
     const maxUtilization = maxUtilizationOf(scaler.resource, usage);
     const chosen = scaler.resize({ values, resized, utilization, maxUtilization, bounds });
     const factor = scaler.capacityOf(chosen) / scaler.capacityOf(values);
     const isNeeded = factor > 1 && utilization > maxUtilization * (1 + rounding);
-    const isAllowed =
-      direction === "both" || leaderGrowth !== undefined || (direction === "up" ? isNeeded : factor < 1);
+    const isAllowed = direction === "both" || inherited !== 1 || (direction === "up" ? isNeeded : factor < 1);
     if (factor === 1 || !isAllowed) continue;
-    growth.set(scaler.resource, factor);
+    hasChanged = true;
     for (const [key, value] of chosen) resized.set(key, value);
   }
-  return growth.size === 0 ? null : resized;
+  return hasChanged ? resized : null;
 }
 
 /** Returns null if there are no sizes to try, or they make the design invalid. */

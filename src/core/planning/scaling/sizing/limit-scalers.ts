@@ -50,14 +50,19 @@ export function edgeScalers(
       pooling ? updateNode(design, node, { poolSize: value }) : updateEdge(design, edge.id, { connectionPool: value }),
     );
     const limit = pooling && connections.find((usage) => usage.node === target.node.id)?.limit;
+    // Each instance of the caller has its own pool, and a pooler has one per shard.
+    const { autoscaling, instances: fixedCount = 1 } = source.serving ?? {};
+    const countKey = sizeKey(autoscaling ? "max-instances" : "instances", node);
+    const count = autoscaling?.maxInstances ?? fixedCount;
+    const follows = new Map([[countKey, count]]);
+    if (pooling) follows.set(sizeKey("shards", target.node.id), Number(target.settings["shards"] ?? 1));
     const resize: Scaler["resize"] = (demand) => {
-      const instances = demand.resized.get(sizeKey("instances", node)) ?? source.serving?.instances ?? 1;
+      const instances = demand.resized.get(countKey) ?? count;
       // A pooler's instances divide the database's connections among them.
       const smallest = limit === undefined ? min : Math.max(1, Math.min(min, Math.floor(limit / instances)));
       return new Map([[size.key, neededValue(size, demand, smallest, maxPoolSize)]]);
     };
-    // Each instance of the caller has its own pool.
-    scalers.push({ ...scaler, resize, follows: resourceKey("capacity", node) });
+    scalers.push({ ...scaler, resize, follows });
   }
   return scalers;
 }

@@ -7,6 +7,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { once } from "#src/core/util/once.ts";
 import { explainFixedInstances, maxPlannedInstances } from "../../instances/scalable-nodes.ts";
+import { hasSinglePrimary } from "../moves/database-moves.ts";
 import { isVendorLimit } from "../moves/explain-limit.ts";
 import { updateNode } from "../moves/graph-edits.ts";
 import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "../moves/machine-size.ts";
@@ -147,6 +148,7 @@ function countRange(
   const min = serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
   const isFixed =
     (type === "instances" && explainFixedInstances(node) !== null) ||
+    hasSinglePrimary(node) ||
     // Every member of a quorum applies every write.
     "members" in settings ||
     findSharedCoreUsage(compiled.resolved).has(node.index) ||

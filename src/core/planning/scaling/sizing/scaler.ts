@@ -40,8 +40,8 @@ export interface Scaler {
   /** The `resourceKey` of the resource. */
   readonly resource: string;
   readonly sizes: readonly Size[];
-  /** Key of a resource whose sizes also change this one's capacity, and which is therefore sized first. */
-  readonly follows?: string;
+  /** Keys of other sizes that multiply this resource's capacity, with their initial values. They're chosen first. */
+  readonly follows?: SizeValues;
   /** Relative capacity, assuming that the resource scales linearly. */
   capacityOf(values: SizeValues): number;
   /** Returns the cheapest sizes that meet the demand, or the largest if none does. */
