@@ -7,12 +7,12 @@ import type {
   Clock,
   DesignStorage,
   LayoutEngine,
-  SimulationEngine,
   UnsavedEdits,
   WriterLock,
 } from "./ports.ts";
 import { followerSaveState } from "./read-only-saver.ts";
 import type { SaveState } from "./session.ts";
+import type { SimulationEngine } from "./simulation-ports.ts";
 
 export type SessionOptions = BaseSessionOptions & (PersistedSessionOptions | FollowerSessionOptions);
 

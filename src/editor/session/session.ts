@@ -19,8 +19,9 @@ import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { MetricsByNode } from "./node-metrics-merger.ts";
 import type { PanePage } from "./pane-pages.ts";
-import type { BackgroundAnalysisQuery, BackgroundProgress, InjectedFailure, SimulationSpeed } from "./ports.ts";
+import type { BackgroundAnalysisQuery, BackgroundProgress } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
+import type { InjectedFailure, SimulationSpeed } from "./simulation-ports.ts";
 
 export interface BackgroundAnalysisState<Value> {
   /** The progress of the current run, or null if nothing is running. */

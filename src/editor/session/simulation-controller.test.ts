@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
-import type { SimulationProgress, SimulationResponse } from "./ports.ts";
 import { matchesWhatIf, type SimulationConfig } from "./simulation-controller.ts";
+import type { SimulationProgress, SimulationResponse } from "./simulation-ports.ts";
 
 const config: SimulationConfig = {
   options: { load: 1, seed: 1, seconds: 60, warmUpSeconds: "found", replications: 8, scenario: null },

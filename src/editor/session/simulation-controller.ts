@@ -8,6 +8,7 @@ import type {
   SimulationReport,
 } from "#src/core/results/simulation-report.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import type { SessionState } from "./session.ts";
 import type {
   InjectedFailure,
   RunningSimulation,
@@ -17,8 +18,7 @@ import type {
   SimulationRequest,
   SimulationResponse,
   SimulationSpeed,
-} from "./ports.ts";
-import type { SessionState } from "./session.ts";
+} from "./simulation-ports.ts";
 
 export interface SimulationConfig {
   readonly options: SimulationOptions;

@@ -5,9 +5,9 @@ import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover
 import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import { hasLiveSimulation } from "../session/has-live-simulation.ts";
-import type { InjectedFailure } from "../session/ports.ts";
 import type { Session } from "../session/session.ts";
 import type { SimulationConfig, SimulationRun } from "../session/simulation-controller.ts";
+import type { InjectedFailure } from "../session/simulation-ports.ts";
 import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.ts";
 import { simulationBlockerSlice, simulationSetupSlice } from "../ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";

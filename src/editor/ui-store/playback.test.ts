@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import type { SimulationProgress } from "#src/editor/session/ports.ts";
+import type { SimulationProgress } from "#src/editor/session/simulation-ports.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { nodePoint, seriesPoint } from "#tests/support/series-points.ts";
 import { availableUntilMs, playbackCommands } from "./playback.ts";

@@ -3,9 +3,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { type LiveState, liveStateAt, secondsPerPoint } from "#src/core/metrics/simulation/live-state.ts";
 import { hasLiveSimulation } from "#src/editor/session/has-live-simulation.ts";
-import type { SimulationSpeed } from "#src/editor/session/ports.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import type { SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
 

@@ -7,7 +7,7 @@ import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-
 import { type DesignRun, planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { SeriesPoint, SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
-import type { InjectedFailure, SimulationSpeed } from "#src/editor/session/ports.ts";
+import type { InjectedFailure, SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
 import { EventRate } from "./event-rate.ts";
 import type { SimulationMessage, SimulationWorkerMessage } from "./simulation-protocol.ts";
 import type { SimulationTask } from "./simulation-task.ts";

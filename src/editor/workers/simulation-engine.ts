@@ -2,13 +2,13 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { RunPhases } from "#src/core/engine/simulation/results/run-phases.ts";
 import { buildRunResult, computeRunProgress } from "#src/core/engine/simulation/results/run-result.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import type { Clock } from "#src/editor/session/ports.ts";
 import type {
-  Clock,
   RunningSimulation,
   SimulationEngine,
   SimulationRequest,
   SimulationResponse,
-} from "#src/editor/session/ports.ts";
+} from "#src/editor/session/simulation-ports.ts";
 import type { WorkerLike } from "./client/worker-client.ts";
 import { EventRate } from "./event-rate.ts";
 import {

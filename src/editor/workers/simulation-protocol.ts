@@ -9,7 +9,7 @@ import type {
   SimulationOptions,
   SimulationResponse,
   SimulationSpeed,
-} from "#src/editor/session/ports.ts";
+} from "#src/editor/session/simulation-ports.ts";
 import { shallowDesignSchema, whatIfEffectsSchema } from "./analysis-protocol.ts";
 
 /** A message from the main thread to a simulation worker. */

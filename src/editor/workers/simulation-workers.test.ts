@@ -9,7 +9,7 @@ import type {
   SimulationProgress,
   SimulationRequest,
   SimulationResponse,
-} from "#src/editor/session/ports.ts";
+} from "#src/editor/session/simulation-ports.ts";
 import { createSimulationEngine, type SimulationWorker } from "./simulation-engine.ts";
 import { createSimulationLoop } from "./simulation-loop.ts";
 import { parseSimulationMessage, parseSimulationWorkerMessage, type SimulationMessage } from "./simulation-protocol.ts";

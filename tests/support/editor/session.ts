@@ -11,13 +11,15 @@ import type {
   BackgroundAnalysisResponse,
   DesignStorage,
   LayoutEngine,
+  StorageError,
+  UnsavedEdits,
+} from "#src/editor/session/ports.ts";
+import type {
   RunningSimulation,
   SimulationEngine,
   SimulationRequest,
   SimulationResponse,
-  StorageError,
-  UnsavedEdits,
-} from "#src/editor/session/ports.ts";
+} from "#src/editor/session/simulation-ports.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 
 export const node = (id: string): DesignNode => ({ id, kind: "service", position: { x: 0, y: 0 } });
