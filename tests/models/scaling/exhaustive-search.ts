@@ -105,7 +105,7 @@ export function searchExhaustively(today: Design, load: number, maxCost: number)
   // Every architecture tries every machine size. Redundancy only adds cost, because no design has an availability SLO.
   for (const move of moves.filter(({ type }) => type !== "larger-machine" && type !== "redundancy"))
     architectures = architectures.flatMap((design) => [design, applyMove(design, catalog, move) ?? []].flat());
-  let best: Candidate | null = null;
+  let best = null as Candidate | null;
   for (const architecture of architectures)
     for (const sized of sizeByUtilizationLaw(architecture, load, scalingUp))
       best = repair(today, sized, load, best?.monthlyCost ?? maxCost) ?? best;

@@ -7,7 +7,7 @@ import { randomSystem } from "./random-systems.ts";
 
 const tolerance = 1.1;
 
-test.each(bySize({ small: [1, 2], full: range(50) }))(
+test.each(bySize({ small: [0, 4, 6], full: range(50) }))(
   "the plan for system %i costs at most 10% more than the cheapest subset of the moves",
   (seed) => {
     const { design, load } = randomSystem(seed);

@@ -91,7 +91,7 @@ const sketches = [
   "users 400/s -> api -> cassandra\napi -> dynamodb",
 ];
 
-test.each(sampleOf(templates, 8))("each move in $id is valid and relieves only its component", async (template) => {
+test.each(sampleOf(templates, 24))("each move in $id is valid and relieves only its component", async (template) => {
   const design = unwrap(readDesignFile(await template.load(), kindDirectory));
   for (const move of movesOf(design)) checkMove(design, move);
 });

@@ -41,7 +41,7 @@ export function randomSystem(seed: number): { readonly design: Design; readonly 
   if (shape === "two-databases") add(app, "audit", "document-store", database(), { condition: "write" });
 
   const [rate, writeFraction] = [pick(100, 200, 400), pick(0.02, 0.1, 0.3, 0.6)];
-  const slo = () => pick({}, ...[200, 400].map((ms) => ({ latencyTargets: [{ percentile: 99, ms }] })));
+  const slo = () => pick<object>({}, ...[200, 400].map((ms) => ({ latencyTargets: [{ percentile: 99, ms }] })));
   const consistency = pick("eventual", "eventual", "read-your-writes", "strong");
   const journeys = [
     { id: "read", source: "users", ratePerSecond: rate * (1 - writeFraction), consistency, ...slo() },
