@@ -1,12 +1,18 @@
+import { shallow } from "zustand/vanilla/shallow";
 import { catalog } from "#library/catalog.ts";
 import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
 import { withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
+import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
+import { defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showLogos } from "#src/editor/shared/use-logo.ts";
+import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
+import { scalingOmission } from "#src/io/report/sections/scaling.ts";
 
 export const shownLogos = (): Logos | undefined => (showLogos.isOn() ? allLogos : undefined);
 
@@ -31,6 +37,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     report: withOfferedFixes(report, backing?.suggestedFixes ?? {}),
     actions: backing?.actions ?? undefined,
     curve: state.curve ?? undefined,
+    scalingPlan: currentScalingPlan(state),
     certainty,
     keyAssumptions: backing?.deciding ?? [],
     verdictChanges: backing?.verdictChanges ?? {},
@@ -39,6 +46,18 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     logos: shownLogos(),
     writtenOn: new Date().toISOString().slice(0, 10),
   };
+}
+
+const scalingQuery = { type: "scaling", load: defaultScalingLoad, headroom: defaultHeadroom } as const;
+
+const needsScalingPlan = ({ design, whatIfEffects }: SessionState): boolean =>
+  scalingOmission({ design, catalog, whatIfEffects }) === null;
+
+/** Ignores a plan that the user computed with other settings, so that every report on a design is the same. */
+function currentScalingPlan(state: SessionState): ScalingPlan | undefined {
+  const { result } = state.scaling;
+  const isCurrent = result?.revision === state.modelRevision && shallow(result.question, scalingQuery);
+  return isCurrent && needsScalingPlan(state) ? result.value : undefined;
 }
 
 /** Starts the only slow analysis that page one needs, unless its result is current. */
@@ -59,6 +78,8 @@ export function startReportAnalyses(session: Session, isFull: boolean): () => vo
   const { load, whatIfEffects, design } = state;
   const context = reportContextOf(state);
   startTopActions(session);
+  const mayPlan = needsScalingPlan(state) && uiStore(session).get(scalingBlockerSlice) === null;
+  if (mayPlan && currentScalingPlan(state) === undefined) session.startBackgroundAnalysis(scalingQuery);
   if (isFull && (context?.whatIf == null || state.whatIf.result?.isComplete !== true))
     session.startBackgroundAnalysis({ type: "what-if", load, supposed: whatIfEffects });
   if (isFull && context?.certainty == null && hasRanges(design))
@@ -71,6 +92,7 @@ export function listPendingAnalyses(state: SessionState, isFull: boolean): reado
   const isPending = {
     "top actions": state.backing.progress !== null,
     "latency chart": state.curve === null && state.report !== null && state.analysisFailure === null,
+    "scaling plan": state.scaling.progress !== null && needsScalingPlan(state),
     "failure analysis": isFull && state.whatIf.progress !== null,
     "uncertainty intervals": isFull && state.certainty.progress !== null,
   };
