@@ -11,7 +11,7 @@ import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { openText } from "../text-syntax/open-text.ts";
-import { checkFileSize, maxFileBytes as maxBytes } from "./check-file-size.ts";
+import { checkFileSize } from "./check-file-size.ts";
 import { detectFormat } from "./detect-format.ts";
 import { explainUnsupported } from "./explain-unsupported.ts";
 import type { SourceFile } from "./graph-reader.ts";
@@ -39,8 +39,6 @@ export interface IdentifiedFile extends Omit<InputFile, "bytes"> {
   /** Opens a file that has no `format`, or explains why it can't be opened. */
   readonly open: () => DesignReadResult;
 }
-
-export const maxFileBytes = maxBytes;
 
 /** Decodes a file and detects its format from the content. Only text syntax needs a file name, as any text matches it. */
 export function identifyFile({ bytes, ...file }: InputFile, kinds: KindDirectory = kindDirectory): IdentifiedFile {
