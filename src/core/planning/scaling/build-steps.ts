@@ -11,7 +11,7 @@ import { pinGuesses } from "./moves/pin-guesses.ts";
 import { placeAddedNodes } from "./moves/place-added-nodes.ts";
 import type { Bottleneck, RunnerUp, ScalingStep, SizeRange } from "./scaling-plan.ts";
 import { findRunnerUp } from "./search/find-runner-up.ts";
-import type { Transition } from "./search/order-moves.ts";
+import { sizeForMaxLoad, type Transition } from "./search/order-moves.ts";
 import { isFeasible, type Planner } from "./search/planner.ts";
 import { mayRelieve } from "./search/promising-moves.ts";
 import { type Architecture, moveKey } from "./sizing/architecture.ts";
@@ -38,7 +38,7 @@ export function* buildStep(
   const { architecture, values, trial } = end;
   const start = yield* sizeArchitecture(architecture, fromLoad, planner.constraints, values);
   const added = architecture.moves.filter((move) => !before.moves.includes(move));
-  const bottleneck = transition && (yield* bottleneckOfTransition(planner, before, transition, added));
+  const bottleneck = transition && (yield* bottleneckOfTransition(planner, before, transition, end));
   const step: ScalingStep = {
     fromLoad,
     toLoad: trial.load,
@@ -113,13 +113,16 @@ export function bottleneckAt({ constraints }: Planner, load: number, failure: Si
 function* bottleneckOfTransition(
   planner: Planner,
   before: Architecture,
-  { failure, chosen, load }: Transition,
-  added: readonly Move[],
+  { failure, load }: Transition,
+  end: Sizing,
 ): Search<Bottleneck | null> {
   if (failure !== null) return bottleneckAt(planner, load, failure);
-  const unchanged = yield* planner.size(before, chosen.trial.load);
-  const monthlySavings = monthlyCostOf(unchanged) - monthlyCostOf(chosen);
-  return added[0] === undefined ? null : { type: "cost", node: added[0].node, monthlySavings };
+  const move = end.architecture.moves.find((each) => !before.moves.includes(each));
+  // Compare at the highest load that both architectures serve.
+  const unchanged = yield* sizeForMaxLoad(planner, before, load, end.trial.load);
+  const changed = yield* planner.size(end.architecture, unchanged.trial.load);
+  const monthlySavings = monthlyCostOf(unchanged) - monthlyCostOf(changed);
+  return move ? { type: "cost", node: move.node, load: changed.trial.load, monthlySavings } : null;
 }
 
 function* runnerUpOf(
@@ -160,10 +163,20 @@ function sizeRanges(today: Architecture, previous: Sizing | undefined, start: Si
     const isNew =
       type === "instances" ? !earlierDesign.nodes.has(node) : type === "shards" || (type === "replicas" && to > 0);
     const before = earlier === undefined ? (isNew ? 0 : size.min) : valueOfSize(earlier, previous?.values ?? new Map());
-    return from === to && to === before ? [] : [{ node, type, from, to }];
+    return from === to && to === before ? [] : [inUserTerms({ node, type, from, to }, end.architecture)];
   });
   // A component with several pools or links shows only its first.
   return ranges.filter(
     (range) => ranges.find(({ node, type }) => node === range.node && type === range.type) === range,
   );
+}
+
+/** The instances of a managed service are only the model's unit of capacity. */
+function inUserTerms(range: SizeRange, { compiled }: Architecture): SizeRange {
+  const { kind, rawSettings, serving } = compiled.resolved.nodeById.get(range.node) ?? {};
+  if (range.type !== "instances" || !serving || kind === undefined) return range;
+  const isFunction = kind.id === "serverless-function";
+  if (!isFunction && kind.reliability(rawSettings).basis !== "service-level") return range;
+  const unit = isFunction ? serving.concurrency : serving.capacityPerSecond;
+  return { ...range, type: isFunction ? "concurrency" : "capacity", from: range.from * unit, to: range.to * unit };
 }

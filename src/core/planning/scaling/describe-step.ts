@@ -92,10 +92,10 @@ export function formatStepTitle({ change, sizes, bottleneck, design }: ScalingSt
         : "Review the SLOs";
     case "instances":
       return sizes.length === 0 ? "Keep today's design" : "Scale today's architecture";
-    case "architecture":
-      return joinWithAnd(
-        moveTitles(design, change).map((title, index) => (index === 0 ? title : lowercaseFirst(title))),
-      );
+    case "architecture": {
+      const titles = moveTitles(design, change).map((title, index) => (index === 0 ? title : lowercaseFirst(title)));
+      return titles.some((title) => title.includes(" and ")) ? titles.join("; ") : joinWithAnd(titles);
+    }
   }
 }
 
@@ -208,7 +208,7 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     case "retry-storm":
       return `Retries can keep ${nodeName(design, bottleneck.node)} overloaded after a burst (a retry storm).`;
     case "cost":
-      return `${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month by the end of this step.`;
+      return `${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month at ${formatMultiple(bottleneck.load)}.`;
   }
 }
 
@@ -224,6 +224,8 @@ const formatCounts = (from: number, to: number, noun: string): string =>
 const sizeFormatters: Readonly<Record<SizeType, (from: number, to: number) => string>> = {
   instances: (from, to) => formatCounts(from, to, "instance"),
   "max-instances": (from, to) => `autoscaling limit of ${formatCounts(from, to, "instance")}`,
+  concurrency: (from, to) => `concurrency limit of ${formatRange(formatExactly(from), formatExactly(to))}`,
+  capacity: (from, to) => `capacity of ${formatRange(formatRateOf(from), formatRateOf(to))}`,
   vcpus: (from, to) => formatCounts(from, to, "vCPU"),
   replicas: (from, to) => formatCounts(from, to, "read replica"),
   shards: (from, to) => formatCounts(from, to, "shard"),

@@ -27,6 +27,7 @@ import { chooseMoves } from "./search/choose-moves.ts";
 import { findGoal, findStart } from "./search/find-endpoints.ts";
 import { findNextTransition, sizeForMaxLoad, type Transition } from "./search/order-moves.ts";
 import { isFeasible, Planner } from "./search/planner.ts";
+import { nodesScalingUp } from "./sizing/architecture.ts";
 import type { Search } from "./sizing/fit-capacity.ts";
 import { type SizeValues, valueOfSize } from "./sizing/scaler.ts";
 import type { Sizing } from "./sizing/size-architecture.ts";
@@ -91,11 +92,7 @@ function* searchSteps(
   show(yield* buildStep(planner, undefined, fixOf(start.sizing), firstEnd));
 
   const goal = yield* findGoal(planner, start.sizing, load);
-  const boundShards = (min: SizeValues): void => {
-    if (goal.sizing.architecture.sizes.some(({ type }) => type === "shards"))
-      planner.constraints = { ...planner.constraints, shards: { min, max: shardCountsOf(goal.sizing) } };
-  };
-  boundShards(new Map());
+  boundShards(planner, { architecture: planner.today, values: new Map() }, goal.sizing);
   const towardGoal = { candidates: goal.sizing.architecture.moves, isMinimal: true };
   const fixed = yield* chooseMoves(planner, today, towardGoal);
   let transition = fixOf(isFeasible(fixed) ? fixed : start.sizing);
@@ -112,12 +109,19 @@ function* searchSteps(
     built.push(yield* buildStep(planner, built.at(-1), transition, end));
     show();
     if (next === null) return goal.beyond && stopAt(planner, end.trial.load, goal.beyond);
-    boundShards(end.values);
+    boundShards(planner, end, goal.sizing);
     transition = next;
   }
 }
 
-function shardCountsOf({ architecture, values }: Sizing): SizeValues {
+/** Keeps the shard counts of later steps between the current ones and the goal's. */
+function boundShards(planner: Planner, current: Pick<Sizing, "architecture" | "values">, goal: Sizing): void {
+  const [min, max] = [shardCountsOf(current), shardCountsOf(goal)];
+  const scalingUp = nodesScalingUp(goal.architecture.moves);
+  if (max.size > 0) planner.constraints = { ...planner.constraints, shards: { min, max, scalingUp } };
+}
+
+function shardCountsOf({ architecture, values }: Pick<Sizing, "architecture" | "values">): SizeValues {
   const shards = architecture.sizes.filter(({ type }) => type === "shards");
   return new Map(shards.map((size) => [size.key, valueOfSize(size, values)]));
 }

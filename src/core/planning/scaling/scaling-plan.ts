@@ -75,15 +75,18 @@ export type Bottleneck =
   | { readonly type: "availability"; readonly journey: string; readonly target: number; readonly actual: number }
   /** Retries can keep `node` overloaded after a random burst. That happens after `meanSeconds` on average. */
   | { readonly type: "retry-storm"; readonly node: string; readonly meanSeconds: number }
-  /** Nothing is overloaded, but the change saves `monthlySavings` US dollars per month by the end of the step. */
-  | { readonly type: "cost"; readonly node: string; readonly monthlySavings: number };
+  /** Nothing is overloaded, but the change saves `monthlySavings` US dollars per month at `load`. */
+  | { readonly type: "cost"; readonly node: string; readonly load: number; readonly monthlySavings: number };
 
 /** `connections` is a database's connection limit. `pool` and `bandwidth` belong to one of the node's outgoing edges. */
 export type Resource = "capacity" | "rate-limit" | "connections" | "pool" | "bandwidth";
 
+/** A managed service has no machines to count, so it has a `concurrency` limit or a `capacity` in requests per second. */
 export type SizeType =
   | "instances"
   | "max-instances"
+  | "concurrency"
+  | "capacity"
   | "vcpus"
   | "replicas"
   | "shards"

@@ -1,12 +1,15 @@
 import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import { replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { finishDesign, slowestP99Ms } from "./build-steps.ts";
-import type { ScalingPlan, ScalingStep, SizedStep } from "./scaling-plan.ts";
+import { currentMachineSize } from "./moves/machine-size.ts";
+import type { ScalingPlan, SizedStep } from "./scaling-plan.ts";
 import { Planner } from "./search/planner.ts";
 import { type SizeValues, sizeKey } from "./sizing/scaler.ts";
 import { sizeArchitecture } from "./sizing/size-architecture.ts";
 import { isSloMiss, sloKey } from "./sizing/slo-misses.ts";
+import { modelOf } from "./sizing/trial.ts";
 
 /** Sizes the step that covers a load for that load. Past the end of the plan, it returns the last step's design. */
 export function* sizeStep(
@@ -23,8 +26,8 @@ export function* sizeStep(
   const waived = soFar.flatMap(({ change, bottleneck }) =>
     change.type === "review-slo" && bottleneck !== null && isSloMiss(bottleneck) ? [sloKey(bottleneck)] : [],
   );
-  const ceiling = finalSizesOf(soFar);
-  const shards = { min: finalSizesOf(soFar.slice(0, -1)), max: ceiling };
+  const ceiling = machineSizesOf(step.design, catalog);
+  const shards = { min: machineSizesOf(soFar.at(-2)?.design, catalog), max: ceiling };
   const constraints = { catalog, maxUtilization: 1 - headroom, relaxed: new Map(), waived: new Set(waived), shards };
   const architecture = new Planner(design, constraints).architectureOf(soFar.flatMap(({ change }) => change.moves));
   if (architecture === null) return atEnd;
@@ -43,6 +46,19 @@ export function* sizeStep(
   }
 }
 
-function finalSizesOf(steps: readonly ScalingStep[]): SizeValues {
-  return new Map(steps.flatMap(({ sizes }) => sizes.map(({ type, node, to }) => [sizeKey(type, node), to])));
+/** Reads the machine counts and sizes from a step's design. */
+function machineSizesOf(design: Design | undefined, catalog: Catalog): SizeValues {
+  const nodes = design && modelOf(design, catalog)?.compiled.resolved.nodes;
+  return new Map(
+    nodes?.flatMap((resolved): [string, number][] => {
+      const { node, settings, serving } = resolved;
+      return [
+        [sizeKey("instances", node.id), serving?.instances ?? 1],
+        [sizeKey("max-instances", node.id), serving?.autoscaling?.maxInstances ?? 1],
+        [sizeKey("shards", node.id), Number(settings["shards"] ?? 1)],
+        [sizeKey("replicas", node.id), replicasPerShardOf(settings)],
+        [sizeKey("vcpus", node.id), currentMachineSize(resolved) || 1],
+      ];
+    }),
+  );
 }

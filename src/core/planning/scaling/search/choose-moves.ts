@@ -24,6 +24,7 @@ export function* chooseMoves(planner: Planner, start: Sizing, choice: Choice): S
     const before = best;
     best = yield* addMoves(planner, best, choice);
     best = yield* dropOrSwapMoves(planner, best, choice);
+    if (best === before && !isFeasible(best)) best = yield* addAllMoves(planner, best, choice);
     if (best === before) break;
   }
   return best;
@@ -46,6 +47,16 @@ function* addMoves(planner: Planner, start: Sizing, { candidates, isMinimal = fa
   return best;
 }
 
+/** Some moves help only together, such as a pooler and the shards that its connections need. */
+function* addAllMoves(planner: Planner, start: Sizing, { candidates }: Choice): Search<Sizing> {
+  const moves = [...start.architecture.moves];
+  for (const move of candidates) {
+    const isNew = !moves.includes(move) && start.overloads.size > 0 && isPromising(move, start);
+    if (isNew && planner.architectureOf([...moves, move]) !== null) moves.push(move);
+  }
+  return better(start, yield* planner.sizeVariant(start, moves));
+}
+
 function* dropOrSwapMoves(planner: Planner, start: Sizing, { candidates, kept = [] }: Choice): Search<Sizing> {
   let best = start;
   for (const move of [...start.architecture.moves].reverse()) {
@@ -54,8 +65,7 @@ function* dropOrSwapMoves(planner: Planner, start: Sizing, { candidates, kept = 
     const others = current.architecture.moves.filter((other) => other !== move);
     const without = yield* planner.sizeVariant(current, others);
     best = better(current, without);
-    // These two moves cost nearly nothing, so no swap is cheaper.
-    if (without === null || best !== current || move.type === "larger-machine" || move.type === "pooler") continue;
+    if (without === null || best !== current) continue;
     if (!isFeasible(without) && isFeasible(current)) {
       // It can take several moves to replace one.
       const repair = { candidates: candidates.filter((other) => other !== move), isMinimal: true };

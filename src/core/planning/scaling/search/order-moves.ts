@@ -22,6 +22,9 @@ const minStepGrowth = 1.5;
 /** A move comes before it's needed if it saves 10% and this multiple of its effort, and at least $200 per month. */
 const earlyMove = { fraction: 0.1, effortMultiple: 12, dollars: 200 };
 
+/** A change that only saves money leaves at least this much growth on each side. */
+const minSavingsGrowth = 1.2;
+
 /** The plan ends on an architecture that scores within this fraction of the best one. */
 const finalTolerance = 0.02;
 
@@ -89,7 +92,7 @@ function* findFinalSavings(planner: Planner, end: Sizing, from: number, goal: Si
 }
 
 /**
- * Finds the load from which a changed architecture stays worth its effort, by walking down from the end of the step.
+ * Finds the load from which a changed architecture is worth its effort, by bisection.
  * Returns null if it isn't worth it at the end.
  */
 function* findFirstSavings(
@@ -101,20 +104,23 @@ function* findFirstSavings(
 ): Search<Transition | null> {
   const chosen = yield* planner.size(changed, end.trial.load);
   if (!isFeasible(chosen) || !isWorthIt(end, chosen)) return null;
-  const loads = roundLoadsBetween(from, end.trial.load);
-  // If the step is too short to split, the change joins the previous one.
-  let first = loads.at(-1) ?? from;
-  for (const load of loads.reverse()) {
+  // A change that's worth it for the whole step joins the change that starts the step.
+  const loads = [from, ...roundLoadsBetween(from, end.trial.load)];
+  let [low, high] = [0, loads.length];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    const load = loads[middle] ?? from;
     const [before, after] = [yield* planner.size(end.architecture, load), yield* planner.size(changed, load)];
-    if (!isFeasible(before) || !isFeasible(after) || !isWorthIt(before, after)) break;
-    first = load;
+    if (isFeasible(before) && isFeasible(after) && isWorthIt(before, after)) high = middle;
+    else low = middle + 1;
   }
-  return { load: first, failure: null, chosen };
+  const first = loads[high];
+  return { load: first ?? floorLoad(Math.max(from, end.trial.load / minSavingsGrowth)), failure: null, chosen };
 }
 
-/** Returns the loads of the series 1, 2, 5, 10, and so on that leave a full step on each side. */
+/** Returns round loads that leave room for a step on each side. */
 function roundLoadsBetween(from: number, to: number): number[] {
   const loads: number[] = [];
-  for (let decade = 1; decade < to; decade *= 10) loads.push(decade, 2 * decade, 5 * decade);
-  return loads.filter((load) => load >= from * minStepGrowth && load * minStepGrowth <= to);
+  for (let decade = 1; decade < to; decade *= 10) loads.push(...[1, 1.5, 2, 3, 5, 7].map((digits) => digits * decade));
+  return loads.filter((load) => load >= from * minSavingsGrowth && load * minSavingsGrowth <= to);
 }

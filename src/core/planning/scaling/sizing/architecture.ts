@@ -25,6 +25,10 @@ export function moveKey({ type, node }: Move): string {
   return `${type} ${node}`;
 }
 
+export function nodesScalingUp(moves: readonly Move[]): ReadonlySet<string> {
+  return new Set(moves.filter(({ type }) => type === "larger-machine").map(({ node }) => node));
+}
+
 /** Builds and caches the architectures that sets of moves make of one design. */
 export class Architectures {
   readonly #catalog: Catalog;
@@ -64,7 +68,7 @@ export class Architectures {
 
 function createArchitecture(moves: readonly Move[], design: Design, model: Model): Architecture {
   const { resolved } = model.compiled;
-  const scalingUp = new Set(moves.filter(({ type }) => type === "larger-machine").map(({ node }) => node));
+  const scalingUp = nodesScalingUp(moves);
   const nodes = resolved.nodes.filter(({ node, serving }) => serving !== null && !isDerivedId(node.id));
   const connections = connectionUsage(model.compiled);
   const scalers = [

@@ -70,7 +70,9 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
     const most = ceiling && read(ceiling);
     const shardBounds = type === "shards" ? shards : undefined;
     const minCount = Math.max(min, shardBounds?.min.get(count.key) ?? min, floor?.get(count.key) ?? min);
-    const maxCount = Math.max(minCount, most?.count ?? shardBounds?.max.get(count.key) ?? max);
+    const mustScaleUpFirst = !canScaleUp && shardBounds?.scalingUp?.has(id) === true;
+    const countBound = mustScaleUpFirst ? minCount : (most?.count ?? shardBounds?.max.get(count.key) ?? max);
+    const maxCount = Math.max(minCount, countBound);
     const minReplicas = sharesReads ? (floor?.get(replicas.key) ?? replicas.min) : replicas.min;
     const maxReplicas = sharesReads ? (most?.replicas ?? maxReplicasPerShard) : replicas.min;
     const sizes = vcpuOptions.filter((size) => size <= (most?.vcpus ?? size));
