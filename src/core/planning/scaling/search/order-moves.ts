@@ -22,6 +22,8 @@ const minStepGrowth = 1.5;
 /** A move comes before it's needed if it saves 10% and this multiple of its effort, and at least $200 per month. */
 const earlyMove = { fraction: 0.1, effortMultiple: 12, dollars: 200 };
 
+const urgentCostFraction = 0.75;
+
 /** A change that only saves money leaves at least this much growth on each side. */
 const minSavingsGrowth = 1.2;
 
@@ -54,7 +56,9 @@ export function* findNextTransition(
   const endLoad = end.trial.load;
   const remaining = goal.architecture.moves.filter((move) => !architecture.moves.includes(move));
   const early = yield* findEarlyMove(planner, end, from, remaining);
-  if (early !== null && (endLoad === limit || early.load * minStepGrowth <= endLoad)) return early;
+  // If the architecture is about to fail anyway, that's the better reason for a step, unless waiting is expensive.
+  const isUrgent = early !== null && monthlyCostOf(early.chosen) < urgentCostFraction * monthlyCostOf(end);
+  if (early !== null && (isUrgent || endLoad === limit || early.load * minStepGrowth <= endLoad)) return early;
   if (endLoad === limit) return remaining.length === 0 ? null : yield* findFinalSavings(planner, end, from, goal);
 
   const failure = yield* planner.size(architecture, Math.min(limit, nextLoad(endLoad)));
