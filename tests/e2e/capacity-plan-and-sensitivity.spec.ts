@@ -13,7 +13,7 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await openSection(page, "Utilization by component");
   await page.getByRole("button", { name: "Plan capacity" }).click();
   const plan = paneSection(page, "Scaling plan");
-  await expect(plan.getByRole("heading", { name: "Scaling plan" }).getByRole("button")).toBeFocused();
+  await expect(plan.getByRole("heading", { name: "Scaling plan" })).toBeFocused();
   const load = plan.getByRole("textbox", { name: "Target load" });
   await expect(load).toHaveValue("2");
   await load.fill("3");

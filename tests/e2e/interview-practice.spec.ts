@@ -95,11 +95,11 @@ test("a candidate goes through the steps with metrics hidden, then gets an evalu
   await page.getByLabel("Bottleneck at 10× the load").selectOption("PostgreSQL");
   await pressButton(page, "Lock answer");
   await expect(region(page, "Checks")).toContainText("Met: You named the bottleneck");
-  await expect(region(page, "Scaling plan for 10×")).toContainText(
+  await expect(region(page, "Your answer and the plan")).toContainText(
     "You named PostgreSQL, which the plan also changes first",
     { timeout: 30_000 },
   );
-  await expect(region(page, "Scaling plan for 10×")).toContainText("You mention sharding");
+  await expect(region(page, "Your answer and the plan")).toContainText("You mention sharding");
   await finishInterview(page);
   await expect(region(page, "Next steps").getByRole("listitem")).toHaveCount(3);
   await pressButton(page, /^Not met: Meets the requirements/);

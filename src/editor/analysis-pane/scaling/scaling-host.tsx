@@ -26,19 +26,25 @@ export function ScalingHost({ openFollower }: ScalingHostProps) {
   return preview === null ? null : <PreviewBar session={session} preview={preview} />;
 }
 
+/** Call this if the focused control disappears with the preview. */
+function focusSlider(): void {
+  document.querySelector<HTMLElement>('[role="slider"][aria-label="Load"]')?.focus();
+}
+
 function PreviewBar({ session, preview }: { readonly session: Session; readonly preview: ScalingPreview }) {
   const isReadOnly = useIsReadOnly();
   const { monthlyCost } = preview.sized;
   useEffect(() => {
     function exitOnEscape(event: KeyboardEvent): void {
       if (isComposing(event) || event.key !== "Escape" || event.defaultPrevented) return;
-      if (document.querySelector("dialog[open]") === null) previewLoad(session, null);
+      if (document.querySelector("dialog[open]") !== null) return;
+      const focused = document.activeElement;
+      previewLoad(session, null);
+      requestAnimationFrame(() => focused?.isConnected === false && focusSlider());
     }
     document.addEventListener("keydown", exitOnEscape);
     return () => document.removeEventListener("keydown", exitOnEscape);
   }, [session]);
-  // The bar is about to disappear, so its focus goes to the slider.
-  const focusSlider = () => document.querySelector<HTMLElement>('[role="slider"][aria-label="Load"]')?.focus();
   return (
     <div className={styles["frame"]}>
       <section className={styles["bar"]} aria-label="Scaling plan preview" data-over-drawing>

@@ -35,8 +35,8 @@ const plan: ScalingPlan = {
 test("an answer's techniques are matched with the plan's steps and the changes that it rules out", () => {
   expect(compareAnswer(plan, { text: "Add Redis and a CDN, then partition by user", bottleneck: "db" })).toEqual([
     { agrees: true, text: "You named db, which the plan also changes first, at 2×." },
-    { agrees: true, text: "You mention sharding, which the plan uses in step 3." },
     { agrees: false, text: "You don't mention a larger machine, which the plan uses in step 2." },
+    { agrees: true, text: "You mention sharding, which the plan uses in step 3." },
     { agrees: false, text: "You mention a cache. A cache would return stale data." },
     { agrees: false, text: "You mention a CDN. The plan reaches 10× without that change." },
   ]);

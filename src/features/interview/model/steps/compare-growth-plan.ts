@@ -90,12 +90,12 @@ function compareTechniques({ steps, stop, load }: ScalingPlan, text: string): Gr
     const isMentioned = pattern.test(text);
     if (index >= 0) {
       const verb = isMentioned ? "mention" : "don't mention";
-      return [{ agrees: isMentioned, text: `You ${verb} ${name}, which the plan uses in step ${index + 1}.` }];
+      return [{ index, agrees: isMentioned, text: `You ${verb} ${name}, which the plan uses in step ${index + 1}.` }];
     }
     if (!isMentioned) return [];
     const reason = ruledOut.find((move) => move.type === type)?.reason;
     const unused = `The plan reaches ${formatMultiple(stop?.load ?? load)} without that change.`;
-    return [{ agrees: false, text: `You mention ${name}. ${reason ?? unused}` }];
+    return [{ index: steps.length, agrees: false, text: `You mention ${name}. ${reason ?? unused}` }];
   });
-  return remarks.toSorted((one, other) => Number(other.agrees) - Number(one.agrees));
+  return remarks.toSorted((one, other) => one.index - other.index).map(({ index: _index, ...remark }) => remark);
 }

@@ -25,38 +25,42 @@ export function GrowthPlan({ log, engine }: GrowthPlanProps): ReactElement {
   );
   const { steps = [], remarks = [], stop = null } = response?.ok === true ? response.value : {};
   return (
-    <StepSection title="Scaling plan for 10×" note="Computed, not scored">
-      <p role="status">
-        {response === null
-          ? "Computing the plan…"
-          : response.ok
-            ? response.value.summary
-            : `Couldn't compute the plan: ${response.problem}. Reopen this step to try again.`}
-      </p>
-      {steps.length > 0 && (
-        <ol className={styles["planSteps"]} aria-label="Steps">
-          {steps.map(({ title, loadRange, cost, bottleneck, sizes, tradeOffs }) => (
-            <li key={`${loadRange} ${title}`}>
-              <b>{title}</b>
-              <p>{cost === null ? loadRange : `${loadRange}, ${cost}`}</p>
-              <p className={styles["quiet"]}>
-                {bottleneck === null ? sizes.join("; ") : [bottleneck, ...tradeOffs].join(" ")}
-              </p>
-            </li>
-          ))}
-        </ol>
-      )}
-      {stop !== null && <p>{stop}</p>}
+    <>
+      <StepSection title="Scaling plan for 10×" note="Computed">
+        <p role="status">
+          {response === null
+            ? "Computing the plan…"
+            : response.ok
+              ? response.value.summary
+              : `Couldn't compute the plan: ${response.problem}. Reopen this step to try again.`}
+        </p>
+        {steps.length > 0 && (
+          <ol className={styles["planSteps"]} aria-label="Steps">
+            {steps.map(({ title, loadRange, cost, bottleneck, sizes, tradeOffs }) => (
+              <li key={`${loadRange} ${title}`}>
+                <b>{title}</b>
+                <p>{cost === null ? loadRange : `${loadRange}, ${cost}`}</p>
+                <p className={styles["quiet"]}>
+                  {bottleneck === null ? sizes.join("; ") : [bottleneck, ...tradeOffs].join(" ")}
+                </p>
+              </li>
+            ))}
+          </ol>
+        )}
+        {stop !== null && <p>{stop}</p>}
+      </StepSection>
       {remarks.length > 0 && (
-        <ul className={styles["results"]} aria-label="Your answer and the plan">
-          {remarks.map(({ agrees, text }) => (
-            <li key={text} data-met={agrees || undefined}>
-              {agrees ? <Check aria-hidden="true" /> : <Minus aria-hidden="true" />}
-              {text}
-            </li>
-          ))}
-        </ul>
+        <StepSection title="Your answer and the plan" note="Not scored">
+          <ul className={styles["results"]}>
+            {remarks.map(({ agrees, text }) => (
+              <li key={text} data-met={agrees || undefined}>
+                {agrees ? <Check aria-hidden="true" /> : <Minus aria-hidden="true" />}
+                {text}
+              </li>
+            ))}
+          </ul>
+        </StepSection>
       )}
-    </StepSection>
+    </>
   );
 }
