@@ -1,5 +1,4 @@
-import { Suspense } from "react";
-import { useStore } from "zustand";
+import { Suspense, useSyncExternalStore } from "react";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { setAddingGoal, useIsAddingGoal } from "#src/features/interview/ui/goals/goal-form-state.ts";
@@ -14,7 +13,7 @@ const OpenGoals = lazyComponent(
 export function GoalsHost() {
   const designId = useSession((state) => state.designId);
   const isAdding = useIsAddingGoal(designId);
-  const importCount = useStore(goalImportCount);
+  const importCount = useSyncExternalStore(goalImportCount.subscribe, goalImportCount.getState);
   if (isAdding === null && loadGoalsJson(designId) === null) return null;
   return (
     <Suspense>
