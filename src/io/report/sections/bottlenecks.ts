@@ -38,12 +38,12 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     heading(2, "Bottlenecks"),
     ...sizedTable(
       [
-        ["Component", 135],
-        ["Size", 125],
-        ["Utilization", 88, "number"],
-        ["p99 latency", 58, "number"],
-        ["Saturates at total traffic", 100, "number"],
-        [`Instances for ${formatUtilization(utilizationTarget)}`, 78, "number"],
+        ["Component", 125],
+        ["Size", 118],
+        ["Utilization", 98, "number"],
+        ["p99 latency", 62, "number"],
+        ["Saturates at total traffic", 92, "number"],
+        [`Instances for ${formatUtilization(utilizationTarget)}`, 58, "number"],
       ],
       shown.map(({ name, row }) => [
         name,
