@@ -1,7 +1,6 @@
 import { applyPlannedDesign } from "#src/core/design/commands/apply-planned-design.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { previewLoad, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 
@@ -17,6 +16,5 @@ export function applyPreview(session: Session): void {
   const isChanged = session.store.getState().design !== before;
   previewLoad(session, null);
   session.setLoad(sized.load);
-  refitDiagram(session);
   session.notify("info", isChanged ? `Applied the scaling plan up to ${load}.` : `The design already handles ${load}.`);
 }

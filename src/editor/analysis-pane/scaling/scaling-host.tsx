@@ -2,6 +2,7 @@ import { Eye, X } from "lucide-react";
 import { useEffect } from "react";
 import { formatMoney } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { previewLoad, type ScalingPreview, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useEditor, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
@@ -34,23 +35,36 @@ function focusSlider(): void {
 function PreviewBar({ session, preview }: { readonly session: Session; readonly preview: ScalingPreview }) {
   const isReadOnly = useIsReadOnly();
   const { monthlyCost } = preview.sized;
+  const follower = preview.editor.session;
+  const nodeCount = preview.sized.design.nodes.size;
+  // The canvas handles a refit only for the session that it shows, so these wait until it has switched.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an added component can be out of view.
+  useEffect(() => refitDiagram(follower), [follower, nodeCount]);
+  useEffect(() => () => refitDiagram(session), [session]);
   useEffect(() => {
-    function exitOnEscape(event: KeyboardEvent): void {
-      if (isComposing(event) || event.key !== "Escape" || event.defaultPrevented) return;
-      if (document.querySelector("dialog[open]") !== null) return;
+    function onKeyDown(event: KeyboardEvent): void {
+      if (isComposing(event) || event.defaultPrevented || document.querySelector("dialog[open]") !== null) return;
       const focused = document.activeElement;
-      previewLoad(session, null);
-      requestAnimationFrame(() => focused?.isConnected === false && focusSlider());
+      if (event.key === "Escape") {
+        previewLoad(session, null);
+        requestAnimationFrame(() => focused?.isConnected === false && focusSlider());
+      } else if ((event.key === "Delete" || event.key === "Backspace") && focused?.closest(".react-flow")) {
+        // The preview explains that it's read-only. The design would say that nothing is selected.
+        event.preventDefault();
+        follower.removeSelection();
+      }
     }
-    document.addEventListener("keydown", exitOnEscape);
-    return () => document.removeEventListener("keydown", exitOnEscape);
-  }, [session]);
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
+  }, [session, follower]);
   return (
     <div className={styles["frame"]}>
       <section className={styles["bar"]} aria-label="Scaling plan preview" data-over-drawing>
         <Eye size={15} aria-hidden="true" />
         <b>Preview</b>
-        <span className={styles["title"]}>{preview.title}</span>
+        <span className={styles["title"]} title={preview.title}>
+          {preview.title}
+        </span>
         {monthlyCost === null ? null : <span className={styles["cost"]}>{formatMoney(monthlyCost)}/month</span>}
         {isReadOnly ? null : (
           <Button

@@ -4,7 +4,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { formatStepTitle } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice, previewSlice, undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import {
   maxScalingLoad,
@@ -58,15 +57,13 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
     });
     const step = steps[stepIndex];
     const title = `Step ${stepIndex + 1} of ${steps.length}${step === undefined ? "" : `: ${formatStepTitle(step)}`}`;
-    const isStarting = ui.get(scalingPreviewSlice) === null;
-    if (isStarting) {
+    if (ui.get(scalingPreviewSlice) === null) {
       // Shortcuts such as Delete act on the design's selection, which the preview hides.
       session.select([], []);
       session.setTool("select");
       ui.set(simulationBlockerSlice, cannotSimulate);
     }
     ui.set(scalingPreviewSlice, { editor, load, stepIndex, title, sized, base });
-    if (isStarting || shown.nodes.size !== next.nodes.size) refitDiagram(follower.session);
   }
 
   function hide(): void {
