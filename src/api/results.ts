@@ -17,6 +17,7 @@ import { assessOutages } from "#src/core/what-if/what-if.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import type { ReportContext } from "#src/io/report/report-context.ts";
 import { scalingOmission } from "#src/io/report/sections/scaling.ts";
+import { chartedJourneys } from "#src/io/report/sections/slos.ts";
 import { unwrapOrThrow } from "./design-error.ts";
 import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
 import type { Circumstances } from "./types.ts";
@@ -56,12 +57,13 @@ export function reportContextOf(
   const state = solvedStateOf(design, { load, ...(scenario !== undefined && { scenario }) });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
+  const charted = chartedJourneys({ report }).map(({ id }) => id);
   const context: ReportContext = {
     design,
     catalog,
     report: withOfferedFixes(report, full ? offeredFixes(state) : {}),
     actions: topActions(state, report),
-    curve: runToCompletion(loadCurve(analysis)),
+    curve: runToCompletion(loadCurve(analysis, charted)),
     scalingPlan:
       scalingOmission(state) === null
         ? unwrapOrThrow(run("Designs tried for the scaling plan", planScaling(design, catalog)))

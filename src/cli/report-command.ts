@@ -5,6 +5,7 @@ import { buildReport } from "#src/io/report/build-report.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
+import { tuneV8ForShortRun } from "./tune-v8.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { requireExtension } from "./write-output.ts";
 
@@ -17,6 +18,7 @@ interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
 export async function writeReport(file: string, options: ReportOptions): Promise<void> {
   // Validate the file extension before the slow analyses.
   requireExtension(options.out, documentExtensions);
+  tuneV8ForShortRun({ isFullReport: true });
   const context = await withDesign(file, options, (design) =>
     reportContextOf(design, { date: today(), ...options }, withProgress),
   );

@@ -289,15 +289,19 @@ function* mapInSteps<Item, Output>(
   return results;
 }
 
-/** Computes the load curve. Yields after each journey so that the caller can cancel. */
-export function* loadCurve(analysis: PreparedAnalysis): Generator<undefined, readonly LoadCurvePoint[], undefined> {
+/** Computes the load curve of the given journeys. Yields after each journey so that the caller can cancel. */
+export function* loadCurve(
+  analysis: PreparedAnalysis,
+  journeyIds = analysis.compiled.model.journeyIds,
+): Generator<undefined, readonly LoadCurvePoint[], undefined> {
   const points: LoadCurvePoint[] = [];
   const budget = stageBudget(analysis.prepared, SOLUTIONS_PER_CURVE);
+  const indices = new Map(analysis.compiled.model.journeyIds.map((id, index) => [id, index]));
   for (const load of curveLoads(analysis.breaksFirst[0]?.load ?? null)) {
     const journeyResultAt = budget.run(() => solveJourneys(analysis.prepared, load));
     if (journeyResultAt === undefined) break;
-    const journeyPoints = yield* mapInSteps(analysis.compiled.model.journeyIds, (id, index) => {
-      const { distribution, completedPerSecond } = journeyResultAt(index);
+    const journeyPoints = yield* mapInSteps(journeyIds, (id) => {
+      const { distribution, completedPerSecond } = journeyResultAt(indices.get(id) ?? -1);
       const values = distribution === null ? [] : budget.run(() => quantiles(distribution, [0.5, 0.99]));
       return values === undefined ? [] : [{ id, completedPerSecond, p50: values[0] ?? null, p99: values[1] ?? null }];
     });

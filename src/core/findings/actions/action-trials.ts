@@ -17,7 +17,7 @@ export interface Trial {
   /** The analytic report without risks, which cost much more to compute. */
   readonly metrics: AnalysisReport;
   state(): SolvedState;
-  /** The report that a reader would see. */
+  /** The report that a reader would see. It may have no risks if no trial can follow. */
   shown(): AnalysisReport;
 }
 
@@ -60,7 +60,8 @@ export class ActionTrials {
       while (!checks.step());
       return { ...base, design, analysis, report: checks.report() };
     });
-    return { design, metrics, state, shown: once(() => refinedReport(state())) };
+    const shown = once(() => refinedReport(this.isExhausted ? { ...base, analysis, report: metrics } : state()));
+    return { design, metrics, state, shown };
   }
 
   /** Runs the instance planner on up to half of the remaining work. Returns null if it doesn't finish. */

@@ -7,19 +7,13 @@ import { formatDurationMs, formatMultiple, formatRateOf } from "#src/core/util/f
 import { type Blocks, heading, table } from "../document.ts";
 import { drawLatencyChart, type LatencyPanel } from "../latency-chart.ts";
 import type { ReportContext } from "../report-context.ts";
-import { rankJourneys } from "./slos.ts";
+import { chartedJourneys } from "./slos.ts";
 
-const maxPanels = 3;
-
-/** Charts latency against load for the journey that limits max throughput and those closest to their SLOs. */
+/** Charts latency against load. */
 export function loadCurveSection(context: ReportContext): Blocks {
   const { design, report, curve = [] } = context;
   const peakRate = peakRateOf(report);
-  const isLimiting = ({ id }: JourneyReport) => Number(id === report.loadLimit?.journey);
-  const panels = rankJourneys(context)
-    .flatMap(({ journey }) => (journey.offeredPerSecond > 0 ? journey : []))
-    .sort((a, b) => isLimiting(b) - isLimiting(a))
-    .slice(0, maxPanels)
+  const panels = chartedJourneys(context)
     .map((journey) => buildPanel(context, curve, journey))
     .filter(({ p99 }) => p99.some((ms) => ms !== null));
   if (panels.length === 0 || peakRate === 0) return [];

@@ -91,3 +91,14 @@ function statusOf({ journey, slos }: RankedJourney): RichCell {
   if (slos.length === 0) return { text: journey.saturated ? "Overloaded" : "No SLO" };
   return slos.every(isEvaluated) ? { text: "Met", tone: "met" } : { text: "Unknown" };
 }
+
+const maxChartedJourneys = 3;
+
+/** Returns the journey that limits max throughput and those closest to their SLOs. Only these need a load curve. */
+export function chartedJourneys(context: Pick<ReportContext, "report">): readonly JourneyReport[] {
+  const isLimiting = ({ id }: JourneyReport) => Number(id === context.report.loadLimit?.journey);
+  return rankJourneys(context)
+    .flatMap(({ journey }) => (journey.offeredPerSecond > 0 ? journey : []))
+    .sort((a, b) => isLimiting(b) - isLimiting(a))
+    .slice(0, maxChartedJourneys);
+}
