@@ -87,6 +87,26 @@ test("names the slow component if no edit can meet a latency SLO", () => {
   expect(first?.benefit).toMatch(/^It adds 200\sms on average, and p99 latency of Browse must go from .* to 50\sms$/);
 });
 
+test("has an action for each type of missed SLO if a third party causes both", () => {
+  const design = designOf(
+    { api: ["service", { instances: 3 }], vendor: ["third-party-api", { latencyMs: 500 }] },
+    { ratePerSecond: 5, latencyTargets: [{ percentile: 99, ms: 200 }] },
+    { availabilityTarget: 0.999_999_99 },
+  );
+  const titles = topActions(stateOf(design)).map(({ title }) => title);
+  expect(titles.filter((title) => /^Call vendor asynchronously|^Make Browse survive/.test(title))).toHaveLength(2);
+});
+
+test.each([
+  [60, false],
+  [84, true],
+])("at %i req/s, asks first to raise a limit of 100 req/s: %s", (ratePerSecond, isNear) => {
+  const nodes: Nodes = { api: ["service", { instances: 3 }], vendor: ["third-party-api", { rateLimitPerSecond: 100 }] };
+  const [first] = topActions(stateOf(designOf(nodes, { ratePerSecond })));
+  // 84 req/s is 70% of 120 req/s.
+  expect(first?.title === "Raise the rate limit of vendor to 120\u00a0req/s, or call it less").toBe(isNear);
+});
+
 test("doesn't recommend a change that breaks the budget", () => {
   const nodes: Nodes = { api: ["service", { instances: 2 }], db: ["relational-database"] };
   const titlesWith = (requirements: object) =>

@@ -7,7 +7,7 @@ import { formatMoney } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { ActionTrials, maxFullySearchedNodes, type Trial } from "./actions/action-trials.ts";
 import { describeBenefit } from "./actions/describe-benefit.ts";
-import { adviceForSevereRisk, type ManualAction, manualAction } from "./actions/manual-action.ts";
+import { adviceForSevereRisk, type ManualAction, manualActions, rateLimitAction } from "./actions/manual-action.ts";
 import { corrections, improvements, type Proposal } from "./actions/proposals.ts";
 import { isCloserToPassing } from "./actions/shortfall.ts";
 import { assessFix } from "./assess-fix.ts";
@@ -31,8 +31,8 @@ export interface TopAction {
 const maxActions = 3;
 
 /**
- * Returns up to three actions in the order to do them: first those that make a failing design pass, then fixes in the
- * order of the risk list. Each one is checked by solving the changed design.
+ * Returns up to three actions in the order to do them: first those that make a failing design pass, then a rate limit
+ * that's nearly reached, then fixes in the order of the risk list. Each edit is checked by solving the changed design.
  *
  * @param shown the report that the reader sees, which a short simulation may have refined
  */
@@ -43,16 +43,19 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
   let current = { state, shown };
   let isStuck = false;
   const addManual = (action: ManualAction | null): void => {
-    if (action !== null) actions.push({ ...action, monthlyCost: null, edits: [] });
+    if (action === null || actions.length === maxActions || actions.some(({ title }) => title === action.title)) return;
+    actions.push({ ...action, monthlyCost: null, edits: [] });
   };
-  while (actions.length < maxActions && (actions.length === 0 || !trials.isExhausted)) {
+  while (actions.length < maxActions) {
     const isFailing = !current.shown.verdict.passed && !isStuck;
+    if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
+    if (actions.length === maxActions) break;
     const step = isFailing
       ? bestCorrection(current.state, current.shown, trials)
       : firstImprovement(current.state, current.shown, trials, topics);
     if (step === null && isFailing) {
       if (actions.length > 0 && trials.isExhausted) break;
-      addManual(manualAction(current.state.design, current.shown));
+      manualActions(current.state, current.shown).forEach(addManual);
       isStuck = true;
     } else if (step === null) {
       if (current.shown.verdict.overloaded) break;
@@ -68,6 +71,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
         riskKeys: proposal.risks.map(findingKey),
         edits: proposal.edits,
       });
+      if (trials.isExhausted) break;
       topics.add(proposal.topic);
       current = { state: trial.state(), shown: change.after };
     }

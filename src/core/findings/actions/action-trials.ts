@@ -14,7 +14,7 @@ import { analysisInSameState, type SolvedState } from "#src/core/what-if/affecte
 /** A design with a proposed change. */
 export interface Trial {
   readonly design: Design;
-  /** The analytic report without risks, which cost much more to compute. */
+  /** The analytic report without risks, which cost much more to compute. It may have no max throughput. */
   readonly metrics: AnalysisReport;
   state(): SolvedState;
   /** The report that a reader would see. It may have no risks if no trial can follow. */
@@ -54,13 +54,18 @@ export class ActionTrials {
     this.#remaining--;
     const analysis = analysisInSameState(base, design);
     if (analysis === null) return null;
-    const metrics = reportAt(analysis, base.report.load, { pathsOf: [], isTrial: true });
+    const { load } = base.report;
+    const options = { pathsOf: [], isTrial: true };
+    // A design that's still saturated fails at any max throughput, so search for that only if the trial is chosen.
+    const mayBePending = (analysis.breaksFirst[0]?.load ?? Number.POSITIVE_INFINITY) < load;
+    const metrics = reportAt(analysis, load, { ...options, mayBePending });
+    const complete = once(() => (mayBePending ? reportAt(analysis, load, options) : metrics));
     const state = once((): SolvedState => {
-      const checks = startRiskChecks(analysis, base.catalog, metrics);
+      const checks = startRiskChecks(analysis, base.catalog, complete());
       while (!checks.step());
       return { ...base, design, analysis, report: checks.report() };
     });
-    const shown = once(() => refinedReport(this.isExhausted ? { ...base, analysis, report: metrics } : state()));
+    const shown = once(() => refinedReport(this.isExhausted ? { ...base, analysis, report: complete() } : state()));
     return { design, metrics, state, shown };
   }
 

@@ -83,7 +83,8 @@ function riskChange(design: Design, [risk]: readonly Risk[], change: ReportChang
   const isNoticeable = ({ name, isBetter }: MetricChange): boolean =>
     isBetter && (name === "Time to recover" || (impactMetricOf(risk) !== undefined && name !== "Max throughput"));
   const metric = listMetricChanges(design, risk, change).find(isNoticeable);
-  if (metric !== undefined)
+  // "None" isn't a value to improve to, so name the risk instead.
+  if (metric !== undefined && metric.after !== "none")
     return `${metric.name.replace(", ", " of ")} improves from ${metric.before} to ${metric.after}`;
   // Some risks, such as a poison message, don't show in any steady-state metric.
   return risk.severity === "low" ? null : describeRisk(risk);

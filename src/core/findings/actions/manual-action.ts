@@ -3,7 +3,12 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { rankByCriticality } from "#src/core/metrics/availability-text.ts";
 import { formatSloValues, missedSlos, sloMetric } from "#src/core/metrics/format-verdict.ts";
-import { type AnalysisReport, type Risk, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import {
+  type AnalysisReport,
+  type NodeReport,
+  type Risk,
+  utilizationTarget,
+} from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
   formatDurationMs,
@@ -12,8 +17,9 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { itemById } from "../evaluation/item-by-id.ts";
-import { openRisks } from "../open-risks.ts";
+import { isOverload, openRisks } from "../open-risks.ts";
 import { significantRisks } from "../rank-findings.ts";
 import { describeRisk } from "./describe-benefit.ts";
 
@@ -46,33 +52,64 @@ interface Advice {
   readonly node: string;
 }
 
-/** Names the component to work on, and by how much, if no edit brings a failing design closer to passing. */
-export function manualAction(design: Design, report: AnalysisReport): ManualAction | null {
-  const [slo] = missedSlos(report.verdict);
-  const advice = capacityAdvice(design, report) ?? (slo === undefined ? null : sloAdvice(design, report, slo));
-  if (advice === null) return null;
-  const risks = openRisks(report.risks).filter(
-    ({ nodes, waitsForReview }) => !waitsForReview && nodes[0] === advice.node,
-  );
-  return { title: advice.title, benefit: advice.benefit, riskKeys: risks.map(findingKey) };
+/**
+ * Names the components to work on, and by how much, if no edit brings a failing design closer to passing. Without an
+ * overload, there's one action for each type of missed SLO, worst first.
+ */
+export function manualActions({ design, catalog }: SolvedState, report: AnalysisReport): readonly ManualAction[] {
+  const capacity = capacityAdvice(design, report);
+  const missed = missedSlos(report.verdict);
+  const worstOfEachType = missed.filter((slo) => missed.find(({ type }) => type === slo.type) === slo);
+  const advice =
+    capacity === null
+      ? worstOfEachType.flatMap((slo) => sloAdvice({ design, catalog }, report, slo) ?? [])
+      : [capacity];
+  return advice.map((each) => withRiskKeys(report, each));
+}
+
+/** Returns an action if the first limit is a rate limit that's above the utilization target. No edit can raise it. */
+export function rateLimitAction(design: Design, report: AnalysisReport): ManualAction | null {
+  const node = itemById(report.nodes, report.breaksFirst[0] ?? "");
+  const advice = node === undefined || demandOf(node) <= utilizationTarget ? null : rateLimitAdvice(design, node);
+  return advice === null ? null : withRiskKeys(report, advice);
+}
+
+function withRiskKeys(report: AnalysisReport, { title, benefit, node }: Advice): ManualAction {
+  const risks = openRisks(report.risks).filter(({ nodes, waitsForReview }) => !waitsForReview && nodes[0] === node);
+  return { title, benefit, riskKeys: risks.map(findingKey) };
+}
+
+function demandOf({ unclippedUtilization, rateLimit }: NodeReport): number {
+  return Math.max(unclippedUtilization, rateLimit === null ? 0 : rateLimit.askedPerSecond / rateLimit.ratePerSecond);
+}
+
+/** Returns null unless the component reaches its rate limit before its capacity. */
+function rateLimitAdvice(design: Design, node: NodeReport): Advice | null {
+  const { id, rateLimit, unclippedUtilization } = node;
+  if (rateLimit === null || demandOf(node) <= unclippedUtilization) return null;
+  const needed = formatRateOf(rateLimit.askedPerSecond / utilizationTarget, "req", { digits: 2 });
+  return {
+    node: id,
+    title: `Raise the rate limit of ${nodeName(design, id)} to ${needed}, or call it less`,
+    benefit: `It allows ${formatRateOf(rateLimit.ratePerSecond)} and receives ${formatRateOf(rateLimit.askedPerSecond)}`,
+  };
 }
 
 function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
-  const demandOf = ({ unclippedUtilization, rateLimit }: AnalysisReport["nodes"][number]): number =>
-    Math.max(unclippedUtilization, rateLimit === null ? 0 : rateLimit.askedPerSecond / rateLimit.ratePerSecond);
   const [node] = report.nodes
     .filter((candidate) => candidate.waitsFor === null && demandOf(candidate) >= 1)
     .sort((first, second) => demandOf(second) - demandOf(first));
-  if (node === undefined) return null;
+  return node === undefined ? null : (rateLimitAdvice(design, node) ?? overloadAdvice(design, report, node));
+}
+
+function overloadAdvice(design: Design, report: AnalysisReport, node: NodeReport): Advice {
   const name = nodeName(design, node.id);
-  const { rateLimit, unclippedUtilization } = node;
-  if (rateLimit !== null && demandOf(node) > unclippedUtilization) {
-    const needed = formatRateOf(rateLimit.askedPerSecond / utilizationTarget, "req", { digits: 2 });
-    return {
-      node: node.id,
-      title: `Raise the rate limit of ${name} to ${needed}, or call it less`,
-      benefit: `It allows ${formatRateOf(rateLimit.ratePerSecond)} and receives ${formatRateOf(rateLimit.askedPerSecond)}`,
-    };
+  const { unclippedUtilization } = node;
+  // The component can scale, but that alone only moves the overload to the next one.
+  const fix = openRisks(report.risks).find((risk) => isOverload(risk) && risk.nodes[0] === node.id)?.fix;
+  if (fix != null) {
+    const benefit = `${name} is at ${formatUtilization(unclippedUtilization)} utilization. The components behind it will then need more capacity too`;
+    return { node: node.id, title: fix.title, benefit };
   }
   const excess = formatPercent(1 - utilizationTarget / unclippedUtilization, { digits: 2 });
   return {
@@ -82,7 +119,11 @@ function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
   };
 }
 
-function sloAdvice(design: Design, report: AnalysisReport, slo: SloResult): Advice | null {
+function sloAdvice(
+  { design, catalog }: Pick<SolvedState, "design" | "catalog">,
+  report: AnalysisReport,
+  slo: SloResult,
+): Advice | null {
   const { target, actual } = formatSloValues(slo);
   if (slo.type === "budget") {
     const [node] = report.nodes.toSorted((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0));
@@ -112,9 +153,11 @@ function sloAdvice(design: Design, report: AnalysisReport, slo: SloResult): Advi
     ])
     .sort((first, second) => second.ms - first.ms);
   if (largest === undefined) return null;
+  const name = nodeName(design, largest.node);
+  const isThirdParty = catalog.get(design.nodes.get(largest.node)?.kind ?? "")?.role === "external";
   return {
     node: largest.node,
-    title: `Reduce ${largest.what} ${nodeName(design, largest.node)}`,
+    title: isThirdParty ? `Call ${name} asynchronously, or relax the SLO` : `Reduce ${largest.what} ${name}`,
     benefit: `It adds ${formatDurationMs(largest.ms)} on average, and ${goal}`,
   };
 }
