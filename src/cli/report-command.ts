@@ -5,7 +5,7 @@ import { buildReport } from "#src/io/report/build-report.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
-import { tuneV8ForShortRun } from "./tune-v8.ts";
+import { skipWasmOptimization, tuneV8ForShortRun } from "./tune-v8.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
 import { requireExtension } from "./write-output.ts";
 
@@ -22,5 +22,6 @@ export async function writeReport(file: string, options: ReportOptions): Promise
   const context = await withDesign(file, options, (design) =>
     reportContextOf(design, { date: today(), ...options }, withProgress),
   );
+  if (options.full !== true) skipWasmOptimization();
   await writeDocument(options.out, buildReport(context, { isFull: options.full === true }), options);
 }

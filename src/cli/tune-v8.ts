@@ -18,3 +18,13 @@ export function tuneV8ForShortRun({ isFullReport }: { readonly isFullReport: boo
   // Listing all paths creates a lot of old-generation garbage. Collect it at 2× heap growth instead of 4×.
   if (isFullReport) setFlagsFromString("--heap-growing-percent=100");
 }
+
+/**
+ * Runs WebAssembly that's compiled from now on without the optimizing compiler. For a PDF of a few pages, optimizing
+ * Typst takes longer than running it. Call this after any simulation, which needs the optimizer.
+ */
+export function skipWasmOptimization(): void {
+  if (!process.versions.node.startsWith("20.")) return;
+  setFlagsFromString("--no-wasm-dynamic-tiering");
+  setFlagsFromString("--no-wasm-tier-up");
+}
