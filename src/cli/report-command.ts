@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { reportContextOf } from "#src/api/results.ts";
 import { today } from "#src/api/today.ts";
 import type { Circumstances } from "#src/api/types.ts";
@@ -5,9 +6,10 @@ import { buildReport } from "#src/io/report/build-report.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withProgress } from "./progress.ts";
 import { withDesign } from "./read-design.ts";
+import { STDIO_PATH } from "./standard-streams.ts";
 import { skipWasmOptimization, tuneV8ForShortRun } from "./tune-v8.ts";
 import { type DocumentOptions, documentExtensions, writeDocument } from "./write-document.ts";
-import { requireExtension } from "./write-output.ts";
+import { assertNoneExist, requireExtension } from "./write-output.ts";
 
 interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
   readonly out: string;
@@ -16,8 +18,9 @@ interface ReportOptions extends Circumstances, DocumentOptions, ImportFlags {
 }
 
 export async function writeReport(file: string, options: ReportOptions): Promise<void> {
-  // Validate the file extension before the slow analyses.
+  // Validate the output file before the slow analyses.
   requireExtension(options.out, documentExtensions);
+  if (options.out !== STDIO_PATH && existsSync(options.out)) assertNoneExist([options.out], options.force === true);
   tuneV8ForShortRun({ isFullReport: true });
   const context = await withDesign(file, options, (design) =>
     reportContextOf(design, { date: today(), ...options }, withProgress),
