@@ -4,6 +4,7 @@ import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { simulationActions } from "#src/editor/simulation-pane/simulation-actions.ts";
+import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
@@ -35,6 +36,7 @@ export function openVersionHistory(live: Session, onClose: () => void): VersionH
   const engine = createAnalysisEngine(startAnalysisWorker, clock);
   const versions = createVersionHistory({ live, viewer: follower, storage, engine, clock });
   uiStore(follower).set(simulationBlockerSlice, "Version history can't simulate. Return to the editor first.");
+  uiStore(follower).set(scalingBlockerSlice, uiStore(live).get(scalingBlockerSlice));
   const actions = createActionRegistry();
   actions.register([
     ...sessionActions(follower)

@@ -1,4 +1,5 @@
 import { expectAccessible } from "./support/accessibility.ts";
+import { openSection } from "./support/analysis-pane.ts";
 import { confirmPaths } from "./support/confirm-paths.ts";
 import { componentNode, loadSlider, storedDesign, utilization } from "./support/editor.ts";
 import {
@@ -88,6 +89,8 @@ test("a candidate goes through the steps with metrics hidden, then gets an evalu
   await revealMetrics(page);
   await expect(region(page, "Evaluation")).toContainText(/(API|PostgreSQL) is overloaded at peak load/);
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(100);
+  await page.getByRole("tab", { name: "Analysis" }).click();
+  await expect(await openSection(page, "Scaling plan")).toContainText("The interview hides the scaling plan");
 
   await goToPhase(page, "Wrap up");
   await page.getByLabel("Plan for 10× the load").fill("Shard the database, and put a CDN in front.");

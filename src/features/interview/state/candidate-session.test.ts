@@ -8,8 +8,6 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { candidate, type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
@@ -72,13 +70,6 @@ const putNode: Command<readonly [string, string]> = (design, [id, name]) => {
   else nodes.set(id, { ...node(id), name });
   return succeed({ ...design, nodes });
 };
-
-test("the editor hides the scaling plan until the interview ends", () => {
-  const { session, practice } = startPractice();
-  expect(uiStore(session).get(scalingBlockerSlice)).toMatch(/hides the scaling plan/);
-  practice.close();
-  expect(uiStore(session).get(scalingBlockerSlice)).toBeNull();
-});
 
 test("the log replays forward and backward for any sequence of edits, undos, and topics", () => {
   const edit = fc.tuple(fc.constantFrom("a", "b", "c"), fc.constantFrom("", "x", "y"));

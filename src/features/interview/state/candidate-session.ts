@@ -1,6 +1,4 @@
 import type { Session } from "#src/editor/session/session.ts";
-import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { currentSpec } from "#src/features/interview/model/curveballs/requirement-changes.ts";
 import { eventKey, specOf } from "#src/features/interview/model/recording/recording.ts";
 import { confirmationsOf, unconfirmedJourneys } from "#src/features/interview/model/round/confirmations.ts";
@@ -69,8 +67,6 @@ export function startCandidateSession(session: Session, log: InterviewLog, engin
     session.store.subscribe(({ designId }, before) => designId !== before.designId && log.setDesignId(designId)),
   ];
   applyDisclosures();
-  uiStore(session).set(scalingBlockerSlice, "The interview hides the scaling plan. Lock your wrap-up to see it there.");
-  cleanups.push(() => uiStore(session).set(scalingBlockerSlice, null));
 
   const add: InterviewLog["add"] = (data) => {
     if (!canWrite(session))

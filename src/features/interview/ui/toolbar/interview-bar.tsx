@@ -1,6 +1,8 @@
 import { MessageCircleQuestion, MessageSquareText } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
+import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
+import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useAction, useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -30,6 +32,7 @@ export function InterviewBar({ candidateSession, remote, invite }: InterviewBarP
   const isOver = useStore(log.store, ({ round }) => round.endedAtMs !== null);
   const isLed = useStore(log.store, ({ round }) => round.isLed);
   const isRemote = useStore(remote.store, ({ membership }) => membership !== null);
+  usePublish(scalingBlockerSlice, "The interview hides the scaling plan. Lock your wrap-up to see it there.");
   useRegisteredActions(
     useMemo(() => (isOver ? [] : practiceActions(candidateSession, session)), [candidateSession, session, isOver]),
   );
