@@ -1,26 +1,13 @@
-import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bench, describe } from "vitest";
 import { root } from "../../scripts/lib/processes.mjs";
 import { bundleIn, firstReleaseCommit, measureInterleaved, withCheckout } from "./support/baseline.ts";
 import { linkedSystemsFile } from "./support/linked-systems.ts";
+import { usageOf } from "./support/process-usage.ts";
 import { assertRatios, measuredOnce, once, type RatioRow } from "./support/ratios.ts";
 
-// Measures the whole CLI process, including startup and all threads, as the OS reports it.
-
 const ROUNDS = 3;
-const usageHook = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
-
-function usageOf(command: readonly string[]) {
-  const { status, stderr } = spawnSync(process.execPath, ["--import", usageHook, ...command], {
-    stdio: ["ignore", "ignore", "pipe"],
-    encoding: "utf8",
-  });
-  if (status !== 0) throw new Error(stderr);
-  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr);
-  return { seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: maxRSS / 1024 };
-}
 
 function measure(checkout: string, folder: string): void {
   const file = join(folder, "large.plimsoll.json");
