@@ -72,8 +72,11 @@ function capacityChange(design: Design, risks: readonly Risk[], { before, after 
 function downtimeChange({ before, after }: ReportChange): string | null {
   const [from, to] = [before.outages.downtimeMinutesPerYear, after.outages.downtimeMinutesPerYear];
   const format = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
+  // The availability tile shows one journey. If journeys fail separately, the total is higher and needs another name.
+  const worst = before.journeys.reduce((max, journey) => Math.max(max, journey.downtimeMinutesPerYear), 0);
+  const subject = from > worst * minFactor ? "Time with any journey down" : "Downtime";
   return from > to * minFactor && format(from) !== format(to)
-    ? `Downtime falls from ${format(from)} to ${format(to)} per year`
+    ? `${subject} falls from ${format(from)} to ${format(to)} per year`
     : null;
 }
 
