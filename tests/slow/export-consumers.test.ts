@@ -1,0 +1,85 @@
+import { createRequire } from "node:module";
+import { chromium } from "playwright";
+import { afterAll, expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { writeDrawio } from "#src/io/formats/drawio/write.ts";
+import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
+import { exportTestDesigns, hostileDesign, reportOf } from "#tests/support/io/sample-designs.ts";
+import { provideBrowser } from "../support/browser.mjs";
+import { stripWhitespace } from "./read-pdf.ts";
+
+const require = createRequire(import.meta.url);
+
+declare const mermaid: {
+  parse(text: string): Promise<unknown>;
+  render(id: string, text: string): Promise<{ svg: string }>;
+};
+
+interface MxCell {
+  readonly id: string;
+  readonly parent: MxCell;
+  readonly source: MxCell | null;
+  readonly target: MxCell | null;
+  readonly value: Element;
+  readonly vertex: boolean;
+  readonly edge: boolean;
+}
+
+declare const mxUtils: { parseXml(text: string): XMLDocument };
+declare const mxCodec: new (
+  document: XMLDocument,
+) => { decode(node: Element | null): { cells: Record<string, MxCell> } };
+
+const browser = await chromium.launch({ executablePath: await provideBrowser() });
+afterAll(() => browser.close());
+const page = await browser.newPage({ offline: true });
+
+const directives = ['%%{init: {"theme":"dark"}}%%', "fa:fa-user icon", "$$x^2$$", "*a* and **b**"];
+const everyKind: Design = { ...emptyDesign(), nodes: new Map([...catalog.keys()].map((id) => [id, { id, kind: id }])) };
+
+test("Mermaid parses every exported flowchart and renders unusual names unchanged", async () => {
+  await page.addScriptTag({ path: require.resolve("@mermaid-js/tiny/dist/mermaid.tiny.js") });
+  for (const design of [...(await exportTestDesigns()), ...directives.map((name) => hostileDesign(name)), everyKind]) {
+    const flowchart = writeMermaid(design, catalog, reportOf(design)) ?? "";
+    await page.evaluate((text) => mermaid.parse(text), flowchart);
+    if (design.nodes.size > 4) continue;
+    const labels = await page.evaluate(async (text) => {
+      const rendered = new DOMParser().parseFromString((await mermaid.render("drawn", text)).svg, "text/html");
+      for (const caption of rendered.querySelectorAll("small")) caption.remove();
+      return [...rendered.querySelectorAll(".node")].map(({ textContent }) => textContent);
+    }, flowchart);
+    const names = [...design.nodes.values()].flatMap(({ kind, name = "" }) =>
+      catalog.get(kind)?.isContainer ? [] : name,
+    );
+    expect.soft(labels.map(stripWhitespace)).toEqual(names.map(stripWhitespace));
+  }
+});
+
+test("mxGraph, the engine of draw.io, decodes every shape, zone, and connection", async () => {
+  await page.evaluate(() => Object.assign(window, { mxLoadResources: false, mxLoadStylesheets: false }));
+  await page.addScriptTag({ path: require.resolve("mxgraph/javascript/mxClient.min.js") });
+  for (const design of await exportTestDesigns()) {
+    const decoded = await page.evaluate(
+      (text) => {
+        const xml = mxUtils.parseXml(text);
+        const cells = Object.values(new mxCodec(xml).decode(xml.querySelector("mxGraphModel")).cells);
+        const recordOf = (cell: MxCell | null) => JSON.parse(cell?.value?.getAttribute("plimsoll") ?? "{}");
+        const idOf = (cell: MxCell | null) => recordOf(cell).id;
+        // draw.io parses a tooltip as HTML.
+        const hasTextTooltip = ({ value }: MxCell) => /^[^<]+$/.test(value.getAttribute("tooltip") ?? "");
+        const shown = cells.filter((cell) => (cell.edge || recordOf(cell).kind) && hasTextTooltip(cell));
+        return shown.map((cell) =>
+          cell.edge ? `${idOf(cell.source)} -> ${idOf(cell.target)}` : `${idOf(cell)} in ${idOf(cell.parent)}`,
+        );
+      },
+      writeDrawio({ design, report: null }),
+    );
+    const expected = [
+      ...[...design.nodes.values()].map(({ id, parent }) => `${id} in ${parent}`),
+      ...[...design.edges.values()].map(({ source, target }) => `${source} -> ${target}`),
+    ];
+    expect.soft(decoded.sort(), design.name).toEqual(expected.sort());
+  }
+});
