@@ -34,7 +34,14 @@ export function plan(file: string, options: PlanCommandOptions, print: (text: st
     return outcome.value;
   };
   const planInstances = () =>
-    unwrap(computeInstancePlan(design, catalog, { load, headroom, mayReduce: options.reduce === true }));
+    unwrap(
+      computeInstancePlan(design, catalog, {
+        load,
+        headroom,
+        mayReduce: options.reduce === true,
+        isQuick: options.steps === true,
+      }),
+    );
   const formatJson = (fields: object): string => JSON.stringify({ ...planFormat, ...fields }, null, 2);
   const exitCodeFor = (isMet: boolean) => (options.check === true && !isMet ? exitCodes.targetMissed : exitCodes.done);
   if (options.steps !== true) {

@@ -1,5 +1,10 @@
 import type { Verdict } from "#src/core/results/verdict-report.ts";
 export interface PlanOptions {
+  /**
+   * Allows at most 15 instances per read replica, and skips trades that save one of hundreds of instances. Either can
+   * take minutes at 100× load. Set if the plan only accompanies a scaling plan. Default false.
+   */
+  readonly isQuick?: boolean;
   /** Multiple of the peak load to plan for. Default 1. */
   readonly load?: number;
   /**

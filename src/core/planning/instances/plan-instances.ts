@@ -47,6 +47,8 @@ type PlanOutcome = Result<InstancePlan, readonly Problem[]>;
 const overprovisionedUtilization = 0.02;
 const maxOverprovisioned = 2_000;
 
+const maxQuicklyTraded = 100;
+
 /**
  * Finds the minimum instance counts that meet the headroom and every achievable latency SLO at the given load.
  * First sizes each component with the utilization law. Then greedily adds the instances that reduce missed percentiles
@@ -59,14 +61,14 @@ export function* planInstances(
   catalog: Catalog,
   options: PlanOptions = {},
 ): Generator<Progress, PlanOutcome, undefined> {
-  const { load = 1, headroom = defaultHeadroom, mayReduce = false } = options;
+  const { load = 1, headroom = defaultHeadroom, mayReduce = false, isQuick = false } = options;
   // Pin auto-sized counts as the starting point so that trials don't recompute them.
   const design = withAutoSizes(original, catalog);
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) return fail(prepared.problem);
   const analysis = prepared.value;
   const { model } = analysis.compiled;
-  const { scalable: scalableNodes, fixed: fixedNodes } = classifyNodesForPlanning(analysis);
+  const { scalable: scalableNodes, fixed: fixedNodes } = classifyNodesForPlanning(analysis, isQuick);
   const targets = model.journeys.flatMap(({ latencyTargets }, journey) =>
     latencyTargets.map((target): PlanLatencyTarget => ({ journey, ...target })),
   );
@@ -82,6 +84,7 @@ export function* planInstances(
     [...targets.keys()].filter((index) => isWithin(unloadedMs[index] ?? 0, targets[index]?.ms ?? 0)),
   );
   const constraints: PlanConstraints = {
+    maxTradedInstances: isQuick ? maxQuicklyTraded : Number.POSITIVE_INFINITY,
     journeyIds: model.journeyIds,
     maxUtilization: scalableNodes.map(() => utilizationLimit),
     scalableNodes,

@@ -3,6 +3,7 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost-items.ts";
 import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { maxReplicasPerShard } from "#src/core/component-api/sharding.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 
 export interface ScalableNode {
@@ -27,7 +28,10 @@ export const hotShardAdvice =
 export const maxPlannedInstances = 10_000;
 
 /** Splits the serving components that journeys visit into scalable and fixed ones. */
-export function classifyNodesForPlanning({ compiled, loadIndependent }: PreparedAnalysis): {
+export function classifyNodesForPlanning(
+  { compiled, loadIndependent }: PreparedAnalysis,
+  limitsReplicas = false,
+): {
   readonly scalable: readonly ScalableNode[];
   readonly fixed: readonly FixedNode[];
 } {
@@ -49,8 +53,10 @@ export function classifyNodesForPlanning({ compiled, loadIndependent }: Prepared
       continue;
     }
     const field = node.kind.form.find(({ name }) => name === "instances");
-    const maxInstances = Math.min(field?.maximum ?? maxPlannedInstances, maxPlannedInstances);
     const { instances } = node.serving;
+    const isLimited = limitsReplicas && node.kind.role === "replica";
+    const limit = isLimited ? Math.max(instances, maxReplicasPerShard) : maxPlannedInstances;
+    const maxInstances = Math.min(field?.maximum ?? limit, limit);
     const monthlyCost = costOfInstances(compiled, node, instances + 1) - costOfInstances(compiled, node, instances);
     scalable.push({ id, node: node.index, instances, maxInstances, monthlyCost });
   }

@@ -175,6 +175,12 @@ function* findMinCount(
   return minCount;
 }
 
+/** Trading instances between components can help only with latency SLOs. */
+function mayTrade({ active, maxTradedInstances }: PlanConstraints, counts: InstanceCounts): boolean {
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  return active.size > 0 && counts.length <= maxExchangeNodes && total <= maxTradedInstances;
+}
+
 function* exchange(
   solver: TrialSolver,
   constraints: PlanConstraints,
@@ -182,8 +188,7 @@ function* exchange(
   counts: InstanceCounts,
   floor: InstanceCounts,
 ): Search<InstanceCounts | null> {
-  // Trading instances between components can help only with latency SLOs.
-  if (constraints.active.size === 0 || counts.length > maxExchangeNodes) return null;
+  if (!mayTrade(constraints, counts)) return null;
   for (let removed = 0; removed < counts.length; removed++) {
     for (let other = removed; other < counts.length; other++) {
       const fewer = counts.map(
@@ -213,8 +218,7 @@ export function* reduceCost(
   const priceOf = (index: number): number => scalableNodes[index]?.monthlyCost ?? 0;
   const byPrice = [...scalableNodes.keys()].sort((a, b) => priceOf(a) - priceOf(b) || a - b);
   let counts = start;
-  // Trading instances between components can help only with latency SLOs.
-  for (let isChanged = constraints.active.size > 0 && scalableNodes.length <= maxExchangeNodes; isChanged; ) {
+  for (let isChanged = mayTrade(constraints, counts); isChanged; ) {
     isChanged = false;
     for (const expensive of [...byPrice].reverse()) {
       for (const cheap of byPrice) {

@@ -111,6 +111,8 @@ export class TrialSolver {
 }
 
 export interface PlanConstraints {
+  /** With more instances than this in total, the search doesn't trade them between components. */
+  readonly maxTradedInstances: number;
   readonly journeyIds: readonly string[];
   /** Utilization limit for each scalable node. */
   readonly maxUtilization: readonly number[];
