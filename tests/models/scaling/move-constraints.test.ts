@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { catalog } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { connectionUsage } from "#src/core/planning/scaling/moves/connection-limits.ts";
 import { describeMove } from "#src/core/planning/scaling/moves/describe-move.ts";
@@ -12,37 +11,7 @@ import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
 import { machineSettingsFor } from "#src/core/planning/scaling/moves/machine-size.ts";
 import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-
-function unwrap<Value>(outcome: { ok: true; value: Value } | { ok: false }): Value {
-  return outcome.ok ? outcome.value : expect.unreachable(JSON.stringify(outcome));
-}
-
-/** 400 reads and 100 writes per second at a database that handles 1,000 of either. */
-function forum({ read = {}, write = {}, db = {}, app = {} } = {}): Design {
-  const file = {
-    format: "plimsoll",
-    version: 1,
-    name: "Forum",
-    nodes: [
-      { id: "users", kind: "client" },
-      { id: "app", kind: "service", settings: { instances: 4, ...app } },
-      {
-        id: "db",
-        kind: "relational-database",
-        settings: { capacityPerSecond: 1000, latencyMs: 8, writeWork: 1, ...db },
-      },
-    ],
-    edges: [
-      { id: "in", source: "users", target: "app" },
-      { id: "query", source: "app", target: "db" },
-    ],
-    journeys: [
-      { id: "read", name: "Browse", source: "users", ratePerSecond: 400, ...read },
-      { id: "write", name: "Post", source: "users", ratePerSecond: 100, operation: "write", ...write },
-    ],
-  };
-  return unwrap(readDesignFile(JSON.stringify(file), kindDirectory));
-}
+import { forum, unwrap } from "./forum.ts";
 
 const analyze = (design: Design) => unwrap(prepareAnalysis(design, catalog));
 const apply = (design: Design, ...types: readonly MoveType[]) =>

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { analyze, plan, readDesign, simulate } from "#src/api/api.ts";
+import type { SimulationReport } from "#src/core/results/simulation-report.ts";
+import { templates } from "#src/io/templates/templates.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
+
+async function stepsOf(id: string) {
+  const template = templates.find((each) => each.id === id) ?? expect.unreachable(id);
+  return plan(readDesign(await template.load()), { steps: true }).steps;
+}
+
+/** These lessons show a design that fails next to one that works, and no amount of capacity fixes the first. */
+const failingLessons = ["local-disks", "retry-storm"];
+
+test.each(sampleOf(templates, 17).map(({ id }) => id))(
+  "each step of %s passes a fresh analysis at its highest load",
+  async (id) => {
+    const steps = await stepsOf(id);
+    const notices = steps.filter(({ change }) => change.type === "review-slo");
+    expect(notices.length > 0).toBe(failingLessons.includes(id));
+    const isWaived = (subject: unknown) =>
+      notices.some(({ bottleneck }) => (bottleneck?.journey ?? bottleneck?.node) === subject);
+    let load = 1;
+    for (const { design, fromLoad, toLoad, monthlyCost } of steps.slice(notices.length)) {
+      expect(fromLoad).toBe(load);
+      load = toLoad;
+      const { verdict, cost } = analyze(readDesign(JSON.stringify(design)), { load });
+      expect(verdict.slos.filter((slo) => !slo.met && !("journey" in slo && isWaived(slo.journey)))).toEqual([]);
+      expect(verdict.passed || notices.length > 0).toBe(true);
+      expect(verdict.overloaded).toBe(false);
+      expect((monthlyCost ?? 0) / (cost.monthlyTotal ?? 0)).toBeCloseTo(1, 2);
+    }
+  },
+  120_000,
+);
+
+/** Templates whose plans change the architecture. Larger ones would need billions of events. */
+const simulated = [
+  "rate-limiter",
+  "order-saga",
+  "ticket-booking",
+  "three-tier-vpc",
+  "microservices-platform",
+  "rpc-services",
+  "disaster-recovery",
+  "bank-fraud",
+  "blog-stream",
+  "token-cache",
+];
+
+test.each(bySize({ small: simulated.slice(2, 3), full: simulated }))(
+  "the simulator confirms the last step of %s",
+  async (id) => {
+    const { design, toLoad, change } = (await stepsOf(id)).at(-1) ?? expect.unreachable();
+    expect(change.type).toBe("architecture");
+    const run = await simulate(design, { load: toLoad, seconds: 3, warmup: 3, replications: 2, seed: 1 });
+    const targets = (run as unknown as SimulationReport).journeys.flatMap((journey) => journey.targets);
+    expect(targets.length).toBeGreaterThan(0);
+    for (const { ms, actualMs } of targets) expect(actualMs.value).toBeLessThanOrEqual(ms);
+    for (const { errorRate } of run.journeys) expect(errorRate).toBeLessThan(0.01);
+  },
+  300_000,
+);
