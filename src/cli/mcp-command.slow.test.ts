@@ -31,7 +31,7 @@ async function errorOf(name: string, args: Record<string, unknown>): Promise<str
   return content[0]?.type === "text" ? content[0].text : "";
 }
 
-test.skipIf(process.platform === "win32")("rejects special files in plain words, and keeps answering", async () => {
+test("rejects special files in plain words, and keeps answering", async () => {
   execFileSync("mkfifo", [join(folder, "pipe.plimsoll.json"), join(folder, ".env")]);
   mkdirSync(join(folder, "folder.plimsoll.json"));
   symlinkSync("missing", join(folder, "broken.plimsoll.json"));

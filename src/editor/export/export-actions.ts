@@ -15,8 +15,8 @@ export function exportActions(session: Session): readonly Action[] {
 
   async function run(write: (exporters: Exporters, state: SessionState) => string | Promise<string>): Promise<void> {
     try {
-      const [files, reports] = await Promise.all([import("./export-files.ts"), import("./export-report.ts")]);
-      const message = await write({ ...files, ...reports }, session.store.getState());
+      const exporters = { ...(await import("./export-files.ts")), ...(await import("./export-report.ts")) };
+      const message = await write(exporters, session.store.getState());
       if (message !== "") session.notify("info", message);
     } catch (error) {
       session.notify("problem", describeExportError(error));

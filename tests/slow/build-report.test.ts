@@ -5,17 +5,17 @@ import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { openRisks } from "#src/core/findings/open-risks.ts";
+import { escapeMarkdown } from "#src/io/markdown-text.ts";
+import { openFile } from "#src/io/open-file.ts";
+import { buildReport } from "#src/io/report/build-report.ts";
+import { type Blocks, richCell } from "#src/io/report/document.ts";
+import type { ReportContext } from "#src/io/report/report-context.ts";
+import { templates } from "#src/io/templates/templates.ts";
 import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { findMalformedRows } from "#tests/support/io/markdown.ts";
 import { contextOf, contextWithOutages, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { range, sampleOf } from "#tests/support/sample-size.ts";
-import { escapeMarkdown } from "../markdown-text.ts";
-import { openFile } from "../open-file.ts";
-import { templates } from "../templates/templates.ts";
-import { buildReport } from "./build-report.ts";
-import { type Blocks, richCell } from "./document.ts";
-import type { ReportContext } from "./report-context.ts";
 
 const full = { isFull: true };
 const reportFor = (design: Design, options = {}) =>
