@@ -48,7 +48,7 @@ const simulated = [
   "token-cache",
 ];
 
-test.each(bySize({ small: simulated.slice(2, 3), full: simulated }))(
+test.each(bySize({ small: simulated.slice(1, 2), full: simulated }))(
   "the simulator confirms the last step of %s",
   async (id) => {
     const { design, toLoad, change } = (await stepsOf(id)).at(-1) ?? expect.unreachable();
