@@ -115,7 +115,8 @@ test("the report has diagrams but no private notes, and reopens as a design", as
   const [html, markdown] = [await exportText("HTML"), await exportText("Markdown")];
   expect([html.match(/<figure/g)?.length, markdown.match(/```mermaid/g)?.length]).toEqual([8, 8]);
   for (const text of [html, markdown]) expect(text).toMatch(/Level reached: Mid.*Next steps.*Reference design/s);
-  for (const text of [html, markdown]) expect(text).toMatch(/Max throughput: [\d,]+\sreq\/s \(1\.\d+× peak\)/);
+  for (const text of [html.replace(/<\/?span[^>]*>/g, ""), markdown])
+    expect(text).toMatch(/Max throughput: [\d,]+\sreq\/s \(1\.\d+× peak\)/);
   expect(html + markdown + (await exportText("Download recording"))).not.toContain("Guessed at the cache");
   await page.keyboard.press("Escape");
   await dropFile(page, "Short links.html", html);
@@ -156,6 +157,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await region(other, "Your interviews").getByRole("link", { name: "Resume" }).click();
   await expect(currentPhase(other)).toHaveText("Design · 6 of 12 min");
   await finishInterview(other);
+  await expect(region(other, "Level reached")).toBeVisible();
 
   await test.step("a later backup finishes the interview in the first browser", async () => {
     await pressButton(other, "All designs");
