@@ -82,6 +82,33 @@ function steps(programs: readonly Program[]): readonly Program[] {
 }
 
 describe("time-dependent behavior", () => {
+  // 100 req/s of 40 ms each keep 4 workers busy, and an instance has 4 × 0.5 to offer at its target.
+  it.each([
+    [0.1, 1],
+    [2.9, 6],
+    [100, 9],
+  ])("at %f× load, an autoscaled service starts with %i instances", (load, startInstances) => {
+    const settings = {
+      instances: 1,
+      maxInstances: 9,
+      concurrency: 4,
+      latencyMs: 40,
+      capacityPerSecond: 100,
+      targetUtilization: 0.5,
+    };
+    const { plan } = buildPlan(
+      {
+        nodes: [
+          { id: "client", kind: "client" },
+          { id: "api", kind: "service", settings },
+        ],
+        edges: [{ id: "in", source: "client", target: "api" }],
+      },
+      { load },
+    );
+    expect(plan.model.stations.flatMap(({ autoscaling }) => autoscaling ?? [])).toMatchObject([{ startInstances }]);
+  });
+
   it("comes from component settings", () => {
     const { node, plan } = buildPlan();
     expect(node("a")).toEqual({

@@ -2,6 +2,8 @@ import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.
 import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
+import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { baselineState } from "./baseline-state.ts";
@@ -68,7 +70,7 @@ export function planSimulation(
   return succeed({
     compiled: compiled.value,
     plan: {
-      model: atMeanRates(compiled.value),
+      model: withStartInstances(atMeanRates(compiled.value), options.load),
       behavior: simulationBehavior(compiled.value, timeline.value, options.mayEmptyCaches ?? false),
       load: options.load,
       seed: options.seed,
@@ -88,6 +90,26 @@ function atMeanRates({ model, resolved: { design } }: CompiledDesign): AnalysisM
     return journey === undefined ? entry : { ...entry, ratePerSecond: journeyRatePerSecond(design, journey) };
   });
   return { ...model, journeys };
+}
+
+/**
+ * Starts autoscaled components at the count that this load needs. From the minimum, a high load would overload them for
+ * minutes, and the run would measure a cold start.
+ */
+function withStartInstances(model: AnalysisModel, load: number): AnalysisModel {
+  if (model.stations.every(({ autoscaling }) => autoscaling === undefined)) return model;
+  const prepared = prepareModel(model);
+  if (!prepared.ok) return model;
+  const { solution } = solveWithinBudget({ ...prepared.value, usesMoments: true }, load);
+  const stations = model.stations.map((station, index) => {
+    const { autoscaling } = station;
+    if (autoscaling === undefined) return station;
+    const { minInstances, maxInstances, instanceServers } = autoscaling;
+    const running = Math.round((solution.stations[index]?.servers ?? 0) / instanceServers);
+    const startInstances = Math.min(maxInstances, Math.max(minInstances, running));
+    return { ...station, autoscaling: { ...autoscaling, startInstances } };
+  });
+  return { ...model, stations };
 }
 
 const maxIntervals = 300;

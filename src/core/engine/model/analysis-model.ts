@@ -190,6 +190,8 @@ export interface Priorities {
 export interface Autoscaling {
   readonly minInstances: number;
   readonly maxInstances: number;
+  /** The instance count at the start of a simulation. Defaults to `minInstances`. */
+  readonly startInstances?: number;
   /** Instances that are out of service during a deployment. Both limits already exclude them. Omitted if 0. */
   readonly unavailableInstances?: number;
   readonly instanceServers: number;

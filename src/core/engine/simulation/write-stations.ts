@@ -1,4 +1,4 @@
-import type { Station } from "../model/analysis-model.ts";
+import type { Autoscaling, Station } from "../model/analysis-model.ts";
 import type { Code } from "./bytecode/instructions.ts";
 import * as operation from "./kernel/operations.ts";
 import { policyCodes } from "./kernel-codes.ts";
@@ -28,8 +28,8 @@ export function writeStations(plan: PlanWriter, { model, behavior }: SimulationP
     plan.putStream(name, `dispatch${suffix}`);
     writeScaling(plan, station, node?.autoscaling ?? null);
     // The number of connection pools that start inactive because autoscaling hasn't added their caller instances yet.
-    const first = model.stations[station.scalesWith ?? -1]?.autoscaling?.minInstances;
-    plan.put(first === undefined ? 0 : station.queues - first);
+    const caller = model.stations[station.scalesWith ?? -1]?.autoscaling;
+    plan.put(caller === undefined ? 0 : station.queues - startInstancesOf(caller));
   });
 }
 
@@ -69,8 +69,12 @@ function writeScaling(plan: PlanWriter, station: Station, timing: NodeBehavior["
   plan.put(scaling?.instanceServers ?? 0);
   plan.putList(scaling === undefined || queueCountOf(station) === 1 ? [] : (scaling.partitionFractions ?? []));
   plan.put(scaling !== undefined);
-  if (scaling !== undefined && timing !== null) writeAutoscaler(plan, scaling, timing, scaling.minInstances);
-  plan.put(scaling?.minInstances ?? 0);
+  if (scaling !== undefined && timing !== null) writeAutoscaler(plan, scaling, timing, startInstancesOf(scaling));
+  plan.put(scaling === undefined ? 0 : startInstancesOf(scaling));
+}
+
+function startInstancesOf({ startInstances, minInstances }: Autoscaling): number {
+  return startInstances ?? minInstances;
 }
 
 /** Throws a RangeError unless there is one non-negative weight per instance. */
