@@ -81,7 +81,7 @@ export function formatScalingSummary(design: Design, plan: ScalingPlan, layout: 
       ...formatRuledOut(text.ruledOut),
     ];
   });
-  const stop = describeStop(plan);
+  const stop = describeStop(plan, today);
   return [
     ...wrapLine("", `Scaling plan for ${design.name} (utilization target: ${formatPercent(1 - plan.headroom)})`, width),
     ...wrapLine("", describeScalingPlan(plan), width),

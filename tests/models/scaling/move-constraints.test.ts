@@ -86,5 +86,5 @@ test("a vendor's quota has no move, and the explanation names it", () => {
   const { compiled, prepared } = analyze(sketchFrom("users 10/s -> checkout -> stripe"));
   const vendor = compiled.resolved.nodes.find(isVendorLimit)?.node.id ?? expect.unreachable();
   expect(findMoves(compiled, prepared).moves.filter(({ node }) => node === vendor)).toEqual([]);
-  expect(explainLimit(compiled, vendor, "rate-limit")).toMatch(/^The vendor of stripe sets its quota of \d/i);
+  expect(explainLimit(compiled, vendor, "rate-limit")).toMatch(/^stripe has a quota of \d.*only its vendor can raise/i);
 });

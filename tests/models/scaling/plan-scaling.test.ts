@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
+import { describeStep, describeStop } from "#src/core/planning/scaling/describe-step.ts";
 import { computeScalingPlan, planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { sizeStep } from "#src/core/planning/scaling/size-step.ts";
@@ -92,4 +92,12 @@ test("a step sized for a load within it meets the target and costs no more than 
 test("progress shows the first step before half of the search is done", () => {
   const progress = [...planScaling(forum(), catalog)];
   expect(progress[progress.length >> 1]?.steps[0]?.change.type).toBe("instances");
+});
+
+test("growth gives the date on which the load reaches the end of the plan", () => {
+  // 50 req/s reaches 70% of the 100 req/s quota at 1.4×, which takes one year at 40% growth.
+  const plan = planOf({ ...sketchFrom("users writes 50/s -> api -> stripe"), requirements: { growthPerYear: 0.4 } });
+  expect(describeStop(plan, new Date(2030, 2, 15))?.title).toBe(
+    "The plan stops at 1.4×, which you reach by March 2031",
+  );
 });

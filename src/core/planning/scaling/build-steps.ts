@@ -2,8 +2,8 @@ import { hasRequests } from "#src/core/compile/results/journey-latencies.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { daysUntilGrown } from "#src/core/engine/sizing/storage-growth.ts";
 import { computeLatencyContributors } from "../instances/latency-breakdown.ts";
+import { daysUntilLoad } from "./days-until-load.ts";
 import { describeMove } from "./moves/describe-move.ts";
 import { findMoves } from "./moves/find-moves.ts";
 import type { Move, MoveDescription, RuledOutMove } from "./moves/move.ts";
@@ -66,11 +66,6 @@ export function finishDesign(design: Design, placed: Design | undefined): Design
     return [id, position === node.position || position === undefined ? node : { ...node, position }] as const;
   });
   return pinGuesses({ ...design, nodes: new Map(nodes) });
-}
-
-export function daysUntilLoad({ requirements }: Design, load: number): number | null {
-  const { growthPerYear = 0 } = requirements;
-  return growthPerYear > 0 ? daysUntilGrown(load, growthPerYear) : null;
 }
 
 export function slowestP99Ms(trial: Trial): number | null {

@@ -14,6 +14,7 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { daysUntilLoad } from "./days-until-load.ts";
 import type { MoveType } from "./moves/move.ts";
 import type {
   Bottleneck,
@@ -147,7 +148,7 @@ export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string 
 }
 
 export interface StopText {
-  /** "The plan stops at 12×" */
+  /** "The plan stops at 12×", with the date if the requirements set a growth rate. */
   readonly title: string;
   readonly bottleneck: string;
   readonly reason: string;
@@ -155,12 +156,13 @@ export interface StopText {
 }
 
 /** Explains why a plan ends early. Returns null if it reaches its load. */
-export function describeStop(plan: ScalingPlan): StopText | null {
+export function describeStop(plan: ScalingPlan, today?: Date): StopText | null {
   const { stop, steps } = plan;
   const design = steps.at(-1)?.design;
   if (stop === null || design === undefined) return null;
+  const date = stop.load > 1 ? formatStepDate(daysUntilLoad(design, stop.load), today) : null;
   return {
-    title: `The plan stops at ${formatMultiple(stop.load)}`,
+    title: `The plan stops at ${formatMultiple(stop.load)}${date === null ? "" : `, which you reach ${date}`}`,
     bottleneck: describeBottleneck(design, stop.bottleneck, plan),
     reason: stop.reason,
     ruledOut: [...new Set(stop.ruledOut.map(({ reason }) => reason))].filter((reason) => reason !== stop.reason),

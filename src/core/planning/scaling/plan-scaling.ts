@@ -4,14 +4,8 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { defaultHeadroom } from "../instances/instance-plan.ts";
-import {
-  type BuiltStep,
-  bottleneckAt,
-  buildStep,
-  daysUntilLoad,
-  ruledOutFor,
-  withLatencySource,
-} from "./build-steps.ts";
+import { type BuiltStep, bottleneckAt, buildStep, ruledOutFor, withLatencySource } from "./build-steps.ts";
+import { daysUntilLoad } from "./days-until-load.ts";
 import { explainLimit } from "./moves/explain-limit.ts";
 import {
   type Bottleneck,

@@ -38,7 +38,7 @@ export function ScalingSteps() {
     request === null || view === null ? null : requestedStepIndex(view.steps, request),
   );
   if (view === null) return null;
-  const stop = view.status === "ready" ? describeStop(view.plan) : null;
+  const stop = view.status === "ready" ? describeStop(view.plan, new Date()) : null;
   return (
     <>
       <PlanStatus

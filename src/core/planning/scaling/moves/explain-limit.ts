@@ -45,8 +45,8 @@ function explainVendorLimit(resolved: ResolvedNode, name: string, resource: Reso
   const isSet = ["capacityPerSecond", "concurrency", "instances"].some((key) => Object.hasOwn(userSettings(node), key));
   if (quota === undefined && !isSet)
     return `The design assumes that ${name} handles ${capacity}, and you can't scale a vendor's service. Enter its real capacity or quota, and plan again.`;
-  const limit = quota === undefined ? `its capacity of ${capacity}` : `its quota of ${formatRateOf(quota)}`;
-  return `The vendor of ${name} sets ${limit}, so you can't scale it. Negotiate a higher limit, make fewer calls, or add a second vendor.`;
+  const limit = quota === undefined ? `a capacity of ${capacity}` : `a quota of ${formatRateOf(quota)}`;
+  return `${name} has ${limit}, which only its vendor can raise. Negotiate a higher limit, make fewer calls, or add a second vendor.`;
 }
 
 function explainCapacityLimit(node: ResolvedNode, name: string): string {
