@@ -25,6 +25,8 @@ export async function loadManualPage(name: string): Promise<ManualText | null> {
     title,
     source: rest
       .replace(/^(<!--.*-->|!\[.*\]\(.*\))/gm, "")
+      // The fragment holds the app's route, so a link within the page becomes plain text.
+      .replace(/\[([^\]]+)\]\(#[\w-]+\)/g, "$1")
       .replace(/\]\(([\w-]+)\.md(?:#[\w-]+)?\)/g, "](#/manual/$1)"),
   };
 }
