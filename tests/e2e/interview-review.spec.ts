@@ -164,6 +164,7 @@ test("importing a backup restores a running interview and a goal, and a second i
     const later = await captureDownload(other, () => pressButton(other, "Back up all designs"));
     await dropFile(page, later.name, later.bytes);
     await expect(page.getByText(/^Added 1 interview, skipped 2/).first()).toBeVisible();
+    await expect(region(page, "Your interviews").getByRole("link", { name: "Resume" })).toHaveCount(0);
     await region(page, "Your interviews").getByRole("link").click();
     await waitForScores(page);
     await expect(componentNode(page, "API")).toBeVisible();

@@ -56,13 +56,7 @@ const alphanumerics = (text: string) =>
 async function findMissingText(document: ReportDocument, pages: readonly string[]) {
   const outputs = {
     // Removes the footer, because a sentence can continue on the next page.
-    pdf: pages
-      .map((page) =>
-        stripWhitespace(page)
-          .replace(/Designfileattached·Page\d+of\d+$/, "")
-          .slice(0, -stripWhitespace(document.title).length),
-      )
-      .join(""),
+    pdf: pages.map((page) => stripWhitespace(page.replace(/.*Design file attached · Page \d+ of \d+$/, ""))).join(""),
     html: (await writeHtml(document)).replace(/<[^>]*>|&#?\w+;/g, ""),
     markdown: writeMarkdown(document),
   };
