@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import { loadCurve } from "#src/core/compile/analyze.ts";
@@ -11,6 +10,7 @@ import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
 import { assessOutages } from "#src/core/what-if/what-if.ts";

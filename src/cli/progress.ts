@@ -1,5 +1,5 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 
 /** Tasks that finish within this time show no progress. */
 const QUIET_MS = 1000;

@@ -60,3 +60,14 @@ export function totalUserCount(design: Design): number {
   for (const { users } of design.journeys.values()) total += users ?? 0;
   return total;
 }
+
+/**
+ * Sets every journey's rate explicitly, so that one rate can vary without changing others that share the same total.
+ */
+export function withExplicitRates(design: Design): Design {
+  // A journey with a fixed number of users has no rate to set.
+  const journeys = [...design.journeys.values()].map((journey) =>
+    journey.users === undefined ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
+  );
+  return { ...design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) };
+}

@@ -1,4 +1,3 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
@@ -7,6 +6,7 @@ import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.
 import { incrementalReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { risksMissingFrom } from "./diff-risks.ts";
 import type { ReportChange } from "./exceeded-limit.ts";

@@ -1,5 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
 import type { NodeDemand } from "#src/core/results/node-demand.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 
@@ -13,4 +15,18 @@ export function formatNodeUtilization(design: Design, { demandUtilization, block
 /** Like `formatNodeUtilization`, for text that has no label beside it: "63% utilization". */
 export function describeUtilization(design: Design, demand: Demand): string {
   return `${formatNodeUtilization(design, demand)}${demand.blockedBy === undefined ? " utilization" : ""}`;
+}
+
+export type LoadState = "ok" | "near" | "over";
+
+/** Returns "over" for the cause of an overload, and "near" if the node is blocked, throttled, or above its target. */
+export function loadStateOf(node: NodeLoad): LoadState {
+  const { saturated, demandUtilization, blockedBy, blocksCallers } = node;
+  if (blockedBy !== undefined || (isThrottled(node) && !blocksCallers)) return "near";
+  return saturated || blocksCallers ? "over" : utilizationState(demandUtilization);
+}
+
+export function utilizationState(utilization: number): LoadState {
+  if (utilization >= 1) return "over";
+  return utilization > utilizationTarget ? "near" : "ok";
 }

@@ -45,3 +45,9 @@ export class WorkBudget {
     }
   }
 }
+
+export interface Progress {
+  readonly done: number;
+  /** Null if unknown. */
+  readonly total: number | null;
+}

@@ -1,5 +1,5 @@
-import { withExplicitRates } from "#src/core/assumptions/sensitivity/apply-variations.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

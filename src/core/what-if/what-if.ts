@@ -1,9 +1,9 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
 import { computeBaseline } from "./baseline.ts";

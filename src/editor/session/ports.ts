@@ -1,5 +1,5 @@
 import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
-import type { Progress, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
@@ -12,6 +12,7 @@ import type { AnalysisReport, LoadCurvePoint, Risk } from "#src/core/results/ana
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { Result } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 

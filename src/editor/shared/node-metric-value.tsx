@@ -1,10 +1,10 @@
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { useSession } from "../ui-store/use-session.ts";
 import { MetricLink } from "./metric-link.tsx";

@@ -1,6 +1,5 @@
 import { analyzeAssumptions } from "#src/core/assumptions/analyze-assumptions.ts";
 import { analyzeSensitivity } from "#src/core/assumptions/sensitivity/analyze-sensitivity.ts";
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
@@ -10,6 +9,7 @@ import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { sizeStep } from "#src/core/planning/scaling/size-step.ts";
 import type { Result } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";

@@ -7,8 +7,8 @@ import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
 import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
-import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { logoOf } from "../logos/logo-of.ts";

@@ -1,5 +1,6 @@
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
+import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { elasticityFrom, elasticityPoints } from "#src/core/engine/uncertainty/elasticity.ts";
@@ -8,16 +9,11 @@ import { rankCorrelation } from "#src/core/engine/uncertainty/rank-correlation.t
 import { sampleQuantile } from "#src/core/engine/uncertainty/sample-quantile.ts";
 import { triangularQuantile } from "#src/core/engine/uncertainty/triangular-quantile.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { applyVariations, type Variation, withExplicitRates } from "./apply-variations.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
+import { applyVariations, type Variation } from "./apply-variations.ts";
 import { assumedFactors, hasRanges, rangedFactors } from "./factors.ts";
 import { computeHeadlineMetrics, type Measurement, selectHeadlineMetrics } from "./headline-metrics.ts";
-import type {
-  Influence,
-  MetricInterval,
-  MetricSensitivity,
-  Progress,
-  SensitivityResult,
-} from "./sensitivity-result.ts";
+import type { Influence, MetricInterval, MetricSensitivity, SensitivityResult } from "./sensitivity-result.ts";
 
 export interface SensitivityOptions {
   /** Multiple of the peak load. Default 1. */

@@ -1,4 +1,3 @@
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles, scalePercentilesToTiming } from "#src/core/design/service-percentiles.ts";
@@ -7,17 +6,6 @@ import type { Factor } from "./sensitivity-result.ts";
 export interface Variation {
   readonly factor: Pick<Factor, "of" | "id" | "setting" | "integer">;
   readonly value: number;
-}
-
-/**
- * Sets every journey's rate explicitly, so that one rate can vary without changing others that share the same total.
- */
-export function withExplicitRates(design: Design): Design {
-  // A journey with a fixed number of users has no rate to set.
-  const journeys = [...design.journeys.values()].map((journey) =>
-    journey.users === undefined ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
-  );
-  return { ...design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) };
 }
 
 /** Returns a copy of the design with the variations applied. Rounds integer settings. */

@@ -70,12 +70,6 @@ export interface SensitivityResult {
   readonly breaksFirst: readonly { readonly node: string; readonly share: number }[];
 }
 
-export interface Progress {
-  readonly done: number;
-  /** Null if unknown. */
-  readonly total: number | null;
-}
-
 /** Describes the sampling method in reports and the UI. */
 export const samplingDescription =
   "Latin hypercube sampling of triangular distributions over these ranges, with the entered value as the mode";

@@ -2,8 +2,8 @@ import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, DesignNode, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
+import type { Size } from "../placements.ts";
 import { applyIfValid, put, recordPath, rejectUnknownId } from "./command-result.ts";
-import type { Size } from "./move-nodes.ts";
 
 /**
  * Resizes a container, frame, or note. If `position` also changes, as when the user drags the top-left corner, the

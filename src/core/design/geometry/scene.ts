@@ -1,7 +1,7 @@
 import { collapsedSize, collapsedViewOf } from "../collapse/collapsed-view.ts";
-import { moveNodes } from "../commands/move-nodes.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { placeMissing } from "../quick-layout.ts";
 import { annotationTextHeight } from "./annotation-text.ts";
@@ -127,8 +127,7 @@ function annotationBox(annotation: Annotation, at: Position): Box {
 }
 
 function withAllPositions(design: Design, isContainer: (kind: string) => boolean): Design {
-  const moved = moveNodes(design, placeMissing(design, isContainer));
-  return moved.ok ? moved.value : design;
+  return withPlacements(design, placeMissing(design, isContainer));
 }
 
 const canvasOrigin = { x: 0, y: 0, depth: -1 };

@@ -1,4 +1,5 @@
 import type { BlastMark } from "#src/core/what-if/blast-radius.ts";
+import { utilizationState } from "../utilization-text.ts";
 import {
   type CardAppearance,
   type CardMetric,
@@ -7,7 +8,6 @@ import {
   throughputMetric,
 } from "./card-appearance.ts";
 import type { DesignFacts } from "./card-facts.ts";
-import { utilizationState } from "./node-appearance.ts";
 import { utilizationBar } from "./shard-bars.ts";
 
 /** Returns a card with the metrics that it would have during the previewed failure. */

@@ -9,7 +9,7 @@ import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/a
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "../simulation/live-state.ts";
-import { loadStateOf } from "./node-appearance.ts";
+import { loadStateOf } from "../utilization-text.ts";
 
 /** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
 export type EdgeState = "normal" | "journey" | "over" | "down";

@@ -1,6 +1,7 @@
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import type { LiveNode } from "../simulation/live-state.ts";
+import { utilizationState } from "../utilization-text.ts";
 import {
   type CardAppearance,
   type CardMetric,
@@ -11,7 +12,6 @@ import {
   withUtilization,
 } from "./card-appearance.ts";
 import type { DesignFacts } from "./card-facts.ts";
-import { utilizationState } from "./node-appearance.ts";
 import { liveShardBars } from "./shard-bars.ts";
 
 /** Rarer errors don't replace the utilization, so that one failed request doesn't make a card flicker. */

@@ -4,12 +4,8 @@ import { withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
 import { capitalize, formatCount, inSentence } from "#src/core/util/format.ts";
 import { unnamedProductOf } from "./products-of.ts";
-
-export type LoadState = "ok" | "near" | "over";
 
 /**
  * Describes a component's size, such as "3 brokers, 12 partitions". `instances` is the analyzed count, which only an
@@ -71,16 +67,4 @@ export function countBadge(node: DesignNode, kind: ComponentKind, instances: num
 /** Returns the number of sheets behind the card of a component with this many machines. */
 export function sheetCount(machines: number): 0 | 1 | 2 {
   return machines > 2 ? 2 : machines === 2 ? 1 : 0;
-}
-
-/** Returns "over" for the cause of an overload, and "near" if the node is blocked, throttled, or above its target. */
-export function loadStateOf(node: NodeLoad): LoadState {
-  const { saturated, demandUtilization, blockedBy, blocksCallers } = node;
-  if (blockedBy !== undefined || (isThrottled(node) && !blocksCallers)) return "near";
-  return saturated || blocksCallers ? "over" : utilizationState(demandUtilization);
-}
-
-export function utilizationState(utilization: number): LoadState {
-  if (utilization >= 1) return "over";
-  return utilization > utilizationTarget ? "near" : "ok";
 }

@@ -1,6 +1,6 @@
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { type LiveNode, shardsDownOf } from "../simulation/live-state.ts";
-import { type LoadState, utilizationState } from "./node-appearance.ts";
+import { type LoadState, utilizationState } from "../utilization-text.ts";
 
 export interface Bar {
   /** The filled fraction, rounded to 1% so that an invisible change doesn't render the card again. */

@@ -2,6 +2,7 @@ import type { Requirements } from "#src/core/design/document.ts";
 import { type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import type { EstimateInput } from "./formula.ts";
 
 export type EstimateUnit =
   | "per second"
@@ -12,13 +13,6 @@ export type EstimateUnit =
   | "minutes a year"
   | "money a month"
   | "ratio";
-
-export interface EstimateInput {
-  readonly meaning: string;
-  readonly text: string;
-  /** True if the value is a default instead of user input. */
-  readonly isUsual: boolean;
-}
 
 /** The design's value, for comparison with an estimate. */
 export interface DesignComparison {

@@ -3,7 +3,6 @@ import { defaultRequirements, type RequirementField, requirementFields } from "#
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { EstimateInput, EstimateRow } from "./estimate-row.ts";
 
 /** A formula term: its label, and the text that replaces the label when values are substituted. */
 export interface Term {
@@ -77,11 +76,18 @@ export function inputsOf(...terms: readonly Term[]): readonly EstimateInput[] {
 export function buildFormula(
   literals: TemplateStringsArray,
   ...terms: readonly Term[]
-): Pick<EstimateRow, "formula" | "substituted" | "inputs"> {
+): { readonly formula: string; readonly substituted: string; readonly inputs: readonly EstimateInput[] } {
   const render = (format: (term: Term) => string) => String.raw({ raw: literals }, ...terms.map(format));
   return {
     formula: render(({ label }) => label),
     substituted: render(({ text }) => text),
     inputs: inputsOf(...terms),
   };
+}
+
+export interface EstimateInput {
+  readonly meaning: string;
+  readonly text: string;
+  /** True if the value is a default instead of user input. */
+  readonly isUsual: boolean;
 }

@@ -1,4 +1,3 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
@@ -6,6 +5,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import {
   defaultHeadroom,
   type InstancePlan,

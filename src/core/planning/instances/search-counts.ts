@@ -1,4 +1,4 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import {
   findFirstViolation,
   type InstanceCounts,

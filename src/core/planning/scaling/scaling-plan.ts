@@ -1,5 +1,5 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import type { Move, MoveDescription, RuledOutMove } from "./moves/move.ts";
 
 export const defaultScalingLoad = 100;

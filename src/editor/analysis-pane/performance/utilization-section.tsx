@@ -1,9 +1,8 @@
 import { type ReactNode, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { loadStateOf } from "#src/core/metrics/appearance/node-appearance.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -1,4 +1,3 @@
-import type { Progress } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { loadsAt, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
@@ -7,6 +6,7 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { MoveContext } from "#src/core/planning/scaling/moves/move-context.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
+import type { Progress } from "#src/core/util/work-budget.ts";
 import {
   type ExperimentMetrics,
   type ExperimentOptions,

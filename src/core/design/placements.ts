@@ -1,0 +1,36 @@
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { Annotation, Design, DesignNode, Position } from "./document.ts";
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Placements {
+  /** New positions by node or annotation ID, relative to each item's container. */
+  readonly positions: ReadonlyMap<string, Position>;
+  /** New sizes of containers, frames, and notes. Auto layout provides both positions and sizes. */
+  readonly sizes?: ReadonlyMap<string, Size>;
+}
+
+/** Applies positions and sizes without validating them. Unchanged items keep their object identity. */
+export function withPlacements(design: Design, { positions, sizes }: Placements): Design {
+  const nodes = new Map(design.nodes);
+  const annotations = new Map(design.annotations);
+  for (const id of new Set([...positions.keys(), ...(sizes?.keys() ?? [])])) {
+    const node = nodes.get(id);
+    const annotation = annotations.get(id);
+    if (node !== undefined) nodes.set(id, withGeometry(node, positions.get(id), sizes?.get(id)));
+    else if (annotation !== undefined) annotations.set(id, withGeometry(annotation, positions.get(id), sizes?.get(id)));
+  }
+  return { ...design, nodes, annotations };
+}
+
+function withGeometry<Item extends DesignNode | Annotation>(item: Item, position?: Position, size?: Size): Item {
+  const moved: Item = {
+    ...item,
+    ...(position === undefined ? {} : { position: { x: position.x + 0, y: position.y + 0 } }),
+    ...(size === undefined ? {} : { size: { width: size.width, height: size.height } }),
+  };
+  return sameJson(moved, item) ? item : moved;
+}
