@@ -2,9 +2,9 @@
 // FILE. Each checkout runs its own version of this script.
 import { writeFileSync } from "node:fs";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
 /** Load multipliers: peak load, and a load that saturates many components. */

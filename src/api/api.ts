@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { intervalReport } from "#src/core/assumptions/sensitivity/interval-report.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";

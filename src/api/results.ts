@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
+import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
+import { topActions } from "#src/core/advice/top-actions.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import { loadCurve } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { offeredFixes, withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
-import { topActions } from "#src/core/findings/top-actions.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";

@@ -1,8 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { designFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { rasterize } from "#src/editor/export/rasterize.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,8 +1,8 @@
 import "./embed.css";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
+import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { importLogos } from "#src/io/logos/import-logos.ts";
 import { buildReportDiagram, toStandaloneSvg } from "#src/io/report/report-diagram.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";

@@ -1,6 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { analyzeInputRanges } from "#src/api/prepare.ts";
 import { measurementsField } from "#src/api/results.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
 import {
   formatSensitivityInterval,
@@ -21,9 +23,7 @@ import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-m
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import { describePartialCoverage, formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";

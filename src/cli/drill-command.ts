@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import {
   type ChecklistItem,

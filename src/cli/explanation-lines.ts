@@ -1,3 +1,4 @@
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import {
   describeKeyAssumption,
   keyAssumptionsTitle,
@@ -5,8 +6,7 @@ import {
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { diffFindings, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { maxListedFindings } from "#src/core/findings/rank-findings.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
+import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Lists the assumptions that affect the verdict most, and where to set each one in the design file. */

@@ -1,13 +1,7 @@
-import { missingSettingsRuleId } from "#src/core/findings/evaluation/missing-settings-risk.ts";
-import {
-  formatRiskCount,
-  openHints,
-  openRisks,
-  riskSections,
-  riskSectionTitles,
-} from "#src/core/findings/open-risks.ts";
-import { maxListedFindings } from "#src/core/findings/rank-findings.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { missingSettingsRuleId } from "#src/core/risks/evaluation/missing-settings-risk.ts";
+import { formatRiskCount, openHints, openRisks, riskSections, riskSectionTitles } from "#src/core/risks/open-risks.ts";
+import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 
 /** Formats risks for `analyze`: the count and the top risks by section, or every risk with `--all`. */
 export function formatFindingLines(findings: readonly Risk[], showAll: boolean): readonly string[] {

@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
@@ -10,8 +12,6 @@ import { searchLayout } from "#src/core/design/layout/search-layout.ts";
 import { rowGap, type Size } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import type { Placement } from "#src/core/design/quick-layout.ts";
-import { strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 
 const { isContainer } = kindDirectory;
 const noteGap = 24;

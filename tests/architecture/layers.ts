@@ -66,7 +66,8 @@ export const layers: readonly Layer[] = [
   { name: "inference", files: /^src\/core\/inference\//, mayImport: [...foundation, "catalog"], isPure: true },
   {
     name: "derived",
-    files: /^src\/core\/(?:metrics|assumptions|findings|what-if|planning|comparison|calibration)\//,
+    files:
+      /^src\/core\/(?:metrics|sizing|what-if|calibration|assumptions|risks|analysis|appearance|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

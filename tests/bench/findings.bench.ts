@@ -1,7 +1,7 @@
 import { bench, describe } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { incrementalReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { incrementalReportAt } from "#src/core/metrics/full-report.ts";
 import { analysisOf } from "./support/designs.ts";
 import { cachedSystems, singleJourneyTree, systems } from "./support/large-designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";

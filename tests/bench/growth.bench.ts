@@ -1,8 +1,8 @@
 import { bench, describe } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";

@@ -1,9 +1,9 @@
 import { bench, describe } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { renameNode } from "#src/core/design/commands/rename-node.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { analysisOf } from "./support/designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";

@@ -1,7 +1,7 @@
 import { bench, describe } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
 import { analysisOf, designOf } from "./support/designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";

@@ -5,8 +5,8 @@ import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
-import { RiskSearch } from "#src/core/findings/evaluation/risk-search.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { RiskSearch } from "#src/core/risks/risk-search.ts";
 
 /**
  * Returns a design file of ten-node subsystems. Each has a read journey, a load balancer, a service with a cache-aside

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
+import { incrementalReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { offeredFixes, withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
-import { findingsByTier } from "#src/core/findings/rank-findings.ts";
-import { incrementalReportAt } from "#src/core/metrics/full-report.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { findingsByTier } from "#src/core/risks/rank-findings.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Generates a design with SLOs on every journey, and a load relative to its saturation point. */

@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { findReportViolations, hasConverged, sequentialViolations } from "./report-invariants.ts";
 
 /** Load levels to solve, as multiples of the design's max load. If it has no max, they're multiples of peak load. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { countBadge } from "#src/core/appearance/node-appearance.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { countBadge } from "#src/core/metrics/appearance/node-appearance.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import { sketchFrom } from "../support/sketches.ts";
 

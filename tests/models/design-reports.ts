@@ -1,11 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 
 export type NodeText = readonly [id: string, kind: string, settings?: object, parent?: string, reason?: string];

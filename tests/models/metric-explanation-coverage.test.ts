@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatMetric, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { allFeaturesDesign, retriedDesign, tieredDesign } from "./all-features-design.ts";
 import { reportOf } from "./design-reports.ts";

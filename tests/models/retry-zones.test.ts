@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import {
   client,
   type DesignText,

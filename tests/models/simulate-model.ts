@@ -1,5 +1,5 @@
+import { balancedHyperexponential } from "#src/core/engine/latency/service-moments.ts";
 import type { AnalysisModel, Program, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
-import { balancedHyperexponential } from "#src/core/engine/queueing/service-moments.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 
 /** Simulation results. Times are in ms, and rates are per second. */

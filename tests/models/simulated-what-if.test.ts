@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { whatIfCaption } from "#src/core/metrics/appearance/what-if-caption.ts";
 import {
   recentCompletion,
   reportCompletion,

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { fractionValues } from "#src/core/assumptions/connection-guess.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { identifyFile } from "#src/io/import/identify-file.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";

@@ -4,7 +4,7 @@ import { reportContextOf } from "#src/api/results.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { openRisks } from "#src/core/findings/open-risks.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
 import { escapeMarkdown } from "#src/io/markdown-text.ts";
 import { openFile } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";

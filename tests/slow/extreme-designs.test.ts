@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { ReportBudget } from "#src/core/compile/results/report-budget.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -8,7 +9,6 @@ import { quickLayout } from "#src/core/design/quick-layout.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { checklistQuestions, failureSteps } from "#src/core/design/failure-answers.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
 import { buildDrill } from "#src/core/what-if/drill/drill.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { simulationReport } from "#src/core/compile/results/simulation-report.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { openRisks, riskSections } from "#src/core/findings/open-risks.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { SimulatedJourney } from "#src/core/results/simulation-report.ts";
+import { openRisks, riskSections } from "#src/core/risks/open-risks.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";

@@ -3,11 +3,11 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
-import { presetOf } from "./matching-preset.ts";
 
 /** Lists the guesses about one component. A type inferred from the component's name needs no confirmation. */
 export function componentGuesses(design: Design, node: DesignNode): readonly Guess[] {

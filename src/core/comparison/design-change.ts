@@ -1,4 +1,4 @@
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 
 /** An item exists only in the later design ("new"), only in the earlier one ("gone"), or differs ("changed"). */
 export type ChangeType = "new" | "gone" | "changed";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { openRisks } from "#src/core/findings/open-risks.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { diffFindings, type EvaluatedState, type FindingChange, summarizeFindingDiff } from "./finding-diff.ts";
 

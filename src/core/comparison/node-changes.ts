@@ -1,6 +1,6 @@
+import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { describeType, nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";

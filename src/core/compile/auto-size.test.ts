@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Result } from "#src/core/util/result.ts";

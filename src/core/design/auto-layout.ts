@@ -1,7 +1,7 @@
-import { collapsedViewOf } from "./collapse/collapsed-view.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode, Position, Table } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
+import { collapsedViewOf } from "./geometry/collapsed-view.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
 import { groupBy } from "./layout/grid-graph.ts";
 import { shownSize } from "./layout/shown-size.ts";

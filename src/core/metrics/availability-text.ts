@@ -1,6 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";

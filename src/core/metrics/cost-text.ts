@@ -1,9 +1,9 @@
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
+import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { type DataHeadline, dataHeadline } from "./data-headline.ts";
-import { groupSimilarRows, summarizeNames } from "./group-similar-rows.ts";
 
 const backups = { backupEveryHours: 24 };
 

@@ -2,8 +2,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDays, formatDurationMs } from "#src/core/util/format.ts";
+import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { describeFullRecovery, growthLimitTitles } from "./data-text.ts";
-import { groupSimilarRows, summarizeNames } from "./group-similar-rows.ts";
 
 /** A summary of data risks: the most severe as a headline without a period, and the others as sentences. */
 export interface DataHeadline {

@@ -1,8 +1,7 @@
 import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
+import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { hasAssumedLimit } from "#src/core/findings/evaluation/assumed-limits.ts";
-import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
@@ -10,6 +9,7 @@ import { formatDurationMs, formatMoney, formatNumber, formatPercent, formatRateO
 import { formatAvailability } from "#src/core/util/format-compact.ts";
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import { hasAssumedLimit } from "./assumed-limits.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { failsBelowLimit, maxLoadOf, peakRateOf } from "./headline-metrics.ts";
 

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import styles from "./risks/risk-tables.module.css";
 import { useHighlight } from "./use-highlight.ts";
 

@@ -1,7 +1,7 @@
-import { type CollapsedView, collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { ChipShape } from "#src/core/design/geometry/chip-shapes.ts";
+import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import type { Guide } from "./alignment.ts";

@@ -2,9 +2,9 @@ import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodeP
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import { dropItems } from "#src/core/design/commands/drop-items.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";

@@ -1,5 +1,5 @@
-import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 

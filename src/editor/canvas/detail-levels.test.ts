@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { layoutName } from "#src/core/metrics/appearance/card-layout.ts";
+import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { sizeAt } from "./detail-levels.ts";
 import { zoomBounds } from "./react-flow-viewport.ts";
 

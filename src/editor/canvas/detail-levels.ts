@@ -1,4 +1,4 @@
-import type { NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
+import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 
 /** When zoomed far out ("far"), nodes render without text, so that panning a large design stays fast. */
 export type Detail = "full" | "far";

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import type { RequestDot } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";

@@ -1,6 +1,6 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
-import { collapsedSize } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationSize } from "#src/core/design/geometry/scene.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";

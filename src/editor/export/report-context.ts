@@ -1,7 +1,7 @@
 import { shallow } from "zustand/vanilla/shallow";
 import { catalog } from "#library/catalog.ts";
+import { withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
-import { withOfferedFixes } from "#src/core/findings/offered-fixes.ts";
 import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
 import { defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";

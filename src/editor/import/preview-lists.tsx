@@ -1,6 +1,6 @@
 import { CircleCheck, CircleMinus, GitCompareArrows, Lock, TriangleAlert } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";

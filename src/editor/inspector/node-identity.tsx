@@ -1,10 +1,10 @@
 import { BookOpen, MessageCircleQuestionMark, Replace, SlidersHorizontal } from "lucide-react";
 import { type JSX, useState } from "react";
+import { productsInName, productsOf, productsOfKind } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { setProduct } from "#src/core/design/commands/set-product.ts";
 import { setReason } from "#src/core/design/commands/set-reason.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { productsInName, productsOf, productsOfKind } from "#src/core/metrics/appearance/products-of.ts";
 import { defaultNodeName } from "#src/editor/shared/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/product-commands.ts";
 import { useKindMenu } from "#src/editor/shared/use-kind-menu.ts";

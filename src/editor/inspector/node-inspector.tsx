@@ -1,12 +1,12 @@
 import type { JSX } from "react";
 import { catalog } from "#library/catalog.ts";
-import { presetOf } from "#src/core/assumptions/matching-preset.ts";
+import { productOfPreset, unnamedProductOf } from "#src/core/appearance/products-of.ts";
 import { canCalibrate } from "#src/core/calibration/targets.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { productOfPreset, unnamedProductOf } from "#src/core/metrics/appearance/products-of.ts";
+import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";

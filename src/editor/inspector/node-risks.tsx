@@ -1,6 +1,6 @@
 import { type JSX, useEffect, useRef } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { formatRiskCount } from "#src/core/findings/open-risks.ts";
+import { formatRiskCount } from "#src/core/risks/open-risks.ts";
 import { RiskCard } from "#src/editor/shared/risk-card.tsx";
 import { useNodeRisks } from "#src/editor/shared/use-risks.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";

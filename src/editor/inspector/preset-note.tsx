@@ -1,6 +1,6 @@
-import { presetOf } from "#src/core/assumptions/matching-preset.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import styles from "./inspector.module.css";
 import { ConfidenceBadge } from "./setting-help-popover.tsx";
 

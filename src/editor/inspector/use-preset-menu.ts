@@ -1,7 +1,7 @@
+import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { shardingSettings } from "#src/core/component-api/sharding.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
-import { productOfPreset } from "#src/core/metrics/appearance/products-of.ts";
 import { applyPreset } from "#src/editor/shared/product-commands.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";

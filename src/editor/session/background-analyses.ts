@@ -1,5 +1,5 @@
 import { shallow } from "zustand/vanilla/shallow";
-import type { SupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
+import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import type { BackgroundAnalysisEngine, BackgroundAnalysisQuery, BackgroundAnalysisResponse } from "./ports.ts";
 import type { BackgroundAnalysisState, SessionState } from "./session.ts";
 

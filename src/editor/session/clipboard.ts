@@ -1,4 +1,5 @@
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { tableNames } from "#src/core/design/change.ts";
 import { duplicateItems } from "#src/core/design/commands/duplicate-items.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
@@ -18,7 +19,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { undeletableItems } from "#src/core/design/locked-items.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { absolutePosition, anchorIdOf } from "#src/core/design/queries.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { needsAutoLayout, prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";

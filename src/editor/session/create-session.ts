@@ -4,7 +4,7 @@ import { applyChange } from "#src/core/design/change.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { withRisks } from "#src/core/findings/slow-recoveries.ts";
+import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { createAnalysisScheduler } from "./analysis-scheduler.ts";

@@ -1,11 +1,11 @@
+import type { FixEffect, FixOptions } from "#src/core/advice/fix-effect.ts";
+import type { SupportingAnalysis, SupportingAnalysisOptions } from "#src/core/advice/supporting-analysis.ts";
 import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
-import type { FixEffect, FixOptions } from "#src/core/findings/fix-effect.ts";
-import type { SupportingAnalysis, SupportingAnalysisOptions } from "#src/core/metrics/supporting-analysis.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint, Risk } from "#src/core/results/analysis-report.ts";

@@ -1,4 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
+import type { FixEffect } from "#src/core/advice/fix-effect.ts";
+import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import type { AssumptionsAnalysis } from "#src/core/assumptions/analyze-assumptions.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
@@ -6,9 +8,7 @@ import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import type { FixEffect } from "#src/core/findings/fix-effect.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { SupportingAnalysis } from "#src/core/metrics/supporting-analysis.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";

@@ -1,8 +1,8 @@
 import { memo, type ReactElement } from "react";
 import { catalog } from "#library/catalog.ts";
 import { iconKey } from "#library/icons.ts";
+import { cardCategoryOf, glyphSize, logoSize, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { cardCategoryOf, glyphSize, logoSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./component-tile.module.css";
 import { kindIcons } from "./kind-assets.ts";

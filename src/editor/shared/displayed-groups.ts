@@ -1,5 +1,5 @@
-import { type CollapsedView, collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { type CollapsedView, collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 

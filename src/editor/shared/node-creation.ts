@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { addNode } from "#src/core/design/commands/add-node.ts";
@@ -8,7 +9,6 @@ import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
-import { productOfPreset } from "#src/core/metrics/appearance/products-of.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 
 /** The MIME type for dragging a component. It must be lowercase, because browsers lowercase drag data types. */

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productsOf } from "#src/core/appearance/products-of.ts";
 import { changeKind } from "#src/core/design/commands/change-kind.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
 import { createNode } from "./node-creation.ts";
 import { applyPreset, renameKeepingProduct } from "./product-commands.ts";
 

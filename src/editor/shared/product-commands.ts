@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productsInName } from "#src/core/appearance/products-of.ts";
 import { renameNode } from "#src/core/design/commands/rename-node.ts";
 import { setProduct } from "#src/core/design/commands/set-product.ts";
 import { setSettings } from "#src/core/design/commands/set-settings.ts";
 import type { Command, Settings } from "#src/core/design/document.ts";
-import { productsInName } from "#src/core/metrics/appearance/products-of.ts";
 
 interface RenameArgs {
   readonly id: string;

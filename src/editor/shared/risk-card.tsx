@@ -1,7 +1,7 @@
 import { ChevronUp } from "lucide-react";
 import { useRef, useState } from "react";
-import { failureOf } from "#src/core/findings/risk-failure.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { failureOf } from "#src/core/risks/risk-failure.ts";
 import { showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

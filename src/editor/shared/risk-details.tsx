@@ -1,9 +1,9 @@
 import { MessageCircleQuestionMark, MousePointer2 } from "lucide-react";
 import { Fragment } from "react";
-import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/findings/format-evidence.ts";
-import { formatBudgetUse } from "#src/core/findings/format-findings.ts";
-import { failureOf } from "#src/core/findings/risk-failure.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/risks/format-evidence.ts";
+import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
+import { failureOf } from "#src/core/risks/risk-failure.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,20 +1,15 @@
 import { ArrowRight, Lightbulb, Wrench } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import { assessFix } from "#src/core/advice/assess-fix.ts";
+import type { FixEffect } from "#src/core/advice/fix-effect.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { applyFix } from "#src/core/findings/apply-fix.ts";
-import { assessFix } from "#src/core/findings/assess-fix.ts";
-import type { FixEffect } from "#src/core/findings/fix-effect.ts";
-import {
-  listMetricChanges,
-  type MetricChange,
-  recoveryMsOf,
-  riskCountChange,
-} from "#src/core/findings/metric-changes.ts";
-import { isOverload } from "#src/core/findings/open-risks.ts";
-import { failureAfterFix, failureOf } from "#src/core/findings/risk-failure.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { applyFix } from "#src/core/risks/apply-fix.ts";
+import { listMetricChanges, type MetricChange, recoveryMsOf, riskCountChange } from "#src/core/risks/metric-changes.ts";
+import { isOverload } from "#src/core/risks/open-risks.ts";
+import { failureAfterFix, failureOf } from "#src/core/risks/risk-failure.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

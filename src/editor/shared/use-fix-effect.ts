@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from "react";
+import type { FixEffect } from "#src/core/advice/fix-effect.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
-import type { FixEffect } from "#src/core/findings/fix-effect.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 

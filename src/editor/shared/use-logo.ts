@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from "react";
+import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
 import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
 import type { Logo } from "#src/io/logos/find-logo.ts";
 import type { logoOf } from "#src/io/logos/logo-of.ts";

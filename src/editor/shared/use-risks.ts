@@ -1,6 +1,6 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { isOverload, openRisks, openRisksOf } from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { isOverload, openRisks, openRisksOf } from "#src/core/risks/open-risks.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 

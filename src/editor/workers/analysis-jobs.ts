@@ -1,5 +1,5 @@
+import type { IncrementalReport } from "#src/core/analysis/full-report.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import type { IncrementalReport } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { GenerationalCache } from "#src/core/util/generational-cache.ts";

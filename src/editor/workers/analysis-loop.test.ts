@@ -1,9 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { type AnalysisResponse, allDetails } from "#src/editor/session/ports.ts";
 import { createAnalysisLoop } from "./analysis-loop.ts";
 import { parseAnalysisMessage, parseAnalysisResponse } from "./analysis-protocol.ts";

@@ -1,6 +1,6 @@
+import type { IncrementalReport, startRiskChecks } from "#src/core/analysis/full-report.ts";
 import { loadCurve, loadsAt, type PreparedAnalysis, reportInSteps } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { IncrementalReport, startRiskChecks } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";
@@ -128,7 +128,7 @@ export function createAnalysisLoop({ catalog, post: postEncoded, yieldToEventLoo
       await yieldToEventLoop();
       for (;;) {
         if (riskRules === null && (pendingRequest?.design.nodes.size ?? 0) > 0)
-          riskRules = await import("#src/core/metrics/full-report.ts");
+          riskRules = await import("#src/core/analysis/full-report.ts");
         if (!step()) return;
         await yieldToEventLoop();
       }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { isEstimate } from "#src/core/metrics/describe-refinement.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { designOf, reportOf } from "../../../tests/models/design-reports.ts";
 import { boundedQueueDesign } from "../../../tests/models/refinement/designs.ts";

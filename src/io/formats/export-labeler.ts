@@ -1,14 +1,14 @@
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import {
   type EdgeAppearance,
   type EdgeRouting,
   edgeAppearance,
   indexReports,
-} from "#src/core/metrics/appearance/edge-appearance.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
+} from "#src/core/appearance/edge-appearance.ts";
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 export interface NodeLabel {

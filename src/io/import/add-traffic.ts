@@ -1,6 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, type SketchNode } from "#src/core/inference/sketch.ts";
 import { formatCount } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { clientRowId } from "./add-traffic.ts";
 import type { ChoiceRow, FoundComponent, ImportPreview, ToggleRow } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";

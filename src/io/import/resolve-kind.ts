@@ -1,8 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productsOfKind } from "#src/core/appearance/products-of.ts";
 import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { productsOfKind } from "#src/core/metrics/appearance/products-of.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
 
 export interface ResolvedKind {

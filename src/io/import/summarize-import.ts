@@ -1,5 +1,5 @@
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
 import type { ImportSource } from "./read-files.ts";

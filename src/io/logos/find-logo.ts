@@ -1,6 +1,6 @@
+import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
 import type { LogoArtwork } from "./logo-artwork.ts";
 
 export interface Logo extends LogoArtwork {

@@ -1,6 +1,6 @@
+import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { describeType, nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { ReportContext } from "./report-context.ts";

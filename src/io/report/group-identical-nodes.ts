@@ -1,4 +1,4 @@
-import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 
 /** Components with identical metrics, merged into one table row such as "4 × Links". */

@@ -1,24 +1,19 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { CollapsedView } from "#src/core/design/collapse/collapsed-view.ts";
-import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
 import {
   type CardAppearance,
   cardAppearance,
   downAppearance,
   noMetrics,
   sketchAppearance,
-} from "#src/core/metrics/appearance/card-appearance.ts";
-import { designFactsOf, reportFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
-import {
-  type EdgeState,
-  indexReports,
-  stateOfEdgesInto,
-  strokeStyleOf,
-} from "#src/core/metrics/appearance/edge-appearance.ts";
-import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/metrics/appearance/group-appearance.ts";
+} from "#src/core/appearance/card-appearance.ts";
+import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
+import { type EdgeState, indexReports, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
+import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

@@ -1,7 +1,7 @@
+import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
+import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/metrics/appearance/card-appearance.ts";
-import { type Bar, shardBarWidth } from "#src/core/metrics/appearance/shard-bars.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { svgRect, svgText } from "./svg-text.ts";
 

@@ -1,12 +1,12 @@
+import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
+import { captionFontSize, fitCaption, layoutName, nameLeft } from "#src/core/appearance/card-layout.ts";
+import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
-import { type CardAppearance, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
-import { type CardIcon, riskIcons, tagIcons } from "#src/core/metrics/appearance/card-icons.ts";
-import { captionFontSize, fitCaption, layoutName, nameLeft } from "#src/core/metrics/appearance/card-layout.ts";
-import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
-import { tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { drawCardMetrics, drawCompactMetrics } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";

@@ -1,9 +1,9 @@
+import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type ChipShape, chipGap, markWidth } from "#src/core/design/geometry/chip-shapes.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import type { EdgeText } from "#src/core/metrics/appearance/edge-text.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 

@@ -1,3 +1,4 @@
+import { type EdgeAppearance, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
@@ -8,7 +9,6 @@ import {
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { type EdgeAppearance, edgeWidths } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { num } from "./svg-text.ts";
 

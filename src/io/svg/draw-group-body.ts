@@ -1,7 +1,7 @@
+import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import type { GroupAppearance } from "#src/core/metrics/appearance/group-appearance.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { drawBar, drawMetric, metricsLayout, metricWidth } from "./draw-card-metrics.ts";
 import { drawTile } from "./draw-tile.ts";

@@ -1,8 +1,8 @@
 import { iconKey, icons } from "#library/icons.ts";
+import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
+import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
+import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import type { CardAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
-import type { GroupAppearance } from "#src/core/metrics/appearance/group-appearance.ts";
-import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import type { Logo } from "../logos/find-logo.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";

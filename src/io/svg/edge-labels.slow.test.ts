@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { edgeAppearance, indexReports } from "#src/core/appearance/edge-appearance.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { quickLayout } from "#src/core/design/quick-layout.ts";
-import { edgeAppearance, indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml } from "#tests/support/io/xml.ts";

@@ -1,7 +1,7 @@
-import type { CardAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
-import type { EdgeAppearance } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
-import { type CardCategory, tileShapes, tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
+import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
+import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { type CardCategory, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import { formatPercent } from "#src/core/util/format.ts";

@@ -1,5 +1,5 @@
+import type { CardCategory } from "#src/core/appearance/tile-shapes.ts";
 import type { Color } from "#src/core/design/document.ts";
-import type { CardCategory } from "#src/core/metrics/appearance/tile-shapes.ts";
 
 /**
  * The light and dark colors of exported diagrams. A test checks that they match the design tokens of the same names.

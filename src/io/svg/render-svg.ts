@@ -1,6 +1,10 @@
 import { icons } from "#library/icons.ts";
+import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
+import { isGroup } from "#src/core/appearance/is-group.ts";
+import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -12,18 +16,14 @@ import {
   noDecorations,
 } from "#src/core/design/geometry/card-decorations.ts";
 import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
-import { type CardAppearance, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
-import { type EdgeText, edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
-import { groupStep, mergedEdgeLabel } from "#src/core/metrics/appearance/group-appearance.ts";
-import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
-import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { Severity } from "#src/core/results/finding.ts";
+import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation } from "./draw-annotation.ts";

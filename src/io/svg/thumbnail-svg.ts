@@ -1,13 +1,13 @@
+import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
+import { isGroup } from "#src/core/appearance/is-group.ts";
+import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { headPaths, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
-import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
-import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { applyScenario } from "#src/core/compile/scenario.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { templates } from "./templates.ts";

@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { layoutName } from "#src/core/metrics/appearance/card-layout.ts";
 import { journeyToFeature } from "#src/core/metrics/journey-to-feature.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";

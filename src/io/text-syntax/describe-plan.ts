@@ -1,6 +1,6 @@
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Mention } from "./plan-text.ts";
 

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
 type Link = Pick<DesignEdge, "source" | "target">;

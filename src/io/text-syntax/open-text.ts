@@ -1,10 +1,10 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignNode, ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { fail } from "#src/core/util/result.ts";
 import { withoutProse } from "./detect-sketch.ts";

@@ -1,4 +1,4 @@
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";

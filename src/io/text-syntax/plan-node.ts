@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productOfPreset, productsInName } from "#src/core/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
@@ -11,7 +12,6 @@ import {
   recognizeName,
   suggestKnownName,
 } from "#src/core/inference/names/recognize-name.ts";
-import { productOfPreset, productsInName } from "#src/core/metrics/appearance/products-of.ts";
 import type { Draft } from "./design-draft.ts";
 import { suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";

@@ -1,7 +1,6 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { settingAssumptions } from "#src/core/assumptions/assumptions.ts";
 import { calibrate } from "#src/core/calibration/calibrate.ts";
 import { compareMeasurements } from "#src/core/calibration/compare-measurements.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
@@ -10,6 +9,7 @@ import { duplicateItems } from "#src/core/design/commands/duplicate-items.ts";
 import { setSetting } from "#src/core/design/commands/set-setting.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { calibrationStatusOf, type Measurement } from "#src/core/design/measurements.ts";
+import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { packDesign, unpackDesign } from "#src/io/share-link/link.ts";
 import { api, browse, calibrated, designOf, shopFile } from "./fixtures.ts";
 

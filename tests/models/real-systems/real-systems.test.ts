@@ -2,13 +2,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { openRisks } from "#src/core/findings/open-risks.ts";
-import { findingsByTier, topFindings } from "#src/core/findings/rank-findings.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
+import { findingsByTier, topFindings } from "#src/core/risks/rank-findings.ts";
 import { keyRisks } from "#src/io/report/sections/summary-page.ts";
 
 /**

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { type AccuracyRow, formatErrorPercent } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
 import { hardCaseAccuracy } from "#src/core/metrics/accuracy/model-accuracy-table.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";
 import { roundErrors } from "../accuracy/measure-accuracy.ts";

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { analysisOf } from "#src/api/results.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { applyRefinement, computeRefinement } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";

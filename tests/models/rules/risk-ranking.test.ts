@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { findExceededLimit } from "#src/core/findings/exceeded-limit.ts";
-import { findingsByTier, type RiskTier } from "#src/core/findings/rank-findings.ts";
+import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
+import { findingsByTier, type RiskTier } from "#src/core/risks/rank-findings.ts";
 import {
   client,
   type DesignText,

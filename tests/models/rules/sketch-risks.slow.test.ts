@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { assessFix } from "#src/core/advice/assess-fix.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { assessFix } from "#src/core/findings/assess-fix.ts";
-import { significantRisks, topFindings } from "#src/core/findings/rank-findings.ts";
-import { summarizeRisk } from "#src/core/findings/risk-summary.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
+import { significantRisks, topFindings } from "#src/core/risks/rank-findings.ts";
+import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, reportOf as fileReportOf, serves } from "../design-reports.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { commonNodeRules } from "#src/core/findings/rules/common-node-rules.ts";
-import { structuralRules } from "#src/core/findings/rules/structural-rules.ts";
+import { commonNodeRules } from "#src/core/risks/rules/common-node-rules.ts";
+import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
 import { serves } from "../design-reports.ts";
 import { hazardRuleCases } from "./hazard-rule-cases.ts";
 import { loadRuleCases } from "./load-rule-cases.ts";

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { offeredFixes } from "#src/core/advice/offered-fixes.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { offeredFixes } from "#src/core/findings/offered-fixes.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";

@@ -7,14 +7,14 @@ import { costsAt } from "#src/core/compile/results/monthly-costs.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { explainFixedInstances } from "#src/core/planning/instances/scalable-nodes.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { connectionUsage } from "#src/core/planning/scaling/moves/connection-limits.ts";
 import { hasSinglePrimary } from "#src/core/planning/scaling/moves/database-moves.ts";
 import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
-import { machineSettingsFor, machineSizes } from "#src/core/planning/scaling/moves/machine-size.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
+import { explainFixedInstances } from "#src/core/sizing/scalable-nodes.ts";
 import { range } from "#tests/support/sample-size.ts";
 
 const target = utilizationTarget * (1 + 1e-6);

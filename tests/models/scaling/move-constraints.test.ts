@@ -8,8 +8,8 @@ import { describeMove } from "#src/core/planning/scaling/moves/describe-move.ts"
 import { explainLimit, isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
 import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
-import { machineSettingsFor } from "#src/core/planning/scaling/moves/machine-size.ts";
-import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
+import { machineSettingsFor } from "#src/core/sizing/machine-size.ts";
+import type { MoveType } from "#src/core/sizing/move.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
 

@@ -1,4 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { indexReports } from "#src/core/appearance/edge-appearance.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { annotationFont, annotationPadding } from "#src/core/design/geometry/annotation-text.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
@@ -9,9 +12,6 @@ import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shape
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
-import { machineCount, sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";

@@ -6,7 +6,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hasServicePercentiles, isFromPercentiles } from "#src/core/design/service-percentiles.ts";
-import { itemById } from "#src/core/findings/evaluation/item-by-id.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { allowanceUsedBy, type VerdictMetric, verdictWeightOf } from "./verdict-metrics.ts";
 

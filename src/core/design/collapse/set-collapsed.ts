@@ -1,10 +1,10 @@
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
+import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { annotationSize } from "../geometry/scene.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
-import { collapsedSize } from "./collapsed-view.ts";
 import {
   type Arrangement,
   isResized,

@@ -6,12 +6,12 @@ import { defaultDesignName } from "../empty-design.ts";
 import { scanValue } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
-import { upgradeToCurrent } from "../migrations/upgrade-design.ts";
 import { pricesField } from "../prices.ts";
 import { checkReferences } from "./check-references.ts";
 import { checkShape } from "./check-shape.ts";
 import { normalizeDesign } from "./normalize-design.ts";
 import { parseJsonText, type TextLimits } from "./parse-json-text.ts";
+import { upgradeToCurrent } from "./upgrade-design.ts";
 import { formatPath, toProblem, type ValidationError, ValidationErrorList } from "./validation-error.ts";
 import type { InputWarning } from "./warning-list.ts";
 

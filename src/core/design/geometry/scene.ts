@@ -1,4 +1,3 @@
-import { collapsedSize, collapsedViewOf } from "../collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
@@ -6,6 +5,7 @@ import { absolutePosition } from "../queries.ts";
 import { placeMissing } from "../quick-layout.ts";
 import { annotationTextHeight } from "./annotation-text.ts";
 import type { Box } from "./box.ts";
+import { collapsedSize, collapsedViewOf } from "./collapsed-view.ts";
 import { arrowSegment, type LineSegment } from "./free-arrow.ts";
 import { noteLeaderLine } from "./note-leader-line.ts";
 

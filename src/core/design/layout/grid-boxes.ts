@@ -1,6 +1,6 @@
-import { collapsedSize } from "../collapse/collapsed-view.ts";
 import type { Box } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
+import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, type Size } from "../node-sizes.ts";
 import { fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
 import { type IsContainer, minContainerWidth } from "./shown-size.ts";

@@ -1,5 +1,5 @@
-import { collapsedSize } from "../collapse/collapsed-view.ts";
 import type { DesignNode } from "../document.ts";
+import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { titleIconWidth, titleInset, titleSizes } from "../geometry/container-title.ts";
 import { textWidth } from "../geometry/text-width.ts";
 import { emptyContainerSize, nodeSize, type Size } from "../node-sizes.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { exponentialDistribution } from "../latency/exponential-distribution.ts";
 import { quantiles } from "../latency/quantile.ts";
 import { tailProbability } from "../latency/tail-probability.ts";
-import { waitDistributionFromTail, waitMomentsFromTail } from "./arrival-tail.ts";
+import { waitDistributionFromTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
 import { meanWaitFromQueueLength, tailFromMeanWait, tailFromQueueLength } from "./finite-source-wait.ts";
 import { solveLinearizer } from "./linearizer.ts";
 import { exactMeanValues, openResidence } from "./mean-value-analysis.ts";

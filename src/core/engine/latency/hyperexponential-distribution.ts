@@ -1,7 +1,7 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { balancedHyperexponential } from "../queueing/service-moments.ts";
 import { exponentialDistribution } from "./exponential-distribution.ts";
 import { mixture } from "./mixture.ts";
+import { balancedHyperexponential } from "./service-moments.ts";
 
 /**
  * Two-phase hyperexponential distribution with balanced means (Tijms 2003, appendix B).

@@ -1,7 +1,7 @@
-import { waitDistributionFromTail, waitMomentsFromTail } from "../closed-network/arrival-tail.ts";
 import { constantDistribution } from "../latency/constant-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
+import { waitDistributionFromTail, waitMomentsFromTail } from "./arrival-tail.ts";
 import { type BatchSizeFraction, batchSizesPerQueue, solveBatchArrivalQueue } from "./batch-arrivals.ts";
 import type { StationLoad, StationSolution } from "./solve-station.ts";
 

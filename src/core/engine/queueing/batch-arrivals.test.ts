@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { waitMomentsFromTail } from "../closed-network/arrival-tail.ts";
+import { waitMomentsFromTail } from "./arrival-tail.ts";
 import { applyBatchArrivals } from "./batch-arrival-station.ts";
 import { batchSizesPerQueue, solveBatchArrivalQueue } from "./batch-arrivals.ts";
 import { erlangArrivalsBlocking } from "./erlang-arrivals-blocking.ts";

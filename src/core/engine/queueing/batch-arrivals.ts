@@ -1,4 +1,4 @@
-import type { ArrivalTail } from "../closed-network/arrival-tail.ts";
+import type { ArrivalTail } from "./arrival-tail.ts";
 
 /** The fraction of requests that arrive in batches of a given size (1 or more). The fractions sum to 1. */
 export interface BatchSizeFraction {

@@ -1,6 +1,6 @@
 import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { gaussQuadrature } from "./gauss-quadrature.ts";
-import { balancedHyperexponential } from "./service-moments.ts";
 
 const NODES = 24;
 /** Maximum number of arrivals counted during one service. */

@@ -1,11 +1,11 @@
 import { constantDistribution } from "../latency/constant-distribution.ts";
 import { exponentialDistribution } from "../latency/exponential-distribution.ts";
 import { mixture } from "../latency/mixture.ts";
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
 import { waitTailMD1 } from "./md1-waiting-tail.ts";
 import { meanWaitMG1, secondMomentOfWaitMG1 } from "./mg1.ts";
-import { balancedHyperexponential } from "./service-moments.ts";
 
 /**
  * Exact queueing delay distribution of one server (M/G/1), from the Pollaczek–Khinchine transform W*(s) = (1 − ρ)/(1 −

@@ -1,4 +1,4 @@
-import { serviceMoments } from "./service-moments.ts";
+import { serviceMoments } from "../latency/service-moments.ts";
 
 /**
  * Exact mean queueing delay of one server with service time S (M/G/1), in mean service times: ρE[S²]/(2(1−ρ))

@@ -1,6 +1,6 @@
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { conditionalWaitScv } from "./mg1.ts";
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
-import { balancedHyperexponential } from "./service-moments.ts";
 import { scaledGeometricSum, truncatedGeometricMean } from "./truncated-geometric.ts";
 
 /** Above this load, the queue is full 99.99% of the time, so summing over arrivals isn't worth the cost. */

@@ -1,8 +1,8 @@
-import { waitDistributionFromTail } from "../closed-network/arrival-tail.ts";
 import { constantDistribution } from "../latency/constant-distribution.ts";
 import { exponentialDistribution } from "../latency/exponential-distribution.ts";
 import { mixture } from "../latency/mixture.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { waitDistributionFromTail } from "./arrival-tail.ts";
 
 /** A value for the burst phase and one for the quiet phase. */
 type Pair = readonly [burst: number, quiet: number];

@@ -1,4 +1,4 @@
-import { balancedHyperexponential } from "./service-moments.ts";
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 
 /** A service time with mean 1, modeled as a chain of exponentially distributed steps (phases). */
 export interface PhaseType {

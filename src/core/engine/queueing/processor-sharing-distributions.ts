@@ -2,6 +2,7 @@ import { constantDistribution } from "../latency/constant-distribution.ts";
 import { hyperexponentialDistribution } from "../latency/hyperexponential-distribution.ts";
 import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -12,7 +13,6 @@ import {
   sojournProcessorSharing,
 } from "./mmc-processor-sharing.ts";
 import { sharingVariance, sharingVarianceByPhase } from "./processor-sharing-variance.ts";
-import { balancedHyperexponential } from "./service-moments.ts";
 import { fitWaitDistribution } from "./wait-distribution.ts";
 
 export interface ProcessorSharingStats {

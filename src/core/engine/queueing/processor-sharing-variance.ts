@@ -1,5 +1,5 @@
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { hyperexponentialWaitPhases } from "./mg1-wait-distribution.ts";
-import { balancedHyperexponential } from "./service-moments.ts";
 
 /**
  * Variance that sharing one server adds to the latency T (M/G/1 processor sharing): E[Var(T | x)] over the service time

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { quantiles } from "../latency/quantile.ts";
+import { balancedHyperexponential, serviceMoments } from "../latency/service-moments.ts";
 import { waitProbabilityErlangM1 } from "./erlang-arrivals.ts";
 import { erlangB, poissonProbability } from "./erlang-b.ts";
 import { erlangC } from "./erlang-c.ts";
@@ -8,7 +9,6 @@ import { waitTailMD1 } from "./md1-waiting-tail.ts";
 import { conditionalWaitScv, meanWaitMG1, secondMomentOfWaitMG1 } from "./mg1.ts";
 import { waitDistributionMG1 } from "./mg1-wait-distribution.ts";
 import { meanFieldWaitTwoChoices } from "./power-of-two-choices.ts";
-import { balancedHyperexponential, serviceMoments } from "./service-moments.ts";
 import { exponentialSojournDistribution } from "./wait-distribution.ts";
 
 test("erlangB matches the recursive formula for large server counts", () => {

@@ -1,7 +1,7 @@
 import type { CacheConfig } from "../caching/cache-config.ts";
+import { balancedHyperexponential } from "../latency/service-moments.ts";
 import { shapeParameters } from "../latency/time-shapes.ts";
 import type { Autoscaling, CircuitBreaker, Limiter, TimeDistribution } from "../model/analysis-model.ts";
-import { balancedHyperexponential } from "../queueing/service-moments.ts";
 import { windowLimit } from "../rate-limiting/rate-limiter.ts";
 import * as distributionType from "./kernel/time-distributions.ts";
 import { arrivalCodes, evictionCodes, limiterCodes } from "./kernel-codes.ts";

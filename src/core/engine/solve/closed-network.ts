@@ -1,4 +1,3 @@
-import { type ArrivalTail, waitDistributionFromTail, waitMomentsFromTail } from "../closed-network/arrival-tail.ts";
 import { tailFromMeanWait } from "../closed-network/finite-source-wait.ts";
 import { solveLinearizer } from "../closed-network/linearizer.ts";
 import { countPopulations, exactMeanValues, openResidence } from "../closed-network/mean-value-analysis.ts";
@@ -8,6 +7,7 @@ import { mixture } from "../latency/mixture.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { type ArrivalTail, waitDistributionFromTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
 
 /** A resource that serves a fixed number of users (a closed network). It can also receive fixed-rate traffic. */
 export interface VisitedStation {

@@ -2,12 +2,12 @@ import { once } from "#src/core/util/once.ts";
 import { callsOf, forEachStep } from "../flow/program-walk.ts";
 import type { CallSite, Station } from "../model/analysis-model.ts";
 import type { Solution } from "../model/solution.ts";
-import { type RetriedQueues, type RetriedTraffic, timeToCollapseMs } from "../queueing/time-to-collapse.ts";
 import { limitPerSecond } from "../rate-limiting/rate-limiter.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { isStoppedByEjection } from "./retry-stability.ts";
 import type { SaturationLoad } from "./saturation-loads.ts";
 import { solveModel } from "./solve-model.ts";
+import { type RetriedQueues, type RetriedTraffic, timeToCollapseMs } from "./time-to-collapse.ts";
 
 /** Settings that can end a retry storm and that the analytic model otherwise ignores. */
 export interface StormSafeguards {

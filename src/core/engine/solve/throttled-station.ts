@@ -4,9 +4,9 @@ import { sequence } from "../latency/sequence.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { CpuQuota, TimeDistribution } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { meanOf, throttlingDelay } from "../queueing/cpu-throttling.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
+import { meanOf, throttlingDelay } from "./cpu-throttling.ts";
 import type { StationUsage } from "./prepared-model.ts";
 
 export const throttledAccuracy: Accuracy = {

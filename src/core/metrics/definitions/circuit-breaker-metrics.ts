@@ -1,8 +1,8 @@
-import { breakerAssumptions, edgeAssumptions } from "#src/core/assumptions/edge-assumptions.ts";
 import type { BreakerSettings } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { CircuitBreakerReport } from "#src/core/results/circuit-breaker-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
+import { breakerAssumptions, edgeAssumptions } from "./edge-assumptions.ts";
 import { findReportedEdge } from "./element-lookup.ts";
 import { trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";

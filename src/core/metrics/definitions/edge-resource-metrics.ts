@@ -1,6 +1,6 @@
-import { edgeAssumptions } from "#src/core/assumptions/edge-assumptions.ts";
 import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
+import { edgeAssumptions } from "./edge-assumptions.ts";
 import { findReportedEdge } from "./element-lookup.ts";
 import { byDefinition, utilizationLaw } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";

@@ -1,10 +1,10 @@
-import { settingAssumptions } from "#src/core/assumptions/assumptions.ts";
 import { replicationEdge } from "#src/core/compile/replica-sets.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { settingAssumptions } from "./assumptions.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 
 export interface ReportedNode {

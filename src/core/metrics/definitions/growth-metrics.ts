@@ -1,4 +1,3 @@
-import { volumeFormulas } from "#src/core/planning/estimates/volume-formulas.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import {
@@ -14,6 +13,7 @@ import { findReportedNode } from "./element-lookup.ts";
 import { exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, formatAmount, type MetricDefinition, type MetricUnit } from "./metric-definition.ts";
+import { volumeFormulas } from "./volume-formulas.ts";
 
 const noSize = "The record size isn't set.";
 

@@ -1,10 +1,10 @@
-import { edgeAssumptions } from "#src/core/assumptions/edge-assumptions.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import { edgeAssumptions } from "./edge-assumptions.ts";
 import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";

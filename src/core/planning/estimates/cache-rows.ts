@@ -7,9 +7,6 @@ import {
   hotKeyRequestFraction,
   remainingDatabaseCost,
 } from "#src/core/engine/sizing/cache-size.ts";
-import { formatBytes, formatPercent } from "#src/core/util/format.ts";
-import type { DesignCapacity } from "./design-capacity.ts";
-import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
 import {
   type Amount,
   buildFormula,
@@ -22,7 +19,10 @@ import {
   requirementTerm,
   retentionTerm,
   secondsPerDay,
-} from "./formula.ts";
+} from "#src/core/metrics/definitions/formula.ts";
+import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import type { DesignCapacity } from "./design-capacity.ts";
+import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
 
 /** Zipf exponent. Six web traces ranged from 0.64 to 0.83 (Breslau et al. 1999). */
 const defaultSkew = 0.8;

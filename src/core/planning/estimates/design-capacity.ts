@@ -1,8 +1,8 @@
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import { type Catalog, resolveNodes } from "#src/core/compile/resolved-design.ts";
+import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { applicationServers } from "#src/core/findings/rules/application-servers.ts";
-import { findSlowRecoveries } from "#src/core/findings/slow-recoveries.ts";
+import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 

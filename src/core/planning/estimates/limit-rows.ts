@@ -7,9 +7,6 @@ import {
   slidingWindowCount,
 } from "#src/core/engine/sizing/rate-limit-estimates.ts";
 import { serversByLittle } from "#src/core/engine/sizing/server-count.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
 import {
   buildFormula,
   constantTerm,
@@ -19,7 +16,10 @@ import {
   relabel,
   requirementOrDefault,
   requirementTerm,
-} from "./formula.ts";
+} from "#src/core/metrics/definitions/formula.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
 import { utilizationTargetTerm } from "./server-rows.ts";
 
 /** Cassandra's failure detector suspects a node at this phi, with one heartbeat per second. */

@@ -8,6 +8,15 @@ import {
   serversByCapacity,
   serversByLittle,
 } from "#src/core/engine/sizing/server-count.ts";
+import {
+  buildFormula,
+  constantTerm,
+  derivedTerm,
+  inputsOf,
+  relabel,
+  requirementTerm,
+  roundedUp,
+} from "#src/core/metrics/definitions/formula.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { ConnectionPoolSummary, DesignCapacity } from "./design-capacity.ts";
@@ -19,7 +28,6 @@ import {
   rowsIfSet,
   ruleOfThumb,
 } from "./estimate-row.ts";
-import { buildFormula, constantTerm, derivedTerm, inputsOf, relabel, requirementTerm, roundedUp } from "./formula.ts";
 
 export const utilizationTargetTerm = constantTerm("utilization target", "share", utilizationTarget);
 

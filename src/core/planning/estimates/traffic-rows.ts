@@ -2,6 +2,15 @@ import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { bandwidthBitsPerSecond } from "#src/core/engine/sizing/data-volume.ts";
 import { compoundGrowth } from "#src/core/engine/sizing/traffic-rates.ts";
+import {
+  type Amount,
+  buildFormula,
+  derivedTerm,
+  formulaNote,
+  relabel,
+  requirementOrDefault,
+  requirementTerm,
+} from "#src/core/metrics/definitions/formula.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
@@ -14,15 +23,6 @@ import {
   rowsIfSet,
   ruleOfThumb,
 } from "./estimate-row.ts";
-import {
-  type Amount,
-  buildFormula,
-  derivedTerm,
-  formulaNote,
-  relabel,
-  requirementOrDefault,
-  requirementTerm,
-} from "./formula.ts";
 
 const formatJourneyRate = (rate: number): string => `journeys total ${formatRateOf(rate)}`;
 

@@ -3,6 +3,7 @@ import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { classifyNodesForPlanning, type ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
@@ -14,7 +15,6 @@ import {
   type PlanOptions,
 } from "./instance-plan.ts";
 import { computeLatencyContributors, computeUnloadedLatencies } from "./latency-breakdown.ts";
-import { classifyNodesForPlanning, type ScalableNode } from "./scalable-nodes.ts";
 import {
   raiseForAvailability,
   raiseForCapacity,

@@ -4,8 +4,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
+import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import type { PlanViolation } from "./instance-plan.ts";
-import type { ScalableNode } from "./scalable-nodes.ts";
 
 /** An instance count for each node that can be scaled, in node order. */
 export type InstanceCounts = readonly number[];

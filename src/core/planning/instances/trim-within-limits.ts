@@ -1,11 +1,11 @@
+import { reportForRules } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { risksMissingFrom } from "#src/core/findings/diff-risks.ts";
-import { findExceededLimit } from "#src/core/findings/exceeded-limit.ts";
-import { openRisks } from "#src/core/findings/open-risks.ts";
-import { reportForRules } from "#src/core/metrics/full-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
+import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
 import { type Search, searchProgress, trimInstances } from "./search-counts.ts";
 import { type InstanceCounts, type PlanConstraints, type TrialSolver, withCounts } from "./trial-solver.ts";
 

@@ -2,6 +2,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
+import type { MoveType } from "#src/core/sizing/move.ts";
 import {
   formatBytes,
   formatDays,
@@ -15,7 +16,6 @@ import {
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
-import type { MoveType } from "./moves/move.ts";
 import type {
   Bottleneck,
   Resource,

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { Move, MoveDescription, RuledOutMove } from "#src/core/sizing/move.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
-import type { Move, MoveDescription, RuledOutMove } from "./moves/move.ts";
 
 export const defaultScalingLoad = 100;
 

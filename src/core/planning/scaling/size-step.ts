@@ -1,9 +1,9 @@
 import { instancesPerShardOf, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { currentMachineSize } from "#src/core/sizing/machine-size.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { finishDesign, slowestP99Ms } from "./build-steps.ts";
-import { currentMachineSize } from "./moves/machine-size.ts";
 import type { ScalingPlan, SizedStep } from "./scaling-plan.ts";
 import { Planner } from "./search/planner.ts";
 import { type SizeValues, sizeKey } from "./sizing/scaler.ts";

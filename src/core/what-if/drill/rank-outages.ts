@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { isNodeOutage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";

@@ -5,9 +5,9 @@ import { type StorageGrowth as GrowthModel, storedAfter } from "#src/core/engine
 import { growthLimitTitles, missingSettingTitles } from "#src/core/metrics/data-text.ts";
 import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
-import { groupSimilarRows, summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
 import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";
+import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";

@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/replication-metrics.ts";
-import { groupSimilarRows, summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
 import type { QuorumReport, ReplicaReport } from "#src/core/results/data-report.ts";
+import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";

@@ -1,4 +1,4 @@
-import { openRisks } from "#src/core/findings/open-risks.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
 import { findingsSlice } from "#src/editor/shared/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import styles from "./risk-row.module.css";

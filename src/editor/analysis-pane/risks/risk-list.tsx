@@ -1,7 +1,7 @@
 import { memo, useEffect, useRef, useState } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { summarizeRisk } from "#src/core/findings/risk-summary.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { RiskCard } from "#src/editor/shared/risk-card.tsx";
 import { toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
-import { openHints } from "#src/core/findings/open-risks.ts";
+import { openHints } from "#src/core/risks/open-risks.ts";
 import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/finding-diff-list.tsx";
 import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
 import { RiskMissingSettings } from "#src/editor/shared/risk-missing-settings.tsx";

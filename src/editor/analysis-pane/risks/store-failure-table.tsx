@@ -7,10 +7,10 @@ import {
   splitBrainDescriptions,
 } from "#src/core/metrics/data-text.ts";
 import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
-import { groupSimilarRows, type SimilarRowGroup } from "#src/core/metrics/group-similar-rows.ts";
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { groupSimilarRows, type SimilarRowGroup } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";

@@ -1,6 +1,6 @@
 import { useShallow } from "zustand/react/shallow";
 import { nodeName } from "#src/core/design/names.ts";
-import { toleratedCacheOutages } from "#src/core/findings/tolerated-cache-outages.ts";
+import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
 import { simulateOutage } from "#src/editor/shared/simulate.ts";
 import { findingsSlice } from "#src/editor/shared/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,8 +1,8 @@
 import { useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
+import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { groupItems } from "#src/core/design/commands/group-items.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { groupPurpose } from "#src/core/metrics/appearance/is-group.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";

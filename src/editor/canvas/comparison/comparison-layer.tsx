@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import {

@@ -1,5 +1,5 @@
+import { type EdgeState, liveStateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
-import { type EdgeState, liveStateOfEdgesInto } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import type { BlastRadius } from "#src/core/what-if/blast-radius.ts";
 import type { CanvasComparison, Presentation } from "#src/editor/ui-store/canvas-slices.ts";

@@ -1,11 +1,11 @@
 import type { EdgeProps } from "@xyflow/react";
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { disturbedHitRatio, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { DesignEdge, Position } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { disturbedHitRatio, stateOfEdgesInto, strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { type EdgeText, edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journey-highlight.ts";

@@ -1,6 +1,6 @@
+import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
 import { headLength, minScreenSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
-import type { EdgeAppearance } from "#src/core/metrics/appearance/edge-appearance.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */

@@ -1,7 +1,7 @@
+import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type ChipShape, chipGap, chipHeight } from "#src/core/design/geometry/chip-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
-import type { EdgeText } from "#src/core/metrics/appearance/edge-text.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

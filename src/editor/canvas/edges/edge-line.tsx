@@ -1,4 +1,5 @@
 import { type CSSProperties, memo } from "react";
+import { type EdgeAppearance, type EdgeState, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
@@ -10,7 +11,6 @@ import {
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { type EdgeAppearance, type EdgeState, edgeWidths } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
+import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
+import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
-import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { machineCount, sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,3 +1,5 @@
+import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
 import { type ChipShape, chipShapes, collapsedChipShape } from "#src/core/design/geometry/chip-shapes.ts";
@@ -5,8 +7,6 @@ import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
-import { disturbedHitRatio } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/metrics/appearance/edge-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";

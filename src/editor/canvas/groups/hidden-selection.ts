@@ -1,5 +1,5 @@
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 import type { Selection } from "#src/editor/session/undo-history.ts";
 

@@ -1,11 +1,11 @@
 import { type JSX, memo, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
+import { stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
-import { stateOfEdgesInto, strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { mergedEdgeLabel, worstEdgeState } from "#src/core/metrics/appearance/group-appearance.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
+import { enteringRate, type GroupAppearance, groupAppearance } from "#src/core/appearance/group-appearance.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { enteringRate, type GroupAppearance, groupAppearance } from "#src/core/metrics/appearance/group-appearance.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

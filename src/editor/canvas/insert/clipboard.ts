@@ -1,8 +1,8 @@
 import { useLayoutEffect } from "react";
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile } from "#src/editor/shared/image-drop.ts";

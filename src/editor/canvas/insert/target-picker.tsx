@@ -1,8 +1,8 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { setParent } from "#src/core/design/commands/set-parent.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { useMemo } from "react";
-import { openRisksOfCard } from "#src/core/findings/open-risks.ts";
+import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isCallable, pendingComponent, selectedCaller } from "#src/editor/shared/node-creation.ts";

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from "react";
+import { layoutName } from "#src/core/appearance/card-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
-import { layoutName } from "#src/core/metrics/appearance/card-layout.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";

@@ -1,8 +1,8 @@
 import { memo, type ReactElement } from "react";
+import { fitCaption, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
-import { fitCaption, layoutName, type NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
-import { tileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { NameEditor } from "../text/name-editor.tsx";

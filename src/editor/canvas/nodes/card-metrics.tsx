@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
-import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/metrics/appearance/card-appearance.ts";
-import type { NodeDetailLevel } from "#src/core/metrics/appearance/card-layout.ts";
-import { type Bar, shardBarWidth } from "#src/core/metrics/appearance/shard-bars.ts";
+import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
+import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./card-metrics.module.css";
 

@@ -1,6 +1,6 @@
 import { memo, type ReactElement } from "react";
-import type { CardTag } from "#src/core/metrics/appearance/card-appearance.ts";
-import { tagIcons } from "#src/core/metrics/appearance/card-icons.ts";
+import type { CardTag } from "#src/core/appearance/card-appearance.ts";
+import { tagIcons } from "#src/core/appearance/card-icons.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./card-tag.module.css";
 

@@ -1,9 +1,9 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
-import { sheetCount } from "#src/core/metrics/appearance/node-appearance.ts";
-import { farTileSize } from "#src/core/metrics/appearance/tile-shapes.ts";
+import { tagOf } from "#src/core/appearance/card-appearance.ts";
+import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";

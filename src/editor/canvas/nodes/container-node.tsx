@@ -1,9 +1,9 @@
 import { type NodeProps, NodeResizer } from "@xyflow/react";
 import { memo } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { isGroup } from "#src/core/appearance/is-group.ts";
 import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
-import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useWorstSeverity } from "#src/editor/shared/use-risks.ts";

@@ -1,6 +1,6 @@
-import { openRisksOf } from "#src/core/findings/open-risks.ts";
-import { indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
+import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { openRisksOf } from "#src/core/risks/open-risks.ts";
 
 interface ReportById {
   readonly nodes: ReadonlyMap<string, NodeReport>;

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
+import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
 import { annotationLabels, attachedItemId } from "#src/core/design/annotations.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { sketchAppearance } from "#src/core/metrics/appearance/card-appearance.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
 import { readingOrder } from "../keyboard/tab-order.ts";

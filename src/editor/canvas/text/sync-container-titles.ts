@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { isGroup } from "#src/core/appearance/is-group.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
-import { isGroup } from "#src/core/metrics/appearance/is-group.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
 
 const settleMs = 200;

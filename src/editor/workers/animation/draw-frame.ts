@@ -1,6 +1,6 @@
+import { type CardAppearance, formatCardMetric, noMetrics } from "#src/core/appearance/card-appearance.ts";
+import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { type CardAppearance, formatCardMetric, noMetrics } from "#src/core/metrics/appearance/card-appearance.ts";
-import { liveAppearance } from "#src/core/metrics/appearance/live-appearance.ts";
 import { type LiveNode, liveStateAt, pointAt } from "#src/core/metrics/simulation/live-state.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";

@@ -1,7 +1,7 @@
 import type { ElkExtendedEdge, ElkNode } from "elkjs/lib/elk-api.js";
 import { kindDirectory } from "#library/catalog.ts";
-import { collapsedViewOf } from "#src/core/design/collapse/collapsed-view.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
+import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { noteOverhangs } from "#src/core/design/layout/note-overhangs.ts";
 import { minContainerWidth, shownSize } from "#src/core/design/layout/shown-size.ts";

@@ -1,6 +1,6 @@
 import { withOmissions } from "#src/core/compile/results/omissions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withRisks } from "#src/core/findings/slow-recoveries.ts";
+import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { AnalysisEngine } from "#src/editor/session/ports.ts";
 import { withLoadLimit } from "#src/editor/session/with-load-limit.ts";

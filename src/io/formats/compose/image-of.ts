@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { productsOf } from "#src/core/metrics/appearance/products-of.ts";
 
 /** The products that each image runs, if they aren't the default for their component type. */
 const imagesByProduct: readonly (readonly [RegExp, string])[] = [

@@ -1,9 +1,9 @@
 import { catalog } from "#library/catalog.ts";
-import { settingAssumptions } from "#src/core/assumptions/assumptions.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { costsByElement } from "#src/core/metrics/cost-text.ts";
+import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

@@ -1,5 +1,5 @@
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
 import { capitalize } from "#src/core/util/format.ts";

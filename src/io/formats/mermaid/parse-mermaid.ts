@@ -1,5 +1,5 @@
+import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
 import { buildNodes } from "../../import/build-nodes.ts";
 import { ImportRows } from "../../import/import-rows.ts";
 import type { ImportWarning } from "../../import/imported-graph.ts";

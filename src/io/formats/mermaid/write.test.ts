@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { indexReports, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { indexReports, strokeStyleOf } from "#src/core/metrics/appearance/edge-appearance.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { hostileDesign, hostileNames, reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
 import { openFile } from "../../open-file.ts";

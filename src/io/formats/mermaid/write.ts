@@ -1,8 +1,8 @@
+import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
-import { indexReports } from "#src/core/metrics/appearance/edge-appearance.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatRate } from "#src/core/util/format.ts";

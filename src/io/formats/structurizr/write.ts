@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { machineCount } from "#src/core/metrics/appearance/node-appearance.ts";
+import { machineCount } from "#src/core/appearance/node-appearance.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
 import { joinDetails } from "../export-labeler.ts";
 import {

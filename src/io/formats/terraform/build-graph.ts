@@ -1,4 +1,4 @@
-import { formatNameList, formatQuantity } from "#src/core/findings/rules/rule-helpers.ts";
+import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
 import { addFirewallLinks } from "./firewall-rules.ts";

@@ -1,7 +1,7 @@
-import { setInDesign, settingAssumptions } from "#src/core/assumptions/assumptions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { setInDesign, settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
 import { hopMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";

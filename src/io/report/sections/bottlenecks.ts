@@ -1,6 +1,6 @@
+import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { nodeCaption } from "#src/core/metrics/appearance/node-appearance.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";

@@ -14,12 +14,12 @@ import {
 import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
 import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
-import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RecoveryReport, ShardingReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDays, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, heading, table, text } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

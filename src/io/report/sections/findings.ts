@@ -1,13 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import {
-  formatRiskCount,
-  openHints,
-  openRisks,
-  riskSections,
-  riskSectionTitles,
-} from "#src/core/findings/open-risks.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
+import { formatRiskCount, openHints, openRisks, riskSections, riskSectionTitles } from "#src/core/risks/open-risks.ts";
 import { formatFix } from "../block-format.ts";
 import { type Blocks, caption, heading, list, type Run, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";

@@ -1,6 +1,6 @@
+import { describeActionLimit, formatActionCost } from "#src/core/advice/top-actions.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { describeActionLimit, formatActionCost } from "#src/core/findings/top-actions.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { formatMultiple } from "#src/core/util/format.ts";

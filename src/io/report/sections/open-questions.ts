@@ -1,6 +1,6 @@
 import { checklistQuestions } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { checklistOf, checklistTitles } from "#src/core/what-if/drill/checklist.ts";
 import { type Blocks, heading, list, table } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";

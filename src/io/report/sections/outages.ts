@@ -12,11 +12,11 @@ import {
 import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
-import { groupSimilarRows } from "#src/core/metrics/group-similar-rows.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, table } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

@@ -1,7 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/downtime.ts";
-import { formatRiskCount, openRisks } from "#src/core/findings/open-risks.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { formatDowntime, formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
@@ -15,6 +14,7 @@ import { formatLimitCause, formatLoadLimit, upperBoundPrefix } from "#src/core/m
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { formatRiskCount, openRisks } from "#src/core/risks/open-risks.ts";
 import { capitalize, formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";

@@ -1,7 +1,7 @@
+import { compactMetricOf, tagOf } from "#src/core/appearance/card-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
-import { compactMetricOf, tagOf } from "#src/core/metrics/appearance/card-appearance.ts";
 import { drawFace, drawSheets } from "../draw-card.ts";
 import { drawBar, drawMetric, metricWidth } from "../draw-card-metrics.ts";
 import { type DrawnCard, drawTile } from "../draw-tile.ts";

@@ -3,8 +3,8 @@ import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import type { Move } from "./move.ts";
-import { MoveContext } from "./move-context.ts";
+import type { Move } from "#src/core/sizing/move.ts";
+import { MoveContext } from "#src/core/sizing/move-context.ts";
 import { pinGuesses } from "./pin-guesses.ts";
 import { proposeMove } from "./propose-move.ts";
 

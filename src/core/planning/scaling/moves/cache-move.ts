@@ -1,9 +1,23 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
+import {
+  accessEdges,
+  containerFor,
+  entryOf,
+  guardingCaches,
+  isDatabase,
+  leadsToStores,
+} from "#src/core/sizing/data-access.ts";
+import {
+  isRead,
+  isWrite,
+  journeysOf,
+  type MoveContext,
+  type Propose,
+  recordsPerSecond,
+} from "#src/core/sizing/move-context.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { accessEdges, containerFor, entryOf, guardingCaches, isDatabase, leadsToStores } from "./data-access.ts";
 import { addCompanion, callsOnlyFor, companionName, connect, updateEdge } from "./graph-edits.ts";
-import { isRead, isWrite, journeysOf, type MoveContext, type Propose, recordsPerSecond } from "./move-context.ts";
 
 /** Estimates. Searches and reports repeat less often than lookups by key. */
 const assumedHitRatios = { lookups: 0.8, queries: 0.5 };

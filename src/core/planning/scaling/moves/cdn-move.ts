@@ -1,9 +1,9 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
+import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "#src/core/sizing/move-context.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
-import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "./move-context.ts";
 
 /** Estimates. Pages that a server builds from other components are often personalized, so fewer can be cached. */
 const assumedHitRatios = { files: 0.9, pages: 0.5 };

@@ -3,7 +3,7 @@ import { readReplicasOver } from "#src/core/compile/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { isSingleThreaded } from "./data-access.ts";
+import { isSingleThreaded } from "#src/core/sizing/data-access.ts";
 
 /** The default pool size of HikariCP and node-postgres. */
 export const assumedPoolSize = 10;

@@ -1,9 +1,9 @@
 import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { accessEdges, isDatabase, isSingleThreaded, isUsageBilled } from "#src/core/sizing/data-access.ts";
+import { isEventual, isRead, journeysOf, type Propose, recordsPerSecond } from "#src/core/sizing/move-context.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { accessEdges, isDatabase, isSingleThreaded, isUsageBilled } from "./data-access.ts";
 import { updateNode } from "./graph-edits.ts";
-import { isEventual, isRead, journeysOf, type Propose, recordsPerSecond } from "./move-context.ts";
 
 /** If one shard would get this fraction of the traffic, sharding gains about 10% at most. */
 const hotKeyFraction = 0.9;

@@ -1,7 +1,7 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import type { Move, MoveDescription } from "./move.ts";
-import { MoveContext } from "./move-context.ts";
+import type { Move, MoveDescription } from "#src/core/sizing/move.ts";
+import { MoveContext } from "#src/core/sizing/move-context.ts";
 import { proposeMove } from "./propose-move.ts";
 
 /** Describes a move that `findMoves` offers for this design. Throws for any other move. */

@@ -5,12 +5,12 @@ import { maxShards } from "#src/core/component-api/sharding.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { isDatabase, isSingleThreaded, isUsageBilled } from "#src/core/sizing/data-access.ts";
+import { currentMachineSize, machineSizes } from "#src/core/sizing/machine-size.ts";
+import { explainFixedInstances, hotShardAdvice, maxPlannedInstances } from "#src/core/sizing/scalable-nodes.ts";
 import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { explainFixedInstances, hotShardAdvice, maxPlannedInstances } from "../../instances/scalable-nodes.ts";
 import type { Resource } from "../scaling-plan.ts";
-import { isDatabase, isSingleThreaded, isUsageBilled } from "./data-access.ts";
 import { hasSinglePrimary } from "./database-moves.ts";
-import { currentMachineSize, machineSizes } from "./machine-size.ts";
 
 /** Whether a vendor sets a node's capacity and rate limit, so that a plan can't raise them. */
 export function isVendorLimit(node: ResolvedNode): boolean {

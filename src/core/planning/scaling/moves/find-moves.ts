@@ -2,8 +2,8 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { type Move, moveTypes, type RuledOutMove } from "./move.ts";
-import { MoveContext, recordsPerSecond } from "./move-context.ts";
+import { type Move, moveTypes, type RuledOutMove } from "#src/core/sizing/move.ts";
+import { MoveContext, recordsPerSecond } from "#src/core/sizing/move-context.ts";
 import { proposeMove } from "./propose-move.ts";
 
 /**

@@ -1,9 +1,9 @@
 import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import { redundantSettings } from "#src/core/component-api/rules/fixes.ts";
-import { explainFixedInstances } from "../../instances/scalable-nodes.ts";
+import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
+import type { Propose } from "#src/core/sizing/move-context.ts";
+import { explainFixedInstances } from "#src/core/sizing/scalable-nodes.ts";
 import { updateNode } from "./graph-edits.ts";
-import { machineSettingsFor, machineSizes } from "./machine-size.ts";
-import type { Propose } from "./move-context.ts";
 
 /**
  * Lets a data store or a shared machine scale up. Stateless components add instances instead, which costs the same per

@@ -3,6 +3,8 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { containerFor } from "#src/core/sizing/data-access.ts";
+import type { Propose } from "#src/core/sizing/move-context.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
   assumedConnectionLimit,
@@ -11,9 +13,7 @@ import {
   hasConnectionLimit,
   isPooler,
 } from "./connection-limits.ts";
-import { containerFor } from "./data-access.ts";
 import { companionName, redirectEdge } from "./graph-edits.ts";
-import type { Propose } from "./move-context.ts";
 
 export const proposePooler: Propose = (context, database) => {
   const edges = hasConnectionLimit(database) ? clientEdges(context.compiled.resolved, database) : [];

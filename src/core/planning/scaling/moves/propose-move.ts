@@ -1,9 +1,9 @@
+import type { Move, MoveType } from "#src/core/sizing/move.ts";
+import type { MoveContext, Propose } from "#src/core/sizing/move-context.ts";
 import { proposeCache } from "./cache-move.ts";
 import { proposeCdn } from "./cdn-move.ts";
 import { proposeReadReplicas, proposeShards } from "./database-moves.ts";
 import { proposeLargerMachine, proposeRedundancy } from "./machine-moves.ts";
-import type { Move, MoveType } from "./move.ts";
-import type { MoveContext, Propose } from "./move-context.ts";
 import { proposePooler } from "./pooler-move.ts";
 import { proposeBatching, proposeQueue } from "./write-moves.ts";
 

@@ -2,8 +2,14 @@ import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
-import { accessEdges, containerFor, entryOf, guardingCaches, isDatabase, isUsageBilled } from "./data-access.ts";
-import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
+import {
+  accessEdges,
+  containerFor,
+  entryOf,
+  guardingCaches,
+  isDatabase,
+  isUsageBilled,
+} from "#src/core/sizing/data-access.ts";
 import {
   type Flow,
   isEventual,
@@ -13,7 +19,8 @@ import {
   type MoveContext,
   type Propose,
   recordsPerSecond,
-} from "./move-context.ts";
+} from "#src/core/sizing/move-context.ts";
+import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
 
 /** Three brokers, so that a majority survives one failure. */
 const queueSettings = { instances: 3, capacityPerSecond: 10_000, latencyMs: 5 };

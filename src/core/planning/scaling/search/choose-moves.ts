@@ -1,4 +1,4 @@
-import type { Move } from "../moves/move.ts";
+import type { Move } from "#src/core/sizing/move.ts";
 import type { Search } from "../sizing/fit-capacity.ts";
 import type { Sizing } from "../sizing/size-architecture.ts";
 import { compareSizings, isFeasible, type Planner } from "./planner.ts";

@@ -1,4 +1,4 @@
-import type { Move } from "../moves/move.ts";
+import type { Move } from "#src/core/sizing/move.ts";
 import type { Architecture } from "../sizing/architecture.ts";
 import { monthlyCostOf, type Search } from "../sizing/fit-capacity.ts";
 import type { Sizing } from "../sizing/size-architecture.ts";

@@ -1,9 +1,9 @@
 import { autoSizeRule, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { Move, MoveType, RuledOutMove } from "#src/core/sizing/move.ts";
 import { findMoves } from "../moves/find-moves.ts";
 import { updateNode } from "../moves/graph-edits.ts";
-import type { Move, MoveType, RuledOutMove } from "../moves/move.ts";
 import { type Architecture, Architectures } from "../sizing/architecture.ts";
 import { monthlyCostOf, type Search } from "../sizing/fit-capacity.ts";
 import { valueOfSize } from "../sizing/scaler.ts";

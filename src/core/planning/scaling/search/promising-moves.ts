@@ -1,6 +1,6 @@
 import type { ResolvedDesign } from "#src/core/compile/resolved-design.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import type { Move } from "../moves/move.ts";
+import type { Move } from "#src/core/sizing/move.ts";
 import type { Bottleneck } from "../scaling-plan.ts";
 import type { Sizing } from "../sizing/size-architecture.ts";
 

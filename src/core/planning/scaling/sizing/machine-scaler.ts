@@ -7,12 +7,12 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "#src/core/sizing/machine-size.ts";
+import { explainFixedInstances, maxPlannedInstances } from "#src/core/sizing/scalable-nodes.ts";
 import { once } from "#src/core/util/once.ts";
-import { explainFixedInstances, maxPlannedInstances } from "../../instances/scalable-nodes.ts";
 import { hasSinglePrimary } from "../moves/database-moves.ts";
 import { isVendorLimit } from "../moves/explain-limit.ts";
 import { updateNode } from "../moves/graph-edits.ts";
-import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "../moves/machine-size.ts";
 import { createSize, type Demand, rounding, type Scaler, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
 import { type Model, resourceKey } from "./trial.ts";
 

@@ -1,13 +1,13 @@
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
-import { isDatabase } from "#src/core/planning/scaling/moves/data-access.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
-import { machineSettingsFor, machineSizes } from "#src/core/planning/scaling/moves/machine-size.ts";
-import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
-import type { MoveContext } from "#src/core/planning/scaling/moves/move-context.ts";
 import { proposeMove } from "#src/core/planning/scaling/moves/propose-move.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { isDatabase } from "#src/core/sizing/data-access.ts";
+import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
+import type { MoveType } from "#src/core/sizing/move.ts";
+import type { MoveContext } from "#src/core/sizing/move-context.ts";
 import type { OptimizationId } from "#src/core/what-if/optimization-experiment.ts";
 
 interface Subject {

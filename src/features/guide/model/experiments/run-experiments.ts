@@ -3,8 +3,8 @@ import { replicasOf } from "#src/core/compile/replica-reads.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
-import { MoveContext } from "#src/core/planning/scaling/moves/move-context.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { MoveContext } from "#src/core/sizing/move-context.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import {

@@ -1,4 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import { addEdge } from "#src/core/design/commands/add-edge.ts";
 import { pasteFragment } from "#src/core/design/commands/paste-fragment.ts";
@@ -8,7 +9,6 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { productOfPreset } from "#src/core/metrics/appearance/products-of.ts";
 import { type BlueprintNode, type OptionBlueprint, optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 

@@ -1,6 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Endpoint, Journey } from "#src/core/design/document.ts";
 import { endpointName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";

@@ -1,6 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Entity } from "#src/core/design/document.ts";
 import { entityName, nodeName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";

@@ -1,10 +1,10 @@
 import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { hasTraffic } from "#src/core/compile/has-traffic.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { fullReportAt } from "#src/core/metrics/full-report.ts";
-import { refinedReport } from "#src/core/metrics/refined-report.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";

@@ -1,6 +1,6 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { QuestionMetricName, TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";

@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";

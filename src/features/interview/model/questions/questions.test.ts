@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { structuralRules } from "#src/core/findings/rules/structural-rules.ts";
+import { structuralRules } from "#src/core/risks/rules/structural-rules.ts";
 import { questionOf } from "#tests/support/interview/questions.ts";
 import { type Question, sharedRoleIds, type Test } from "./question.ts";
 import { questionEntries } from "./question-catalog.ts";

@@ -1,7 +1,7 @@
 import type { Change, TableChange } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { endpointName, entityName, nodeName } from "#src/core/design/names.ts";
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 const nameOf = ({ id, name }: DesignNode) => name ?? id;

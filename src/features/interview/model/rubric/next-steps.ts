@@ -1,6 +1,6 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { appliesAtLevel, type Level, levels } from "../questions/question.ts";
 import { phasePlans } from "../round/phases.ts";
 import { areaTitles } from "./area-levels.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
 import type { ScalingPlan, ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
+import type { MoveType } from "#src/core/sizing/move.ts";
 import { designWith } from "#tests/support/editor/session.ts";
 import { compareAnswer } from "./compare-growth-plan.ts";
 

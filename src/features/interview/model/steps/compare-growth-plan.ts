@@ -7,9 +7,9 @@ import {
   describeStop,
   type StepText,
 } from "#src/core/planning/scaling/describe-step.ts";
-import type { MoveType } from "#src/core/planning/scaling/moves/move.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
+import type { MoveType } from "#src/core/sizing/move.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";

@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
-import { topFindings } from "#src/core/findings/rank-findings.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
+import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

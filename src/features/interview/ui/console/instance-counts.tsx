@@ -1,8 +1,8 @@
 import type { ReactElement } from "react";
 import { catalog } from "#library/catalog.ts";
+import { machineCount } from "#src/core/appearance/node-appearance.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { machineCount } from "#src/core/metrics/appearance/node-appearance.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import type { ComponentSize } from "#src/features/interview/model/evaluation/sketch-reading.ts";

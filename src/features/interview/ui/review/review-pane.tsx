@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";

@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { useMemo, useRef, useState } from "react";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatNameList } from "#src/core/findings/rules/rule-helpers.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";

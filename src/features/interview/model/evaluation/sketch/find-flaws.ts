@@ -2,7 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { stemsOf } from "#src/core/inference/tokens.ts";
-import { summarizeNames } from "#src/core/metrics/group-similar-rows.ts";
+import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { Question } from "../../questions/question.ts";
 import { hasPurpose, isLabeled, isNamed } from "../roles/node-names.ts";
 import { categoryOf, fillsAny } from "../roles/shared-roles.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { designFactsOf } from "#src/core/metrics/appearance/card-facts.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { readingOf } from "../../evaluation/analyzed-design.ts";

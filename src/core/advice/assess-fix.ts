@@ -1,0 +1,97 @@
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { issueKeyOf } from "#src/core/risks/classify-risk.ts";
+import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
+import { findExceededLimit, type ReportChange, toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
+import { type ImpactMetric, impactMetricOf } from "#src/core/risks/impact-metrics.ts";
+import { outageOf } from "#src/core/risks/risk-failure.ts";
+import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+
+export type FixAssessment =
+  | { readonly outcome: "resolves" }
+  /** The fix reduces the risk without removing it. `explanation` says what improves. */
+  | { readonly outcome: "mitigates"; readonly explanation: string }
+  /** `explanation` says why the fix isn't offered. */
+  | { readonly outcome: "rejected"; readonly explanation: string };
+
+/** Minimum relative improvement for a fix to be worth offering. */
+const minImprovement = 0.01;
+
+/** Without a latency SLO, a slowdown is noticeable if it exceeds both thresholds (Miller 1968). */
+const toleratedSlowdown = { factor: 1.5, ms: 100 };
+
+/**
+ * Decides whether a fix resolves its risk, only mitigates it, or must not be offered. Call this before offering any
+ * fix.
+ */
+export function assessFix(design: Design, risk: Risk, change: ReportChange): FixAssessment {
+  const regression = findExceededLimit(design, change) ?? slowdown(design, change);
+  if (regression !== null) return { outcome: "rejected", explanation: `With this change, ${regression}.` };
+  const metric = impactMetricOf(risk);
+  const measured = metric === undefined ? null : improvementOf(metric, risk, change);
+  if (metric !== undefined && measured === null)
+    return { outcome: "rejected", explanation: `It doesn't improve ${metric.name}.` };
+  const remaining = remainingRisks(risk, change);
+  if (remaining.length === 0) return { outcome: "resolves" };
+  const explanation = measured ?? estimatedImprovement(risk, remaining);
+  return explanation === null
+    ? { outcome: "rejected", explanation: "It doesn't reduce the risk." }
+    : { outcome: "mitigates", explanation };
+}
+
+/** Returns the risks that remain after the change, including the same problem reported under a different rule. */
+function remainingRisks(risk: Risk, { before, after }: ReportChange): readonly Risk[] {
+  // Redundancy resolves a single point of failure, even if losing every instance remains a risk.
+  if (outageOf(risk) !== undefined && risk.rule !== slowRecoveryRuleId)
+    return after.risks.filter((other) => outageOf(other) !== undefined && other.at[0] === risk.at[0]);
+  const same = after.risks.filter((other) => risksMissingFrom([risk], [other]).length === 0);
+  const renamed = after.risks.filter(
+    (other) => other.rule !== risk.rule && other.nodes[0] === risk.nodes[0] && issueKeyOf(other) === issueKeyOf(risk),
+  );
+  // A breaker that stays open ends the retry storm, but still fails the calls.
+  const openBreakers = after.risks.filter(
+    ({ rule }) => risk.rule === "retries.unstable" && rule === "edge.breaker-open",
+  );
+  return [...same, ...risksMissingFrom(before.risks, [...renamed, ...openBreakers])];
+}
+
+/** Describes the largest improvement of the metric, or returns null if there is none. */
+function improvementOf(metric: ImpactMetric, risk: Risk, { before, after }: ReportChange): string | null {
+  const { name, read, format, isHigherBetter = false } = metric;
+  const earlier = new Map(read(before, risk));
+  const [best] = read(after, risk)
+    .flatMap(([id, to]) => {
+      const from = earlier.get(id) ?? to;
+      const [worse, better] = isHigherBetter ? [to, from] : [from, to];
+      return better < worse * (1 - minImprovement) ? [{ from, to, gain: worse - better }] : [];
+    })
+    .sort((first, second) => second.gain - first.gain);
+  if (best === undefined) return null;
+  return `${isHigherBetter ? "Raises" : "Lowers"} ${name} from ${format(best.from)} to ${format(best.to)}.`;
+}
+
+function estimatedImprovement({ budgetShare }: Risk, remaining: readonly Risk[]): string | null {
+  const budgetFraction = remaining.reduce((sum, risk) => sum + risk.budgetShare, 0);
+  return budgetFraction < budgetShare * (1 - minImprovement)
+    ? `Lowers the estimated error budget use from ${formatPercent(budgetShare)} to ${formatPercent(budgetFraction)}.`
+    : null;
+}
+
+function slowdown(design: Design, { before, after }: ReportChange): string | null {
+  for (const next of after.journeys) {
+    const old = itemById(before.journeys, next.id);
+    const [from, to] = [old?.latencyMs.p99 ?? null, next.latencyMs.p99];
+    if (old === undefined || from === null || to === null) continue;
+    const meetsSlos = next.targets.length > 0 && next.targets.every(({ met }) => met);
+    // Accept higher latency if more requests succeed.
+    const succeedsMore = next.answeredRatio > old.answeredRatio + toleratedErrorRate;
+    if (meetsSlos || succeedsMore || to <= Math.max(from * toleratedSlowdown.factor, from + toleratedSlowdown.ms))
+      continue;
+    const name = journeyName(design, next.id);
+    return `the p99 latency of ${name} would rise from ${formatDurationMs(from)} to ${formatDurationMs(to)}`;
+  }
+  return null;
+}

@@ -1,0 +1,171 @@
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { rankByCriticality } from "#src/core/metrics/availability-text.ts";
+import {
+  formatSlo,
+  formatSloValues,
+  isMissedByErrors,
+  missedSlos,
+  sloMetric,
+} from "#src/core/metrics/format-verdict.ts";
+import {
+  type AnalysisReport,
+  type NodeReport,
+  type Risk,
+  utilizationTarget,
+} from "#src/core/results/analysis-report.ts";
+import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
+import { significantRisks } from "#src/core/risks/rank-findings.ts";
+import {
+  formatDurationMs,
+  formatMoney,
+  formatPercent,
+  formatRateOf,
+  formatUtilization,
+} from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { describeRisk } from "./describe-benefit.ts";
+
+/** An action that no edit can express, so it can't be solved or priced. */
+export interface ManualAction {
+  readonly title: string;
+  readonly benefit: string;
+  readonly riskKeys: readonly string[];
+}
+
+/** Returns the general advice for the first critical or high risk that has no fix and isn't just a missed SLO. */
+export function adviceForSevereRisk(risks: readonly Risk[], addressed: ReadonlySet<string>): ManualAction | null {
+  const risk = significantRisks(risks).find(
+    (each) =>
+      each.fix === null &&
+      (each.severity === "critical" || each.severity === "high") &&
+      !each.rule.startsWith("target.") &&
+      each.budget === "errors" &&
+      !addressed.has(findingKey(each)),
+  );
+  if (risk === undefined) return null;
+  const [title = ""] = risk.prevention.split(/\.(?: |$)/);
+  return { title, benefit: describeRisk(risk), riskKeys: [findingKey(risk)] };
+}
+
+interface Advice {
+  readonly title: string;
+  readonly benefit: string;
+  /** The component to change. */
+  readonly node: string;
+}
+
+/**
+ * Names the components to work on, and by how much, if no edit brings a failing design closer to passing. Without an
+ * overload, there's one action for each type of missed SLO, worst first.
+ */
+export function manualActions({ design, catalog }: SolvedState, report: AnalysisReport): readonly ManualAction[] {
+  const capacity = capacityAdvice(design, report);
+  const missed = missedSlos(report.verdict);
+  const worstOfEachType = missed.filter((slo) => missed.find(({ type }) => type === slo.type) === slo);
+  const advice =
+    capacity === null
+      ? worstOfEachType.flatMap((slo) => sloAdvice({ design, catalog }, report, slo) ?? [])
+      : [capacity];
+  return advice.map((each) => withRiskKeys(report, each));
+}
+
+/** Returns an action if the first limit is a rate limit that's above the utilization target. No edit can raise it. */
+export function rateLimitAction(design: Design, report: AnalysisReport): ManualAction | null {
+  const node = itemById(report.nodes, report.breaksFirst[0] ?? "");
+  const advice =
+    node === undefined || node.demandUtilization <= utilizationTarget ? null : rateLimitAdvice(design, node);
+  return advice === null ? null : withRiskKeys(report, advice);
+}
+
+function withRiskKeys(report: AnalysisReport, { title, benefit, node }: Advice): ManualAction {
+  const risks = openRisks(report.risks).filter(({ nodes, waitsForReview }) => !waitsForReview && nodes[0] === node);
+  return { title, benefit, riskKeys: risks.map(findingKey) };
+}
+
+/** Returns null unless the component reaches its rate limit before its capacity. */
+function rateLimitAdvice(design: Design, node: NodeReport): Advice | null {
+  const { id, rateLimit, demandPerSecond, capacityPerSecond } = node;
+  if (rateLimit === null || rateLimit.ratePerSecond > (capacityPerSecond ?? 0) * (1 + 1e-9)) return null;
+  const needed = formatRateOf(demandPerSecond / utilizationTarget, "req", { digits: 2 });
+  return {
+    node: id,
+    title: `Raise the rate limit of ${nodeName(design, id)} to ${needed}, or call it less`,
+    benefit: `It allows ${formatRateOf(rateLimit.ratePerSecond)} and receives ${formatRateOf(demandPerSecond)}`,
+  };
+}
+
+function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
+  const [node] = report.nodes
+    .filter(
+      (candidate) =>
+        candidate.waitsFor === null && candidate.blockedBy === undefined && candidate.demandUtilization >= 1,
+    )
+    .sort((first, second) => second.demandUtilization - first.demandUtilization);
+  return node === undefined ? null : (rateLimitAdvice(design, node) ?? overloadAdvice(design, report, node));
+}
+
+function overloadAdvice(design: Design, report: AnalysisReport, node: NodeReport): Advice {
+  const name = nodeName(design, node.id);
+  const { demandUtilization } = node;
+  // The component can scale, but that alone only moves the overload to the next one.
+  const fix = openRisks(report.risks).find((risk) => isOverload(risk) && risk.nodes[0] === node.id)?.fix;
+  if (fix != null) {
+    const benefit = `${name} is at ${formatUtilization(demandUtilization)} utilization. The components behind it will then need more capacity too`;
+    return { node: node.id, title: fix.title, benefit };
+  }
+  const excess = formatPercent(1 - utilizationTarget / demandUtilization, { digits: 2 });
+  return {
+    node: node.id,
+    title: `Move ${excess} of the load off ${name}`,
+    benefit: `Its utilization would fall from ${formatUtilization(demandUtilization)} to ${formatPercent(utilizationTarget)}`,
+  };
+}
+
+function sloAdvice(
+  { design, catalog }: Pick<SolvedState, "design" | "catalog">,
+  report: AnalysisReport,
+  slo: SloResult,
+): Advice | null {
+  const { target, actual } = formatSloValues(slo);
+  if (slo.type === "budget") {
+    const [node] = report.nodes.toSorted((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0));
+    if (node === undefined) return null;
+    return {
+      node: node.id,
+      title: `Cut ${formatMoney(slo.actual - slo.target)}/month, or raise the budget`,
+      benefit: `${nodeName(design, node.id)} costs the most, at ${formatMoney(node.monthlyCost)}/month`,
+    };
+  }
+  const journey = itemById(report.journeys, slo.journey);
+  const goal = isMissedByErrors(slo)
+    ? formatSlo(design, slo)
+    : `${sloMetric(slo)} of ${journeyName(design, slo.journey)} must go from ${actual} to ${target}`;
+  if (slo.type === "availability") {
+    const [cause] = rankByCriticality(report.nodes);
+    if (cause === undefined) return null;
+    return {
+      node: cause.id,
+      title: `Make ${journeyName(design, slo.journey)} survive an outage of ${nodeName(design, cause.id)}`,
+      benefit: `It causes ${formatPercent(cause.criticality, { digits: 2 })} of the downtime, and ${goal}`,
+    };
+  }
+  const [largest] = (journey?.breakdown ?? [])
+    .flatMap(({ node, waitMs, serviceMs, networkMs }) => [
+      { node, ms: waitMs ?? 0, what: "queueing at" },
+      { node, ms: serviceMs, what: "the processing time of" },
+      { node, ms: networkMs, what: "the network latency to" },
+    ])
+    .sort((first, second) => second.ms - first.ms);
+  if (largest === undefined) return null;
+  const name = nodeName(design, largest.node);
+  const isThirdParty = catalog.get(design.nodes.get(largest.node)?.kind ?? "")?.role === "external";
+  return {
+    node: largest.node,
+    title: isThirdParty ? `Call ${name} asynchronously, or relax the SLO` : `Reduce ${largest.what} ${name}`,
+    benefit: `It adds ${formatDurationMs(largest.ms)} on average, and ${goal}`,
+  };
+}

@@ -1,0 +1,167 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { sortByCostEffectiveness } from "#src/core/metrics/availability-text.ts";
+import { missedSlos } from "#src/core/metrics/format-verdict.ts";
+import type { InstancePlan, PlannedChange } from "#src/core/planning/instances/instance-plan.ts";
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import type { Fix } from "#src/core/results/finding.ts";
+import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
+import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
+import { significantRisks } from "#src/core/risks/rank-findings.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import type { ActionTrials } from "./action-trials.ts";
+
+/** A change that hasn't been checked yet. */
+export interface Proposal {
+  readonly title: string;
+  /** Proposals with the same topic change the same settings for the same purpose. */
+  readonly topic: string;
+  readonly edits: readonly DesignEdit[];
+  readonly risks: readonly Risk[];
+}
+
+/** One more instance or standby is worth proposing only if it saves this much of the downtime. */
+const minSaving = { fraction: 0.2, minutesPerYear: 10 };
+/** Each step tries at most this many fixes for a failing design. */
+const maxCorrections = 6;
+
+/** Lists the changes that could make a failing design pass. */
+export function corrections(state: SolvedState, shown: AnalysisReport, trials: ActionTrials): readonly Proposal[] {
+  const { design } = state;
+  const missed = new Set(missedSlos(shown.verdict).map(({ type }) => type));
+  const needsRedundancy = missed.has("availability") && !shown.verdict.overloaded;
+  const mayHelp = (risk: Risk): boolean => {
+    if (shown.verdict.overloaded && risk.waitsForReview) return false;
+    if (risk.budget === "money") return missed.has("budget");
+    if (impactMetricOf(risk)?.name === "downtime") return needsRedundancy;
+    return !risk.waitsForReview || impactMetricOf(risk) !== undefined;
+  };
+  const needsCapacity = shown.verdict.overloaded || shown.verdict.collapse !== undefined || missed.has("latency");
+  return [
+    ...(needsCapacity ? scaleOutProposal(design, shown, instanceChanges(shown, trials.plan(state))) : []),
+    ...fixProposals(design, openRisks(shown.risks).filter(mayHelp)).slice(0, maxCorrections),
+    ...(needsRedundancy ? redundancyProposals(design, shown) : []),
+  ];
+}
+
+/** Lists fixes in the order of the risk list, and then redundancy in the order of downtime saved per dollar. */
+export function improvements(design: Design, shown: AnalysisReport): readonly Proposal[] {
+  return [...fixProposals(design, significantRisks(shown.risks)), ...redundancyProposals(design, shown)];
+}
+
+type InstanceChange = Pick<PlannedChange, "node" | "from" | "to">;
+
+/** Without a plan, sizes each overloaded component by the utilization law, as its risk's fix does. */
+function instanceChanges(report: AnalysisReport, plan: InstancePlan | null): readonly InstanceChange[] {
+  if (plan === null) {
+    const counts = new Map<string, InstanceChange>();
+    for (const {
+      fix,
+      nodes: [node = ""],
+    } of openRisks(report.risks).filter(isOverload)) {
+      const [from, to] = [itemById(report.nodes, node)?.instances ?? 1, fix?.edit.nodeSettings?.[node]?.["instances"]];
+      if (typeof to === "number") counts.set(node, { node, from, to });
+    }
+    return [...counts.values()];
+  }
+  // A caller that blocks on a component that stays saturated would be sized for an unbounded wait.
+  const stuck = new Set(plan.stuck.map(({ node }) => node));
+  return plan.changes.filter(({ node }) => !stuck.has(itemById(report.nodes, node)?.waitsFor ?? ""));
+}
+
+function scaleOutProposal(
+  design: Design,
+  report: AnalysisReport,
+  changes: readonly InstanceChange[],
+): readonly Proposal[] {
+  if (changes.length === 0) return [];
+  const counts = changes.map(
+    ({ node, to }, index) => `${formatCount(to)} ${index === 0 ? "instances " : ""}of ${nodeName(design, node)}`,
+  );
+  const added = changes.reduce((sum, { from, to }) => sum + to - from, 0);
+  const names = changes.map(({ node }) => nodeName(design, node));
+  const title =
+    changes.length <= 3
+      ? `Run ${formatNameList(counts)}`
+      : `Add ${formatCount(added)} instances to ${formatNameList(names, 2)}`;
+  const nodeSettings = Object.fromEntries(changes.map(({ node, to }) => [node, { instances: to }]));
+  const risks = openRisks(report.risks).filter(
+    (risk) => isOverload(risk) && Object.hasOwn(nodeSettings, risk.nodes[0] ?? ""),
+  );
+  return [{ title, topic: topicOf({ nodeSettings }, "utilization"), edits: [{ nodeSettings }], risks }];
+}
+
+/** A placeholder for the component names in a title. No rule's text contains it. */
+const slot = "\0";
+
+interface FixGroup {
+  readonly topic: string;
+  readonly subjects: Set<string>;
+  readonly edits: Map<string, DesignEdit>;
+  readonly risks: Risk[];
+}
+
+/** Combines fixes that differ only in their component, such as a standby for each of two databases. */
+function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal[] {
+  const groups = new Map<string, FixGroup>();
+  for (const risk of risks) {
+    if (risk.fix === null) continue;
+    const { pattern, subjects } = splitTitle(design, risk.fix);
+    const topic = topicOf(risk.fix.edit, impactMetricOf(risk)?.name);
+    const group: FixGroup = groups.get(pattern) ?? { topic, subjects: new Set(), edits: new Map(), risks: [] };
+    groups.set(pattern, group);
+    for (const subject of subjects) group.subjects.add(subject);
+    group.edits.set(JSON.stringify(risk.fix.edit), risk.fix.edit);
+    group.risks.push(risk);
+  }
+  return [...groups].map(([pattern, group]) => ({
+    title: pattern.replace(slot, () => formatNameList([...group.subjects], 2)),
+    topic: group.topic,
+    edits: [...group.edits.values()],
+    risks: group.risks,
+  }));
+}
+
+function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {
+  const settings = Object.values({ ...nodeSettings, ...edgeSettings }).flatMap((values) => Object.keys(values));
+  return [goal, ...new Set([...settings, ...newNodes.map(({ kind }) => kind)].sort())].join(" ");
+}
+
+/** Separates a fix's title from the name in it. A title without one gets the names of what the fix changes. */
+function splitTitle(design: Design, { title, edit }: Fix): { pattern: string; subjects: readonly string[] } {
+  const nodeIds = Object.keys(edit.nodeSettings ?? {});
+  const edgeIds = [...Object.keys(edit.edgeSettings ?? {}), ...Object.keys(edit.edgeTargets ?? {})];
+  const edges = [...edgeIds.flatMap((id) => design.edges.get(id) ?? []), ...(edit.newEdges ?? [])];
+  const namesOf = (ids: readonly string[]) => [...new Set(ids.map((id) => nodeName(design, ownerId(id))))];
+  const callees = namesOf(edges.map(({ target }) => target).filter((id) => design.nodes.has(id)));
+  const known = [...namesOf(nodeIds), ...callees, ...namesOf(edges.map(({ source }) => source))];
+  const padded = `${title} `;
+  const name = known.find((candidate) => padded.includes(` ${candidate} `));
+  if (name !== undefined) {
+    const start = padded.lastIndexOf(` ${name} `) + 1;
+    return { pattern: title.slice(0, start) + slot + title.slice(start + name.length), subjects: [name] };
+  }
+  if (nodeIds.length > 0) return { pattern: `${title} for ${slot}`, subjects: namesOf(nodeIds) };
+  const suffix = title.endsWith(" calls") ? ` to ${slot}` : ` for calls to ${slot}`;
+  return { pattern: callees.length === 0 ? title : title + suffix, subjects: callees };
+}
+
+function redundancyProposals(design: Design, { outages }: AnalysisReport): readonly Proposal[] {
+  const minMinutes = Math.max(minSaving.minutesPerYear, minSaving.fraction * outages.downtimeMinutesPerYear);
+  return sortByCostEffectiveness(outages.improvements)
+    .filter(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minMinutes)
+    .map(({ node, setting, count }) => {
+      const name = nodeName(design, node);
+      const title =
+        setting === "standbys"
+          ? `Add ${count === 1 ? "a" : "another"} standby to ${name}`
+          : `Run ${formatCount(count)} instances of ${name}`;
+      const edit = { nodeSettings: { [node]: { [setting]: count } } };
+      return { title, topic: topicOf(edit, "downtime"), edits: [edit], risks: [] };
+    });
+}

@@ -1,0 +1,145 @@
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
+import { formatMoney } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { ActionTrials, maxFullySearchedNodes, type Trial } from "./action-trials.ts";
+import { assessFix } from "./assess-fix.ts";
+import { describeBenefit } from "./describe-benefit.ts";
+import { adviceForSevereRisk, type ManualAction, manualActions, rateLimitAction } from "./manual-action.ts";
+import { corrections, improvements, type Proposal } from "./proposals.ts";
+import { isCloserToPassing } from "./shortfall.ts";
+
+/** A recommended change. Its benefit and cost assume that the actions before it are done. */
+export interface TopAction {
+  /** An imperative that names the component: "Add a standby to Orders DB". */
+  readonly title: string;
+  /** One or two short sentences, without a final period. */
+  readonly benefit: string;
+  /** The change in US dollars per month. Negative for a saving, and null if it has no price. */
+  readonly monthlyCost: number | null;
+  /** The `findingKey` of each risk that the action addresses. */
+  readonly riskKeys: readonly string[];
+  /** The edits to apply in order. Empty if the change is outside the model, such as faster code. */
+  readonly edits: readonly DesignEdit[];
+}
+
+const maxActions = 3;
+
+/**
+ * Returns up to three actions in the order to do them: first those that make a failing design pass, then a rate limit
+ * that's nearly reached, then fixes in the order of the risk list. Each edit is checked by solving the changed design.
+ *
+ * @param shown the report that the reader sees, which a short simulation may have refined
+ */
+export function topActions(state: SolvedState, shown: AnalysisReport = refinedReport(state)): readonly TopAction[] {
+  const trials = new ActionTrials(state);
+  const actions: TopAction[] = [];
+  const topics = new Set<string>();
+  let current = { state, shown };
+  let isStuck = false;
+  const addManual = (action: ManualAction | null): void => {
+    if (action === null || actions.length === maxActions || actions.some(({ title }) => title === action.title)) return;
+    actions.push({ ...action, monthlyCost: null, edits: [] });
+  };
+  while (actions.length < maxActions) {
+    const isFailing = !current.shown.verdict.passed && !isStuck;
+    if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
+    if (actions.length === maxActions) break;
+    const step = isFailing
+      ? bestCorrection(current.state, current.shown, trials)
+      : firstImprovement(current.state, current.shown, trials, topics);
+    if (step === null && isFailing) {
+      if (actions.length > 0 && trials.isExhausted) break;
+      manualActions(current.state, current.shown).forEach(addManual);
+      isStuck = true;
+    } else if (step === null) {
+      if (current.shown.verdict.overloaded) break;
+      addManual(adviceForSevereRisk(current.shown.risks, new Set(actions.flatMap(({ riskKeys }) => riskKeys))));
+      break;
+    } else {
+      const { proposal, trial } = step;
+      const change = { before: current.shown, after: trial.shown() };
+      actions.push({
+        title: proposal.title,
+        benefit: describeBenefit(trial.design, proposal.risks, change),
+        monthlyCost: addedCost(proposal, change),
+        riskKeys: proposal.risks.map(findingKey),
+        edits: proposal.edits,
+      });
+      if (trials.isExhausted) break;
+      topics.add(proposal.topic);
+      current = { state: trial.state(), shown: change.after };
+    }
+  }
+  return actions;
+}
+
+function addedCost({ edits }: Proposal, { before, after }: ReportChange): number | null {
+  const [from, to] = [before.cost.monthlyTotal, after.cost.monthlyTotal];
+  const addsUnpriced = edits.some(({ newNodes = [] }) =>
+    newNodes.some(({ id }) => !itemById(after.nodes, id)?.monthlyCost),
+  );
+  return from === null || to === null || addsUnpriced ? null : to - from;
+}
+
+/** Returns a note for a design that's too large for a complete search, or else an empty string. */
+export function describeActionLimit({ nodes }: Design): string {
+  return nodes.size > maxFullySearchedNodes
+    ? `Above ${maxFullySearchedNodes} components, only the first few changes are checked, so other actions may help more.`
+    : "";
+}
+
+/** Examples: "+$120/month", "Saves $40/month", "No added cost", "Not priced". */
+export function formatActionCost({ monthlyCost }: Pick<TopAction, "monthlyCost">): string {
+  if (monthlyCost === null) return "Not priced";
+  if (Math.abs(monthlyCost) < 0.5) return "No added cost";
+  return `${monthlyCost > 0 ? "+" : "Saves "}${formatMoney(Math.abs(monthlyCost))}/month`;
+}
+
+interface Step {
+  readonly proposal: Proposal;
+  readonly trial: Trial;
+}
+
+/** Returns the cheapest change that makes the design pass, or else the one that gets closest. */
+function bestCorrection(state: SolvedState, shown: AnalysisReport, trials: ActionTrials): Step | null {
+  const before = state.report;
+  const steps: Step[] = [];
+  for (const proposal of corrections(state, shown, trials)) {
+    const trial = trials.solve(state, proposal.edits);
+    if (trial === null || findExceededLimit(state.design, { before, after: trial.metrics }) !== null) continue;
+    if (trial.metrics.verdict.passed || isCloserToPassing(trial.metrics, before)) steps.push({ proposal, trial });
+  }
+  const costOf = ({ trial }: Step): number => trial.metrics.cost.monthlyTotal ?? 0;
+  const best = steps
+    .sort((first, second) => costOf(first) - costOf(second))
+    .reduce<Step | null>(
+      (chosen, step) =>
+        chosen === null || isCloserToPassing(step.trial.metrics, chosen.trial.metrics) ? step : chosen,
+      null,
+    );
+  return best !== null && isCloserToPassing(best.trial.shown(), shown) ? best : null;
+}
+
+function firstImprovement(
+  state: SolvedState,
+  shown: AnalysisReport,
+  trials: ActionTrials,
+  usedTopics: ReadonlySet<string>,
+): Step | null {
+  for (const proposal of improvements(state.design, shown)) {
+    const trial = usedTopics.has(proposal.topic) ? null : trials.solve(state, proposal.edits);
+    if (trial === null || isCloserToPassing(state.report, trial.metrics)) continue;
+    const change = { before: state.report, after: trial.state().report };
+    const isRejected =
+      findExceededLimit(state.design, change) !== null ||
+      proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
+    if (!isRejected && describeBenefit(trial.design, proposal.risks, change) !== "") return { proposal, trial };
+  }
+  return null;
+}

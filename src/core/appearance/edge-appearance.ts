@@ -1,0 +1,141 @@
+import { conditionLabels, formatBatch, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { minScreenSize } from "#src/core/design/geometry/arrow-heads.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { formatConditionOverrides } from "#src/core/metrics/format-condition.ts";
+import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
+import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+
+/** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
+export type EdgeState = "normal" | "journey" | "over" | "down";
+
+export interface EdgeAppearance {
+  /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
+  readonly strokeStyle: "solid" | "dashed" | "double" | "dotted";
+  readonly state: EdgeState;
+  /** The chip text, such as "on cache miss" or "timeout 200 ms". Empty if there's nothing to show. */
+  readonly label: string;
+}
+
+/** Stroke widths in canvas units. */
+export const edgeWidths: Readonly<Record<EdgeState, number>> = {
+  normal: minScreenSize.line,
+  journey: 2.2,
+  over: 2.4,
+  down: minScreenSize.line,
+};
+
+/** The fields of a connection's report that affect its appearance. They don't change with the load. */
+export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
+
+type KindOf = (id: string) => ComponentKind | undefined;
+
+export function edgeAppearance(
+  design: Design,
+  edge: DesignEdge,
+  kindOf: KindOf,
+  report: EdgeRouting | undefined,
+  target: NodeReport | undefined,
+): EdgeAppearance {
+  return {
+    strokeStyle: strokeStyleOf(edge, report),
+    state: edge.drawnOnly === true ? "normal" : stateOfEdgesInto(target),
+    label: edge.drawnOnly === true ? (edge.name ?? "") : labelOf(design, edge, kindOf, report),
+  };
+}
+
+export function strokeStyleOf(edge: DesignEdge, report: EdgeRouting | undefined): EdgeAppearance["strokeStyle"] {
+  if (edge.drawnOnly === true) return "dotted";
+  const mode = report?.mode ?? edgeSettingsOf(edge).mode ?? "synchronous";
+  return mode === "replication" ? "double" : mode === "asynchronous" ? "dashed" : "solid";
+}
+
+export function stateOfEdgesInto(target: NodeReport | undefined): EdgeState {
+  if (target === undefined) return "normal";
+  if (target.availability === 0) return "down";
+  return target.capacityPerSecond !== null && loadStateOf(target) === "over" ? "over" : "normal";
+}
+
+export function liveStateOfEdgesInto(target: LiveNode): EdgeState {
+  if (target.isDown) return "down";
+  return isLiveOverloaded(target) ? "over" : "normal";
+}
+
+/** A simulated hit ratio within this distance of the analyzed one is sampling noise. */
+const hitRatioTolerance = 0.1;
+
+/**
+ * Returns the hit ratio of the cache that a connection depends on, if a failure has changed it. Otherwise, returns null.
+ * It's rounded to 5%, so that the label doesn't flicker.
+ */
+export function disturbedHitRatio(report: EdgeRouting | undefined, live: LiveState | null): number | null {
+  if (report?.hitRatio === undefined) return null;
+  const simulated = live?.nodes.get(report.condition.split(" of ")[1] ?? "")?.hitRatio ?? null;
+  if (simulated === null) return report.hitRatio === 0 ? 0 : null;
+  const isDisturbed = simulated === 0 || Math.abs(simulated - report.hitRatio) > hitRatioTolerance;
+  return isDisturbed ? Math.round(simulated * 20) / 20 : null;
+}
+
+/** Replaces "on cache miss" in a label with the current rate, such as "100% misses". Null leaves the label as it is. */
+export function withHitRatio(label: string, hitRatio: number | null): string {
+  if (hitRatio === null) return label;
+  return label
+    .replace("on cache miss", `${formatPercent(1 - hitRatio)} misses`)
+    .replace("on cache hit", `${formatPercent(hitRatio)} hits`);
+}
+
+function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeRouting | undefined): string {
+  const settings = edgeSettingsOf(edge);
+  const labels: string[] = [edge.name ?? ""];
+  if (report !== undefined)
+    labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
+  if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
+  else if (typeof settings.calls === "number" && settings.calls !== 1) labels.push(formatCalls(design, settings.calls));
+  if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
+  if (settings.endsLoop === true) labels.push("ends loop");
+  if ((settings.callsPerTrip ?? 1) > 1) labels.push(`${settings.callsPerTrip} per trip`);
+  if ((settings.concurrentCalls ?? 1) > 1) labels.push(`${settings.concurrentCalls} in parallel`);
+  if (typeof settings.work === "number" && settings.work !== 1) labels.push(`${formatNumber(settings.work)}× work`);
+  if (settings.transaction === true) labels.push("transaction");
+  if (settings.optional === true) labels.push("optional");
+  if (settings.quorum !== undefined) labels.push(`quorum ${settings.quorum}`);
+  if (settings.timeoutMs !== undefined) labels.push(`timeout ${formatDurationMs(settings.timeoutMs)}`);
+  if (settings.retries !== undefined && settings.retries > 0)
+    labels.push(settings.retries === 1 ? "1 retry" : `${settings.retries} retries`);
+  if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
+  if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
+  return labels.filter((label) => label !== "").join(", ");
+}
+
+function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting): string {
+  const [condition = "", cacheId] = report.condition.split(" of ");
+  const cache = nodes.get(cacheId ?? "");
+  // A proxy without a cache forwards every request, so a miss label would be misleading.
+  if (cache !== undefined && kindOf(cache.id)?.hitRatio(cache.settings ?? {}) === 0) return "";
+  return condition === "always" ? "" : (conditionLabels[condition] ?? "");
+}
+
+/** Labels a guess that the user has confirmed, so that the connection still shows which requests use it. */
+function confirmedLabel(design: Design, { settings = {} }: DesignEdge): string {
+  const { condition, calls = 1, weight = 1 } = settings;
+  const isOnceForAll = isPlainRecord(calls) ? [...design.journeys.keys()].every((id) => calls[id] === 1) : calls === 1;
+  if (!isOnceForAll) return formatCalls(design, calls);
+  if (weight !== 1) return `weight ${formatNumber(Number(weight))}`;
+  return condition === "always" ? "every request" : "";
+}
+
+/** Indexes node and edge reports by ID for lookups during rendering. */
+export function indexReports(report: Pick<AnalysisReport, "nodes" | "edges"> | null): {
+  readonly nodes: ReadonlyMap<string, NodeReport>;
+  readonly edges: ReadonlyMap<string, EdgeReport>;
+} {
+  return {
+    nodes: new Map(withReplicaLoads(report?.nodes ?? []).map((node) => [node.id, node])),
+    edges: new Map(report?.edges.map((edge) => [edge.id, edge])),
+  };
+}

@@ -1,0 +1,168 @@
+import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { formatUnits } from "#src/core/component-api/captions.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import type { JourneyStep, JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { formatCount, formatRateOf } from "#src/core/util/format.ts";
+import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
+import { designFactsOf } from "./card-facts.ts";
+import type { EdgeState } from "./edge-appearance.ts";
+import { type CardCategory, tileShapes } from "./tile-shapes.ts";
+
+/** The components of one category in a collapsed group. */
+export interface GroupContent {
+  readonly category: CardCategory;
+  /** The most common component type, which supplies the glyph. */
+  readonly kind: string;
+  readonly count: number;
+}
+
+/** The contents of a collapsed group's card, shared by the canvas and exports. */
+export interface GroupAppearance {
+  /** `throughput` is the traffic that enters the group. `status` and `bar` are those of `worstName`. */
+  readonly card: CardAppearance;
+  /** The component that's down, failing, or else the busiest. Empty without metrics. */
+  readonly worstName: string;
+  /** The largest categories, in the order of the legend. */
+  readonly contents: readonly GroupContent[];
+  /** Counts every component type, such as "Service ×4, Cache ×1". */
+  readonly inventory: string;
+}
+
+/** A component as its own card would show it. `utilization` counts only if that card has a bar. */
+export interface MemberState {
+  readonly card: CardAppearance;
+  readonly utilization: number;
+}
+
+type RateOf = (edgeId: string) => number | undefined;
+
+/** More categories don't fit in one row. */
+const maxContents = 5;
+
+export function groupAppearance(
+  group: DesignNode,
+  { members }: CollapsedView,
+  catalog: Catalog,
+  throughput: CardMetric | null,
+  stateOf: (node: DesignNode, kind: ComponentKind) => MemberState,
+): GroupAppearance {
+  const components = (members.get(group.id) ?? []).flatMap((node) => {
+    const kind = catalog.get(node.kind);
+    return kind === undefined || kind.isContainer ? [] : [{ kind, ...stateOf(node, kind) }];
+  });
+  const total = components.length;
+  const downCount = components.filter(({ card }) => card.state === "down").length;
+  const [worst] = components.filter((member) => severityOf(member) >= 0).sort((a, b) => severityOf(b) - severityOf(a));
+  const isDown = total > 0 && downCount === total;
+  const isDegraded = downCount > 0 && !isDown;
+  const loadState = (["over", "near"] as const).find((state) => components.some(({ card }) => card.state === state));
+  const downStatus: CardMetric = {
+    value: `${formatCount(downCount)} of ${formatCount(total)}`,
+    label: "down",
+    state: "over",
+  };
+  const kinds = countBy(components, ({ kind }) => kind);
+  const categories = Object.keys(tileShapes);
+  return {
+    card: {
+      ...noMetrics,
+      name: group.name ?? catalog.get(group.kind)?.title ?? group.id,
+      caption: total === 0 ? "Empty group" : formatUnits(total, "component"),
+      category: "platform",
+      machineCount: total,
+      countBadge: total > 1 ? `×${formatCount(total)}` : "",
+      state: isDown ? "down" : (loadState ?? (isDegraded ? "near" : "ok")),
+      isBottleneck: components.some(({ card }) => card.isBottleneck),
+      isDegraded,
+      throughput,
+      status: downCount > 0 ? downStatus : worst?.card.status ? shortMetric(worst.card.status) : null,
+      bar: worst?.card.bar ?? null,
+    },
+    worstName: isDown ? "" : (worst?.card.name ?? ""),
+    contents: countBy(components, ({ card }) => card.category)
+      .slice(0, maxContents)
+      .map(([category, count]) => {
+        const inCategory = components.filter(({ card }) => card.category === category);
+        return { category, count, kind: countBy(inCategory, ({ kind }) => kind.id)[0]?.[0] ?? "" };
+      })
+      .sort((first, second) => categories.indexOf(first.category) - categories.indexOf(second.category)),
+    inventory: kinds.map(([{ title }, count]) => `${title} ×${formatCount(count)}`).join(", "),
+  };
+}
+
+/** Ranks an outage first, then an overload, errors, and utilization. Negative if the card shows none of them. */
+function severityOf({ card, utilization }: MemberState): number {
+  if (card.state === "down") return Number.MAX_VALUE;
+  if (card.bar !== null) return Math.min(utilization, Number.MAX_SAFE_INTEGER);
+  return card.status?.state === "over" ? 1 - Number.EPSILON : -1;
+}
+
+/** Returns each key with its count, most common first. */
+function countBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): readonly (readonly [Key, number])[] {
+  const counts = new Map<Key, number>();
+  for (const key of items.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return [...counts].sort(([, first], [, second]) => second - first);
+}
+
+/**
+ * Returns the traffic on the connections that enter a collapsed group. If none do, as in a group of clients, it returns
+ * the traffic that leaves. Null if there's no rate for either.
+ */
+export function enteringRate(
+  design: Design,
+  { design: visible, merged }: CollapsedView,
+  catalog: Catalog,
+  id: string,
+  rateOf: RateOf,
+): CardMetric | null {
+  for (const [end, direction] of [
+    ["target", "in"],
+    ["source", "out"],
+  ] as const) {
+    const edges = [...merged].flatMap(([drawn, all]) => (visible.edges.get(drawn)?.[end] === id ? all : []));
+    const rate = totalRate(edges, rateOf);
+    if (rate === null) continue;
+    const { value, label } = throughputMetric(rate, rateNounOf(design, catalog, edges));
+    return { value, label: `${label} ${direction}` };
+  }
+  return null;
+}
+
+function totalRate(edges: readonly DesignEdge[], rateOf: RateOf): number | null {
+  const rates = edges.flatMap(({ id, drawnOnly }) => (drawnOnly === true ? [] : (rateOf(id) ?? [])));
+  return rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate);
+}
+
+function rateNounOf(design: Design, catalog: Catalog, edges: readonly DesignEdge[]): "req" | "msg" {
+  return edges.every(({ target }) => designFactsOf(design, catalog, target).rateNoun === "msg") ? "msg" : "req";
+}
+
+/** Labels a connection to a card with the summed rate. Without rates, it says what the line stands for. */
+export function mergedEdgeLabel(
+  design: Design,
+  catalog: Catalog,
+  edges: readonly DesignEdge[],
+  rateOf: RateOf,
+): string {
+  const rate = totalRate(edges, rateOf);
+  if (rate !== null) return formatRateOf(rate, rateNounOf(design, catalog, edges));
+  return edges.length > 1 ? formatUnits(edges.length, "connection") : (edges[0]?.name ?? "");
+}
+
+/** A merged connection is down only if all of its connections are. If some are, it's marked like an overload. */
+export function worstEdgeState(states: readonly EdgeState[]): EdgeState {
+  if (states.includes("down")) return states.every((state) => state === "down") ? "down" : "over";
+  return states.includes("over") ? "over" : states.includes("journey") ? "journey" : "normal";
+}
+
+/** Combines the steps of a journey that are inside a collapsed group: the first one's number, and their total latency. */
+export function groupStep(path: JourneySteps | null | undefined, ids: readonly string[]): JourneyStep | undefined {
+  const steps = path?.steps.filter(({ nodeId }) => ids.includes(nodeId)) ?? [];
+  const [first] = steps;
+  if (first === undefined || steps.length === 1) return first;
+  const isBounded = steps.every(({ addedMs }) => addedMs !== null);
+  const addedMs = isBounded ? steps.reduce((sum, step) => sum + (step.addedMs ?? 0), 0) : null;
+  return { ...first, visits: null, addedMs, hiddenMs: addedMs === 0 ? first.hiddenMs : null };
+}

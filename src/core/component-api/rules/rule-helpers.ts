@@ -1,0 +1,29 @@
+import { defaultRequirements } from "#src/core/design/requirements.ts";
+import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
+
+/** A placeholder for designs that set no record size. A finding that uses it says so. */
+export const assumedRecordBytes = 1000;
+
+/** Converts a peak rate to a daily total, as the growth forecast does. */
+export function dailyTotal({ requirements }: DesignFacts, peakPerSecond: number): number {
+  return (peakPerSecond * 86_400) / Math.max(1, requirements.peakFactor ?? defaultRequirements.peakFactor);
+}
+
+/** Returns a numeric setting, or null if it's empty or the component type doesn't have it. */
+export function numericSetting({ settings }: Pick<NodeFacts, "settings">, name: string): number | null {
+  const value = settings[name];
+  return typeof value === "number" ? value : null;
+}
+
+export function formatQuantity(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count} ${count === 1 ? singular : plural}`;
+}
+
+/** Formats a list of names and truncates a long one: "A, B, C, and 3 others." */
+export function formatNameList(names: readonly string[], shown = 3): string {
+  const rest = names.length - shown;
+  if (rest > 1) return `${names.slice(0, shown).join(", ")}, and ${rest} others`;
+  return names.length < 2
+    ? names.join("")
+    : `${names.slice(0, -1).join(", ")}${names.length > 2 ? "," : ""} and ${names.at(-1)}`;
+}

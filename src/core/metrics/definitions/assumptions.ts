@@ -1,0 +1,81 @@
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { calibrationStatusOf } from "#src/core/design/measurements.ts";
+import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
+import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
+import { formatSetting } from "../format-setting.ts";
+import type { Explanation } from "./explanation.ts";
+import { presetOf } from "./matching-preset.ts";
+
+export const setInDesign = "set in this design";
+
+const autoSizeSource = "auto-sized for at most 70% utilization at peak load with one instance down";
+export const guessedFromDiagram = "guessed from the diagram";
+
+/** Settings that are listed as assumptions only if they have a value. */
+const omittedIfNull = ["cpuLimit", "cores", "serviceTimeDistribution"];
+
+/**
+ * Lists the settings in `names` as assumptions, each with the source of its value: the design, a preset, a guess, or
+ * the default.
+ */
+export function settingAssumptions(
+  node: DesignNode,
+  kind: ComponentKind,
+  names: readonly string[],
+): Explanation["assumptions"] {
+  const values = kind.resolve(node.settings ?? {});
+  const preset = presetOf(node, kind);
+  const explicitSource = ({ name }: SettingField) =>
+    preset === null || !Object.hasOwn(preset.settings, name)
+      ? setInDesign
+      : `${preset.title} preset: ${formatSource(preset.source)}`;
+  const guessedSource = ({ name }: SettingField): string =>
+    node.guessed?.[name] !== "product"
+      ? guessedFromDiagram
+      : `guessed from the name${preset === null ? "" : `, ${preset.title} preset: ${formatSource(preset.source)}`}`;
+  return kind.form
+    .filter(({ name }) => names.includes(name === "serviceTimeDistribution" ? "variability" : name))
+    .filter(({ name }) => !omittedIfNull.includes(name) || values[name] !== null)
+    .map((field) => {
+      const isDefault = node.settings === undefined || !Object.hasOwn(node.settings, field.name);
+      const setting = `${node.name ?? node.id}: ${field.title.toLowerCase()}`;
+      if (field.name === "instances" && isAutoSized(node, kind))
+        return { setting, value: "auto", source: autoSizeSource, isDefault: true };
+      if (isFromPercentiles(node.settings, field.name)) {
+        const derived = field.name === "variability" ? kind.serving(node.settings)?.variability : values[field.name];
+        return {
+          setting,
+          value: formatSetting(derived, field.unit),
+          source: "from the service time percentiles",
+          isDefault: false,
+        };
+      }
+      const value = formatSetting(values[field.name], field.unit);
+      const status = calibrationStatusOf(node, field.name);
+      if (status !== null)
+        return { setting, value, source: `${status} from measurements`, isDefault: status === "estimated" };
+      const isGuess = isGuessed(node, field.name);
+      return {
+        setting,
+        value,
+        source: isDefault ? formatDefaultSource(field.source) : (isGuess ? guessedSource : explicitSource)(field),
+        isDefault: isDefault || isGuess,
+      };
+    });
+}
+
+/** Formats the source of a default, such as "default: Netflix Hystrix, 2026-12". */
+export function formatDefaultSource(source: SettingSource): string {
+  return source.confidence === "estimate" || source.confidence === "secondary"
+    ? `default, ${formatSource(source)}`
+    : `default: ${formatSource(source)}`;
+}
+
+function formatSource({ text, confidence, date }: SettingSource): string {
+  const dated = date === undefined ? text : `${text.replace(/\.$/, "")}, ${date}`;
+  if (confidence === "estimate") return `an estimate: ${dated}`;
+  return confidence === "secondary" ? `from a secondary source: ${dated}` : dated;
+}

@@ -1,0 +1,325 @@
+import { type PreparedAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
+import { callerWaits } from "#src/core/compile/caller-waits.ts";
+import { primaryOf } from "#src/core/compile/replica-reads.ts";
+import { containersOf, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type {
+  CallFacts,
+  DesignFacts,
+  JourneyFacts,
+  NodeFacts,
+  VisitFacts,
+} from "#src/core/component-api/rules/rule-facts.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { explainFixedInstances, explainShardedScaling, hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
+
+/** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
+export function createDesignFacts(analysis: PreparedAnalysis, report: AnalysisReport): DesignFacts {
+  return new LazyDesignFacts(analysis, report);
+}
+
+class LazyDesignFacts implements DesignFacts {
+  readonly load: number;
+  readonly requirements: DesignFacts["requirements"];
+  readonly journeys: readonly JourneyFacts[];
+  readonly nodes: readonly NodeFacts[];
+  readonly monthlyCost: number | null;
+  readonly analysis: PreparedAnalysis;
+  readonly availabilities: ReadonlyMap<string, number>;
+  readonly edgeReports: ReadonlyMap<string, EdgeReport>;
+  readonly replicas: ReadonlyMap<string, AnalysisReport["data"]["replicas"][number]>;
+  readonly stores: ReadonlyMap<string, NonNullable<NodeFacts["store"]>>;
+  readonly growth: ReadonlyMap<string, NonNullable<NodeFacts["growth"]>>;
+  private readonly nodeById: ReadonlyMap<string, NodeFacts>;
+  private readonly callById = new Map<string, CallFacts>();
+  private readonly edgeSettingCache = new Map<string, boolean>();
+
+  constructor(analysis: PreparedAnalysis, report: AnalysisReport) {
+    const { resolved } = analysis.compiled;
+    this.analysis = analysis;
+    this.load = report.load;
+    this.requirements = resolved.design.requirements;
+    this.monthlyCost = report.cost.monthlyTotal;
+    this.journeys = journeyFacts(analysis, report);
+    this.availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
+    this.edgeReports = new Map(report.edges.map((edge) => [edge.id, edge]));
+    this.replicas = new Map(report.data.replicas.map((replica) => [replica.edge, replica]));
+    this.stores = new Map(report.data.stores.map((store) => [store.node, store]));
+    this.growth = growthFacts(report);
+    this.nodes = resolved.nodes.flatMap((node) => {
+      const metrics = report.nodes[node.index];
+      return node.kind.isContainer || metrics === undefined ? [] : [new LazyNodeFacts(this, node, metrics)];
+    });
+    this.nodeById = new Map(this.nodes.map((component) => [component.id, component]));
+  }
+
+  isSetOnAnyEdge(setting: string): boolean {
+    const isSet =
+      this.edgeSettingCache.get(setting) ??
+      this.analysis.compiled.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting));
+    this.edgeSettingCache.set(setting, isSet);
+    return isSet;
+  }
+
+  part(id: string): NodeFacts {
+    const component = this.nodeById.get(id);
+    if (component === undefined) throw new Error(`Unknown component "${id}"`);
+    return component;
+  }
+
+  call(edge: ResolvedEdge): CallFacts {
+    const cached = this.callById.get(edge.edge.id) ?? callFacts(this, edge);
+    this.callById.set(edge.edge.id, cached);
+    return cached;
+  }
+}
+
+class LazyNodeFacts implements NodeFacts {
+  readonly id: string;
+  readonly name: string;
+  readonly kind: string;
+  readonly role: NodeFacts["role"];
+  readonly definition: NodeFacts["definition"];
+  readonly settings: NodeFacts["settings"];
+  readonly metrics: NodeReport;
+  private readonly facts: LazyDesignFacts;
+  private readonly node: ResolvedNode;
+  private cachedVisits: readonly VisitFacts[] | null = null;
+  private cachedCallers: readonly CallFacts[] | null = null;
+  private cachedCallees: readonly CallFacts[] | null = null;
+
+  constructor(facts: LazyDesignFacts, node: ResolvedNode, metrics: NodeReport) {
+    this.facts = facts;
+    this.node = node;
+    this.id = node.node.id;
+    this.name = node.node.name ?? node.node.id;
+    this.kind = node.kind.id;
+    this.role = node.kind.role;
+    this.definition = node.node;
+    this.settings = node.settings;
+    this.metrics = metrics;
+  }
+
+  isSet(setting: string): boolean {
+    return hasOwnSetting(this.definition, setting);
+  }
+
+  get isScalable(): boolean {
+    return this.node.serving !== null && explainFixedInstances(this.node) === null && !this.isHotShard;
+  }
+
+  get needsEveryInstance(): boolean {
+    return this.node.kind.reliability(Object.assign({}, this.node.rawSettings, { instances: 2 })).unitsNeeded > 1;
+  }
+
+  get primary(): NodeFacts {
+    return this.facts.part(primaryOf(this.facts.analysis.compiled.resolved, this.node).node.id);
+  }
+
+  get isHotShard(): boolean {
+    return this.facts.analysis.loadIndependent.hotShards.has(this.node.index);
+  }
+
+  get saturationLoad(): number {
+    return this.facts.analysis.loadIndependent.saturationLoad[this.node.index] ?? Number.POSITIVE_INFINITY;
+  }
+
+  get isFlushed(): boolean {
+    return this.facts.analysis.compiled.state.flushedCaches?.has(this.id) === true;
+  }
+
+  get fixedInstances(): string | undefined {
+    return this.isHotShard ? hotShardAdvice : (explainShardedScaling(this.node) ?? this.node.kind.fixedInstances);
+  }
+
+  get store(): NodeFacts["store"] {
+    return this.facts.stores.get(this.id) ?? null;
+  }
+
+  get growth(): NodeFacts["growth"] {
+    return this.facts.growth.get(this.id) ?? null;
+  }
+
+  get visits(): readonly VisitFacts[] {
+    this.cachedVisits ??= visitsOf(this.facts, this.node.index);
+    return this.cachedVisits;
+  }
+
+  get outageErrorRates(): NodeFacts["outageErrorRates"] {
+    const { singlePoints } = this.facts.analysis.loadIndependent.outages.details();
+    return singlePoints.find(({ node }) => node === this.id)?.errorRates ?? new Map<string, number>();
+  }
+
+  get readsPerSecond(): number {
+    return this.visits.reduce((sum, { perSecond, writesPerSecond }) => sum + (perSecond - writesPerSecond), 0);
+  }
+
+  get writesPerSecond(): number {
+    return this.visits.reduce((sum, { writesPerSecond }) => sum + writesPerSecond, 0);
+  }
+
+  get callers(): readonly CallFacts[] {
+    this.cachedCallers ??= this.callsOf(incomingOf(this.facts.analysis));
+    return this.cachedCallers;
+  }
+
+  get callees(): readonly CallFacts[] {
+    this.cachedCallees ??= this.callsOf(this.facts.analysis.compiled.resolved.outgoing);
+    return this.cachedCallees;
+  }
+
+  private callsOf(edges: readonly (readonly ResolvedEdge[])[]): readonly CallFacts[] {
+    return (edges[this.node.index] ?? []).map((edge) => this.facts.call(edge));
+  }
+
+  get groups(): NodeFacts["groups"] {
+    const containers = containersOf(this.facts.analysis.compiled.resolved.design.nodes, this.definition);
+    return containers.map(({ id, name, kind }) => ({
+      id,
+      name: name ?? id,
+      kind,
+      availability: this.facts.availabilities.get(id) ?? 1,
+    }));
+  }
+}
+
+function hasOwnSetting({ settings }: { readonly settings?: object }, setting: string): boolean {
+  return settings !== undefined && Object.hasOwn(settings, setting);
+}
+
+function growthFacts({ data, cost }: AnalysisReport): LazyDesignFacts["growth"] {
+  const { horizonDays, stores, limits } = data.growth;
+  const limitByResource = new Map(limits.map((limit) => [`${limit.resource} ${limit.node}`, limit]));
+  const prices = new Map(
+    cost.lines.filter(({ resource }) => resource?.endsWith("-storage") === true).map(({ id, price }) => [id, price]),
+  );
+  return new Map(
+    stores.map((store) => {
+      const { node } = store;
+      return [
+        node,
+        {
+          horizonDays,
+          ...store,
+          disk: limitByResource.get(`disk ${node}`) ?? null,
+          memory: limitByResource.get(`memory ${node}`) ?? null,
+          gigabytePrice: prices.get(node) ?? null,
+        },
+      ];
+    }),
+  );
+}
+
+function journeyFacts(analysis: PreparedAnalysis, report: AnalysisReport): readonly JourneyFacts[] {
+  const { journeys } = analysis.compiled.resolved.design;
+  const reads = new Map(report.data.journeys.map((read) => [read.id, read]));
+  return report.journeys.map((journey) => {
+    const definition = journeys.get(journey.id);
+    if (definition === undefined) throw new Error(`Unknown journey "${journey.id}"`);
+    const { id, completedPerSecond, errorRate } = journey;
+    return {
+      name: definition.name ?? id,
+      ...journey,
+      definition,
+      operation: definition.operation ?? "read",
+      consistency: definition.consistency ?? "eventual",
+      completedPerSecond: completedPerSecond ?? 0,
+      errorRate: errorRate ?? 0,
+      staleSources: reads.get(id)?.sources ?? [],
+      keepsConsistency: reads.get(id)?.keepsConsistency ?? true,
+    };
+  });
+}
+
+function callFacts(facts: LazyDesignFacts, edge: ResolvedEdge): CallFacts {
+  const { id } = edge.edge;
+  const metrics = facts.edgeReports.get(id);
+  return {
+    id,
+    ...edge,
+    from: facts.part(edge.source.node.id),
+    to: facts.part(edge.target.node.id),
+    mode: metrics?.mode ?? edge.mode,
+    callerWaits: callerWaits({ ...edge, mode: metrics?.mode ?? edge.mode }),
+    definition: edge.edge,
+    isSet: (setting) => hasOwnSetting(edge.edge, setting),
+    hasCircuitBreaker: edge.circuitBreaker !== null,
+    fractionSlowerThan: (ms) => slowAttemptFraction(facts, edge, ms),
+    callsPerSecond: metrics?.callsPerSecond ?? 0,
+    connections: metrics?.connections ?? null,
+    replica: facts.replicas.get(id) ?? null,
+  };
+}
+
+function slowAttemptFraction({ analysis, load }: LazyDesignFacts, edge: ResolvedEdge, ms: number): number {
+  const { solution } = solutionAt(analysis, load);
+  const { callsOfEdge, model } = analysis.compiled;
+  let [slow, total] = [0, 0];
+  for (const call of callsOfEdge[edge.index] ?? []) {
+    const { routine = -1, networkMs = 0 } = model.calls[call] ?? {};
+    const distribution = solution.routines[routine]?.distribution ?? null;
+    const attempts = solution.calls[call]?.attemptsPerSecond ?? 0;
+    total += attempts;
+    if (distribution !== null) slow += attempts * tailProbability(distribution, Math.max(0, ms - networkMs));
+  }
+  return total > 0 ? slow / total : 0;
+}
+
+const incomingCache = new WeakMap<PreparedAnalysis, readonly (readonly ResolvedEdge[])[]>();
+
+function incomingOf(analysis: PreparedAnalysis): readonly (readonly ResolvedEdge[])[] {
+  const cached = incomingCache.get(analysis);
+  if (cached !== undefined) return cached;
+  const { nodes, outgoing } = analysis.compiled.resolved;
+  const incoming: ResolvedEdge[][] = nodes.map(() => []);
+  for (const edges of outgoing) for (const edge of edges) incoming[edge.target.index]?.push(edge);
+  incomingCache.set(analysis, incoming);
+  return incoming;
+}
+
+interface VisitsPerRequest {
+  readonly all: number;
+  readonly writes: number;
+  /** Like `all`, but a batched visit counts once per record. */
+  readonly records: number;
+}
+
+/**
+ * Caches visits per request by node and journey. They're computed without capacity limits, so they don't depend on
+ * load.
+ */
+const visitsCache = new WeakMap<PreparedAnalysis, readonly ReadonlyMap<number, VisitsPerRequest>[]>();
+
+function visitsPerRequest(analysis: PreparedAnalysis): readonly ReadonlyMap<number, VisitsPerRequest>[] {
+  const cached = visitsCache.get(analysis);
+  if (cached !== undefined) return cached;
+  const { compiled, prepared, loadIndependent } = analysis;
+  const visits: Map<number, VisitsPerRequest>[] = compiled.resolved.nodes.map(
+    () => new Map<number, VisitsPerRequest>(),
+  );
+  compiled.model.routines.forEach((routine, index) => {
+    const rate = loadIndependent.ratePerSecond[routine.journey] ?? 0;
+    const nodeVisits = visits[routine.node];
+    const perRequest = (prepared.unthrottled.visits[index] ?? 0) / rate;
+    if (compiled.unreachable.has(index) || routine.edge !== null || nodeVisits === undefined || !(perRequest > 0))
+      return;
+    const { all = 0, writes = 0, records = 0 } = nodeVisits.get(routine.journey) ?? {};
+    const written = routine.operation === "write" ? perRequest : 0;
+    nodeVisits.set(routine.journey, {
+      all: all + perRequest,
+      writes: writes + written,
+      records: records + perRequest * (routine.records ?? 1),
+    });
+  });
+  visitsCache.set(analysis, visits);
+  return visits;
+}
+
+function visitsOf(facts: LazyDesignFacts, node: number): readonly VisitFacts[] {
+  return [...(visitsPerRequest(facts.analysis)[node] ?? [])].flatMap(([index, { all, writes, records }]) => {
+    const journey = facts.journeys[index];
+    if (journey === undefined) return [];
+    const rate = journey.offeredPerSecond;
+    return [{ journey, perSecond: all * rate, writesPerSecond: writes * rate, share: Math.min(1, records) }];
+  });
+}

@@ -1,0 +1,96 @@
+import {
+  budgetShare,
+  defaultAvailabilityTarget,
+  type FailureImpact,
+} from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding, KindRule } from "#src/core/component-api/rules/failure-rule.ts";
+import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
+import type { Fix } from "#src/core/results/finding.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { describeAssumedOverload } from "./assumed-overload.ts";
+import { type Assumption, type BudgetUse, overloadRules, rateFinding } from "./severity.ts";
+
+/**
+ * Converts a rule's finding to a report entry with a severity and the affected IDs. Returns null if it isn't a risk.
+ * Set `isSingleFinding` if the rule reports at most one finding per component, so that the component alone identifies
+ * the risk at any load.
+ */
+export function findingToRisk(
+  rule: Pick<KindRule, "id" | "source" | "waitsForReview">,
+  finding: Finding & Pick<Risk, "singlePointOfFailure" | "outageUnderLoad">,
+  design: DesignFacts,
+  subject: NodeFacts | null,
+  isSingleFinding = false,
+): Risk | null {
+  const nodes = [...new Set([...(subject === null ? [] : [subject.id]), ...(finding.nodes ?? [])])];
+  const affected = subject ?? itemById(design.nodes, nodes[0] ?? "") ?? null;
+  const use = computeBudgetUse(finding.budgetImpact, design, affected);
+  const rating = rateFinding(rule.id, finding, nodes, design, use);
+  if (rating === null) return null;
+  const { severity, assumption } = rating;
+  // A component that's only blocked by an overloaded dependency has no impact of its own.
+  const isOverload = overloadRules.has(rule.id) && finding.budgetImpact.minutesPerYear > 0;
+  const { title, impact, prevention } =
+    isOverload && assumption !== null ? describeAssumedOverload(finding, assumption) : finding;
+  const overload = isOverload && affected !== null && { overloadFactor: design.load / affected.saturationLoad };
+  return {
+    rule: rule.id,
+    at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...(finding.edges ?? [])]),
+    severity,
+    waitsForReview: finding.waitsForReview ?? rule.waitsForReview,
+    budgetShare: use.overall,
+    budget: finding.budgetImpact.overspent === undefined ? "errors" : "money",
+    // Report a replica set under its database, because the canvas shows them as one node.
+    nodes: [...new Set(nodes.map(ownerId))],
+    edges: (finding.edges ?? []).filter((id) => !isDerivedId(id)),
+    title: isDerivedId(nodes[0] ?? "")
+      ? title.replace(" replicas is ", " replicas are ").replace(" replicas gets ", " replicas get ")
+      : title,
+    evidence: { ...finding.evidence, ...(overload && Number.isFinite(overload.overloadFactor) && overload) },
+    impact,
+    detection: finding.detection,
+    response: finding.response,
+    prevention,
+    source: rule.source,
+    missing: [
+      ...(subject === null ? [] : (finding.assumes ?? []).map((setting) => ({ of: subject.id, setting }))),
+      ...(isOverload ? settingsToConfirm(assumption) : []),
+    ],
+    fix: finding.fix === undefined || editsReplicaSet(finding.fix) ? null : finding.fix,
+    ...(finding.singlePointOfFailure !== undefined && { singlePointOfFailure: finding.singlePointOfFailure }),
+    ...(finding.outageUnderLoad !== undefined && { outageUnderLoad: finding.outageUnderLoad }),
+  };
+}
+
+function settingsToConfirm(assumption: Assumption | null): readonly MissingSetting[] {
+  if (assumption === null || assumption.type === "traffic") return [];
+  return assumption.type === "partitions"
+    ? [{ of: assumption.stream.id, setting: "partitions" }]
+    : [{ of: ownerId(assumption.component.id), setting: assumption.setting }];
+}
+
+function editsReplicaSet({ edit }: Fix): boolean {
+  const ends = (edit.newEdges ?? []).flatMap(({ source, target }) => [source, target]);
+  return [...Object.keys(edit.nodeSettings ?? {}), ...Object.keys(edit.edgeSettings ?? {}), ...ends].some(isDerivedId);
+}
+
+/** Computes how much of a budget the failure uses: the worst-affected journey's error budget, or the cost budget. */
+function computeBudgetUse(failureImpact: FailureImpact, design: DesignFacts, component: NodeFacts | null): BudgetUse {
+  const affectedJourneys =
+    failureImpact.journeys ??
+    new Map((component?.visits ?? []).map(({ journey, share: fraction }) => [journey.id, fraction]));
+  let overall = Math.max(0, failureImpact.overspent ?? 0);
+  let userSet = overall;
+  for (const [id, fraction] of affectedJourneys) {
+    const definition = itemById(design.journeys, id)?.definition;
+    if (definition === undefined) continue;
+    const slo = availabilityTargetOf(design, definition) ?? null;
+    const used = budgetShare(failureImpact, fraction, slo ?? defaultAvailabilityTarget);
+    overall = Math.max(overall, used);
+    if (slo !== null) userSet = Math.max(userSet, used);
+  }
+  return { overall, userSet };
+}

@@ -1,0 +1,197 @@
+import { describe, expect, it } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { diffFindings } from "#src/core/comparison/finding-diff.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
+import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { topFindings } from "../rank-findings.ts";
+
+interface Options {
+  readonly requirements?: object;
+  /** Fields to add to the last connection of the chain. */
+  readonly lastEdge?: object;
+}
+
+/** A client that writes through a chain of components with the IDs a, b, c, and so on. */
+function chain(ratePerSecond: number, components: readonly object[], { requirements, lastEdge }: Options = {}): Design {
+  const nodes = [
+    { id: "client", kind: "client" },
+    ...components.map((node, index) => ({ id: "abcdefg"[index], ...node })),
+  ];
+  const edges = nodes.slice(1).map(({ id }, index) => ({
+    source: nodes[index]?.id,
+    target: id,
+    ...(index === components.length - 1 && lastEdge),
+  }));
+  const journeys = [{ id: "j", source: "client", operation: "write", ratePerSecond }];
+  const file = JSON.stringify({ format: "plimsoll", version: 1, requirements, nodes, edges, journeys });
+  const design = readDesignFile(file, kindDirectory);
+  if (!design.ok) throw new Error(JSON.stringify(design.problem));
+  return design.value;
+}
+
+function analyze(design: Design, effects: readonly ScenarioEffect[] = []): AnalysisReport {
+  const analysis = analysisWithEffects(design, catalog, effects);
+  if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
+  return fullReportAt(analysis.value, catalog, 1);
+}
+
+function riskOf(design: Design, rule: string): Risk | undefined {
+  return analyze(design).risks.find((risk) => risk.rule === rule);
+}
+
+const newComponent = (kind: string, settings: object = {}, guessed: object = {}): object => ({
+  kind,
+  settings,
+  guessed,
+});
+const saturated = "structure.saturated";
+
+describe("overload severity", () => {
+  it("is at most low if the component is auto-sized", () => {
+    const { risks, verdict } = analyze(chain(68_000, [newComponent("api-gateway"), newComponent("worker")]));
+    expect(verdict.overloaded).toBe(false);
+    expect(risks.filter(({ severity }) => severity !== "low")).toEqual([]);
+  });
+
+  it("is medium if the count is set and the capacity is assumed, and still fails the check", () => {
+    const design = chain(500, [newComponent("worker", { instances: 1 })]);
+    const report = analyze(design);
+    expect(report.risks[0]).toMatchObject({
+      rule: saturated,
+      severity: "medium",
+      impact: expect.stringContaining("Can one a handle 500 req/s? The default is 100 req/s per instance."),
+      prevention: expect.stringMatching(/^Set or confirm its capacity/),
+      missing: [{ of: "a", setting: "capacityPerSecond" }],
+    });
+    expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
+    expect(formatHeadline(design, report, "now")).toMatch(/^May be overloaded now: a is saturated at its assumed/);
+  });
+
+  it.each([
+    ["a component from a saved design", { kind: "worker" }],
+    ["a confirmed capacity", newComponent("worker", { instances: 1, capacityPerSecond: 100 })],
+  ])("is critical for %s", (_, node) => {
+    const design = chain(500, [node]);
+    expect(riskOf(design, saturated)?.severity).toBe("critical");
+    expect(formatHeadline(design, analyze(design), "now")).toMatch(/^Overloaded now: a is saturated\./);
+  });
+
+  it("isn't critical if the capacity comes from a product name, or if only an SLO is set", () => {
+    const product = newComponent("worker", { instances: 1, capacityPerSecond: 100 }, { capacityPerSecond: "product" });
+    const requirements = { availabilityTarget: 0.999 };
+    expect(riskOf(chain(500, [product], { requirements }), saturated)?.severity).toBe("medium");
+  });
+
+  it("isn't critical if a scenario slows down an assumed capacity", () => {
+    const { risks } = analyze(chain(50, [newComponent("worker", { instances: 1 })]), [{ type: "slow", target: "a" }]);
+    expect(risks[0]).toMatchObject({ severity: "medium", impact: expect.stringContaining("it handles 10 req/s") });
+  });
+
+  it("is high if the component can't scale out", () => {
+    expect(riskOf(chain(50_000, [newComponent("relational-database")]), saturated)).toMatchObject({
+      severity: "high",
+      title: expect.stringContaining("a typical instance handles"),
+    });
+  });
+
+  it("is high if an auto-sized consumer runs out of the partitions that the user set", () => {
+    const design = chain(5000, [newComponent("stream", { partitions: 12 }), newComponent("worker")]);
+    expect(riskOf(design, saturated)).toMatchObject({ severity: "high" });
+  });
+
+  it("is medium for a vendor quota until the user confirms it", () => {
+    const provider = (guessed: object) =>
+      chain(300, [newComponent("payment-provider", { rateLimitPerSecond: 100 }, guessed)]);
+    expect(riskOf(provider({ rateLimitPerSecond: "product" }), "external.rate-limited")).toMatchObject({
+      severity: "medium",
+      title: "a gets 300 req/s; the default quota is 100",
+    });
+    expect(riskOf(provider({}), "external.rate-limited")?.severity).toBe("critical");
+  });
+
+  it("is high if the capacity is set and the traffic is guessed", () => {
+    const nodes = [newComponent("service"), newComponent("worker", { instances: 1, capacityPerSecond: 100 })];
+    const lastEdge = { settings: { condition: "write" }, guessed: { condition: "side-effect" } };
+    expect(riskOf(chain(500, nodes, { lastEdge }), saturated)).toMatchObject({
+      severity: "high",
+      title: "b is overloaded if every write at a calls b",
+    });
+    expect(riskOf(chain(500, nodes, { lastEdge: { ...lastEdge, guessed: {} } }), saturated)?.severity).toBe("critical");
+  });
+
+  it("merges a consumer's backlog into the overload risk", () => {
+    const { risks } = analyze(chain(120, [{ kind: "queue" }, { kind: "worker" }]));
+    expect(risks.filter(({ severity }) => severity === "critical")).toMatchObject([
+      { rule: saturated, impact: expect.stringMatching(/backlog grows by 72.000 messages\/hour/) },
+    ]);
+  });
+
+  it("names the worst component if similar risks are merged", () => {
+    const service = (capacityPerSecond: number) => ({ kind: "service", settings: { capacityPerSecond } });
+    const [first] = topFindings(analyze(chain(1000, [service(800), service(4)])).risks);
+    expect(first?.title).toMatch(/^b .* \(and 1 similar\)$/);
+  });
+});
+
+describe("downtime", () => {
+  const fragile = { kind: "service", settings: { mtbfHours: 1000, mttrMinutes: 60 } };
+  const nodes = Array.from({ length: 7 }, () => fragile);
+
+  it.each(["structure.synchronous-chain", "structure.single-point-of-failure"])(
+    "makes %s medium without an SLO, even in a saved design",
+    (rule) => {
+      expect(riskOf(chain(1, nodes), rule)?.severity).toBe("medium");
+      expect(riskOf(chain(1, nodes, { requirements: { availabilityTarget: 0.9999 } }), rule)?.severity).toBe(
+        "critical",
+      );
+    },
+  );
+});
+
+describe("the slow query title", () => {
+  it.each([
+    [550, "82%"],
+    [996, "0.4%"],
+    [999.9, "any"],
+  ])("at %d of 1,000 req/s reports saturation if queries get %s slower", (ratePerSecond, slowdown) => {
+    const database = { kind: "relational-database", settings: { capacityPerSecond: 1000, writeWork: 1 } };
+    const risk = riskOf(chain(ratePerSecond, [database]), "database.slow-query");
+    expect(risk?.title).toContain(`saturates if queries get ${slowdown} slower`);
+  });
+});
+
+describe("related risks", () => {
+  it("report the same tolerated slowdown for a database and the caller that blocks on it", () => {
+    const caller = { kind: "service", settings: { instances: 10, concurrency: 100, holdsWorkerWhileWaiting: true } };
+    const database = { kind: "relational-database", settings: { capacityPerSecond: 1000, writeWork: 1 } };
+    const design = chain(550, [caller, database]);
+    expect(riskOf(design, "gateway.cascade")?.evidence["smallestSlowdown"]).toBeCloseTo(1 / 0.55, 6);
+    expect(riskOf(design, "database.slow-query")?.evidence["factorTolerated"]).toBeCloseTo(1 / 0.55, 6);
+  });
+
+  it("don't flag an inferred idle fallback as unneeded", () => {
+    const nodes = [newComponent("queue"), newComponent("dead-letter-queue")];
+    expect(riskOf(chain(10, nodes, { lastEdge: { guessed: {} } }), "structure.unneeded-part")).toBeUndefined();
+    expect(riskOf(chain(10, nodes), "structure.unneeded-part")?.nodes).toEqual(["b"]);
+  });
+
+  it("include every critical risk that a scenario adds", () => {
+    const design = chain(1, [{ kind: "service" }, { kind: "external-api" }], {
+      lastEdge: { settings: { timeoutMs: 10_000 } },
+    });
+    const whatIf: readonly ScenarioEffect[] = [{ type: "slow", target: "b", amount: 50 }];
+    const [before, after] = [analyze(design), analyze(design, whatIf)];
+    const diff = diffFindings(
+      { design, report: before, whatIfEffects: [] },
+      { design, report: after, whatIfEffects: whatIf },
+      catalog,
+    );
+    const critical = after.risks.filter(({ severity }) => severity === "critical");
+    expect(critical).toMatchObject([{ rule: "gateway.aggressive-timeout", waitsForReview: true }]);
+    expect(diff?.came.map(({ risk }) => risk)).toEqual(critical);
+  });
+});

@@ -1,0 +1,225 @@
+import { minutesPerAverageYear, severityOf } from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { assumedLimitOf, isRateLimited } from "#src/core/metrics/assumed-limits.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { type Severity, severities } from "#src/core/results/finding.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { insufficientRedundancyRuleId } from "../classify-risk.ts";
+
+/** These rules report a component whose load exceeds its capacity or limit. */
+export const overloadRules: ReadonlySet<string> = new Set([
+  "structure.saturated",
+  "structure.push-overload",
+  "node.rejects",
+  "storage.throttling",
+  "external.rate-limited",
+  "gateway.rate-limit",
+]);
+
+/** These rules report a component that is close to its capacity or limit. */
+const headroomRules: ReadonlySet<string> = new Set([
+  "node.above-safe-line",
+  "node.near-rate-limit",
+  "structure.survivors-overloaded",
+  "gateway.bottleneck",
+  "load-balancer.uneven",
+  "queue.consumer-lag",
+  "database.slow-query",
+  "websocket.connection-limit",
+]);
+
+/** In these rules' findings, the busy component is the second entry in `nodes`. */
+const calleeRules: ReadonlySet<string> = new Set(["load-balancer.uneven", "queue.consumer-lag"]);
+
+/** These rules report downtime, so their severity is capped unless the user set an availability SLO. */
+const downtimeRules: ReadonlySet<string> = new Set([
+  "structure.single-point-of-failure",
+  insufficientRedundancyRuleId,
+  "structure.synchronous-chain",
+  "structure.single-zone",
+  "structure.orchestrator-single",
+  "database.primary-down",
+  "load-balancer.down",
+  "queue.broker-down",
+  "cache.down",
+  "external.down",
+  "gateway.auth-down",
+  "storage.region-outage",
+]);
+
+/** These rules report lost data or an exposed data store, which matter with or without an SLO. */
+const dataRules: ReadonlySet<string> = new Set([
+  "structure.data-dies-with-instance",
+  "structure.write-behind-loss",
+  "structure.exposed-data-store",
+  "database.corruption",
+  "database.disk-full",
+  "queue.message-loss",
+  "storage.accidental-deletion",
+]);
+
+/** These rules compare the design with an objective that the user set. */
+const objectiveRules: ReadonlySet<string> = new Set([
+  "target.latency-missed",
+  "target.availability-missed",
+  "target.budget-missed",
+  "structure.recovery-target",
+  "structure.late-return",
+]);
+
+/** These rules estimate how often their trigger occurs, which no setting confirms, so they're never critical. */
+const estimatedRules: ReadonlySet<string> = new Set([
+  "structure.duplicate-charge",
+  "structure.shared-coordinator",
+  "structure.monitoring-shares-failure",
+  "structure.shared-partner-queue",
+  "structure.data-outgrows-memory",
+  "structure.stalled-change-stream",
+  "structure.reconnect-storm",
+]);
+
+/** The assumption that a capacity risk depends on. */
+export type Assumption =
+  | { readonly type: "capacity" | "cannot-scale" | "quota"; readonly component: NodeFacts; readonly setting: string }
+  | { readonly type: "partitions"; readonly component: NodeFacts; readonly stream: NodeFacts }
+  | { readonly type: "traffic"; readonly component: NodeFacts; readonly call: CallFacts };
+
+const assumptionCeilings: Readonly<Record<Assumption["type"], Severity>> = {
+  capacity: "medium",
+  quota: "medium",
+  "cannot-scale": "high",
+  partitions: "high",
+  traffic: "high",
+};
+
+export interface Rating {
+  readonly severity: Severity;
+  readonly assumption: Assumption | null;
+}
+
+/** Fractions of the error budget or the monthly budget that a finding uses. */
+export interface BudgetUse {
+  /** Fraction used of any budget, assuming a default availability SLO for journeys that have none. */
+  readonly overall: number;
+  /** Fraction used of the budgets that the user set. */
+  readonly userSet: number;
+}
+
+const lower = (a: Severity, b: Severity): Severity => (severities.indexOf(a) > severities.indexOf(b) ? a : b);
+const higher = (a: Severity, b: Severity): Severity => (lower(a, b) === a ? b : a);
+
+/**
+ * Computes a finding's severity from its impact, lowered if it depends on an assumption. Returns null if the component
+ * has inferred settings and the finding only repeats an overload or an auto-sizing result.
+ * @param nodes IDs of the finding's components, starting with its subject
+ */
+export function rateFinding(
+  rule: string,
+  finding: Finding,
+  nodes: readonly string[],
+  design: DesignFacts,
+  use: BudgetUse,
+): Rating | null {
+  const byImpact = severityOf(use.overall);
+  const component = itemById(design.nodes, nodes[calleeRules.has(rule) ? 1 : 0] ?? "");
+  const record = component && (itemById(design.nodes, ownerId(component.id)) ?? component).definition;
+  if (!overloadRules.has(rule) && !headroomRules.has(rule)) {
+    const ceiling = ceilingWithoutSlo(rule, finding, design, record?.guessed !== undefined);
+    const floor = higher(severityOf(use.userSet), minSeverityOf(rule, finding, component));
+    const severity = higher(floor, lower(byImpact, ceiling));
+    return { severity: estimatedRules.has(rule) ? lower(severity, "high") : severity, assumption: null };
+  }
+  if (component === undefined || record?.guessed === undefined) return { severity: byImpact, assumption: null };
+  if (isRedundant(rule, component, design.load)) return null;
+  const assumption = assumptionOf(rule, component, record);
+  if (assumption === null) return { severity: byImpact, assumption };
+  // Being close to an assumed capacity is less urgent than exceeding it.
+  const isNearAssumed = headroomRules.has(rule) && assumption.type !== "traffic";
+  const ceiling = component.metrics.limitBasis === "quota" ? "high" : assumptionCeilings[assumption.type];
+  return { severity: lower(byImpact, isNearAssumed ? "medium" : ceiling), assumption };
+}
+
+/** An outage that fails less than this fraction of every journey's requests has no minimum severity (a convention). */
+const noticeableErrorRate = 0.02;
+
+/** Some risks matter even if they use little error budget, which depends on estimated failure rates. */
+function minSeverityOf(rule: string, { budgetImpact }: Finding, component: NodeFacts | undefined): Severity {
+  if (rule === "structure.no-consumer" || rule === "structure.duplicate-charge") return "high";
+  if (rule !== "structure.single-point-of-failure" && rule !== insufficientRedundancyRuleId) return "low";
+  const isNoticeable = Math.max(...(budgetImpact.journeys?.values() ?? [])) >= noticeableErrorRate;
+  // A provider runs a managed service on many machines, so only its SLA decides.
+  return isNoticeable && component?.metrics.availabilityFrom !== "service-level" ? "medium" : "low";
+}
+
+function isRedundant(rule: string, { metrics, saturationLoad }: NodeFacts, load: number): boolean {
+  if (rule === "structure.push-overload") return metrics.saturated;
+  if (!headroomRules.has(rule) || rule === "websocket.connection-limit") return false;
+  return saturationLoad <= load || (metrics.autoSized === true && metrics.offeredUtilization <= utilizationTarget);
+}
+
+function ceilingWithoutSlo(rule: string, finding: Finding, design: DesignFacts, isSketch: boolean): Severity {
+  if (objectiveRules.has(rule)) return "critical";
+  const { recoveryTimeObjectiveMs, recoveryPointObjectiveMs } = design.requirements;
+  if (rule === "database.primary-down" && (recoveryTimeObjectiveMs ?? recoveryPointObjectiveMs) !== undefined)
+    return "critical";
+  // The rule reports a whole year of downtime only for an early collapse at a capacity that the user set.
+  if (rule === "structure.retry-storm" && finding.budgetImpact.minutesPerYear >= minutesPerAverageYear)
+    return "critical";
+  // A cache outage that overloads other components is a cascading failure, and can outlast the downtime.
+  const isCascade = rule === "cache.down" && (finding.nodes ?? []).length > 0;
+  if (downtimeRules.has(rule) && !isCascade) return "medium";
+  if (!isSketch) return "critical";
+  return dataRules.has(rule) || isCascade || finding.budgetImpact.minutesPerYear >= minutesPerAverageYear
+    ? "high"
+    : "medium";
+}
+
+function assumptionOf(rule: string, component: NodeFacts, record: DesignNode): Assumption | null {
+  const { metrics, role, fixedInstances } = component;
+  const stream = metrics.autoSized ? limitingStream(component) : undefined;
+  const setting = assumedLimitOf(record, metrics);
+  if (stream !== undefined && (setting !== null || !isConfirmed(stream.definition, "partitions")))
+    return { type: "partitions", component, stream };
+  if (setting === null) {
+    const call = guessedCallTo(component);
+    return call === undefined ? null : { type: "traffic", component, call };
+  }
+  if (isRateLimited(metrics) || role === "external" || rule === "storage.throttling")
+    return { type: "quota", component, setting };
+  return { type: fixedInstances === undefined ? "capacity" : "cannot-scale", component, setting };
+}
+
+function isConfirmed(record: DesignNode, setting: string): boolean {
+  return record.guessed === undefined || Object.hasOwn(userSettings(record), setting);
+}
+
+/** Returns the event stream that this consumer reads, if it has no spare partition for another consumer instance. */
+function limitingStream({ callers, metrics }: NodeFacts): NodeFacts | undefined {
+  const partitions = callers.reduce((sum, { from }) => sum + Number(from.settings["partitions"]), 0);
+  return partitions <= (metrics.instances ?? 1) ? callers[0]?.from : undefined;
+}
+
+/** Returns the nearest upstream connection whose traffic volume was inferred. */
+function guessedCallTo(component: NodeFacts): CallFacts | undefined {
+  const reached = new Set([component]);
+  for (const { callers } of reached) {
+    const active = callers.filter(({ callsPerSecond }) => callsPerSecond > 0);
+    const guessed = active.find(isTrafficGuessed);
+    if (guessed !== undefined) return guessed;
+    for (const { from } of active) reached.add(from);
+  }
+  return undefined;
+}
+
+function isTrafficGuessed({ definition, condition, from }: CallFacts): boolean {
+  if (definition.guessed === undefined) return false;
+  if (["condition", "calls", "batch"].some((key) => isGuessed(definition, key))) return true;
+  if (condition === "miss") return definition.settings?.["condition"] === undefined;
+  // A read-only or write-only call also counts as inferred if the journey's read/write mix was.
+  const isSplit = from.visits.some(({ journey }) => isGuessed(journey.definition, "operation"));
+  return (condition === "read" || condition === "write") && isSplit;
+}

@@ -1,0 +1,125 @@
+import { steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatDays, formatDurationMs, formatNumber, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+
+/** Reports from before and after a change. `after` may cover only the affected components and journeys. */
+export interface ReportChange {
+  readonly before: AnalysisReport;
+  readonly after: AnalysisReport;
+}
+
+/** Allowed error rate increase, because a timeout fails a few requests that would have succeeded late. */
+export const toleratedErrorRate = 0.001;
+
+/** Relative differences below this are rounding errors. */
+const rounding = 1e-6;
+
+/**
+ * Returns a clause that describes the first limit that the change newly exceeds, or null if there is none. Every
+ * recommended change must pass this check.
+ *
+ * @param maxUtilization 1 allows anything below saturation; pass the utilization target when scaling down
+ */
+export function findExceededLimit(design: Design, change: ReportChange, maxUtilization = 1): string | null {
+  if (change.after.isUnsolved === true && change.before.isUnsolved !== true) return "the design would have no solution";
+  const [first = null] = [
+    ...journeyLimits(design, change),
+    ...componentLimits(design, change, maxUtilization),
+    ...connectionLimits(design, change, maxUtilization),
+    ...storageLimits(design, change),
+    ...dataLimits(design, change),
+  ];
+  return first;
+}
+
+/** Pairs each row after the change with the same row before it. */
+function paired<Row>(before: readonly Row[], after: readonly Row[], keyOf: (row: Row) => string): [Row, Row][] {
+  const earlier = new Map(before.map((row) => [keyOf(row), row]));
+  return after.flatMap((row): [Row, Row][] => {
+    const old = earlier.get(keyOf(row));
+    return old === undefined ? [] : [[old, row]];
+  });
+}
+
+function* journeyLimits(design: Design, { before, after }: ReportChange): Generator<string> {
+  for (const [old, next] of paired(before.journeys, after.journeys, ({ id }) => id)) {
+    const name = journeyName(design, old.id);
+    const [from, to] = [steadySuccessRatio(old), steadySuccessRatio(next)];
+    if (to < from - toleratedErrorRate) yield `more ${name} requests would fail`;
+    const target = availabilityTargetOf(design, design.journeys.get(old.id)) ?? 0;
+    if (from >= target && to < target) yield `${name} would miss its ${formatPercent(target)} availability SLO`;
+    for (const [index, { met, percentile, ms }] of old.targets.entries()) {
+      if (met && next.targets[index]?.met === false)
+        yield `${name} would miss its p${formatNumber(percentile)} latency SLO of ${formatDurationMs(ms)}`;
+    }
+  }
+}
+
+/** Whether utilization rises above `limit`. False if the resource was already overloaded. */
+function risesAbove(limit: number, old: number, next: number): boolean {
+  return old < 1 && next > Math.max(old * (1 + rounding), limit < 1 ? limit * (1 + rounding) : 1 - rounding);
+}
+
+function* componentLimits(design: Design, { before, after }: ReportChange, maxUtilization: number): Generator<string> {
+  for (const [old, next] of paired(before.nodes, after.nodes, ({ id }) => id)) {
+    const name = nodeName(design, old.id);
+    if (risesAbove(maxUtilization, old.demandUtilization, next.demandUtilization))
+      yield `${name} would run at ${formatUtilization(next.demandUtilization)} utilization`;
+    // Relieving a bottleneck sends more traffic downstream, so compare the limits at the same request rate.
+    const demand = Math.min(old.rateLimit?.askedPerSecond ?? 0, next.rateLimit?.askedPerSecond ?? 0);
+    const fractionOf = (limit = Number.POSITIVE_INFINITY) => demand / limit;
+    if (risesAbove(maxUtilization, fractionOf(old.rateLimit?.ratePerSecond), fractionOf(next.rateLimit?.ratePerSecond)))
+      yield `${name} would use ${formatPercent(fractionOf(next.rateLimit?.ratePerSecond))} of its rate or connection limit`;
+  }
+  // Saturation loads also reveal limits that mean utilization hides, such as a hot instance or a downstream rate limit.
+  const saturatesAt = new Map(before.breakingLoads.map(({ node, load }) => [node, load]));
+  for (const { node, load } of after.breakingLoads) {
+    if (load <= after.load && (saturatesAt.get(node) ?? Number.POSITIVE_INFINITY) > before.load)
+      yield `${nodeName(design, node)} would be overloaded`;
+  }
+}
+
+function* connectionLimits(design: Design, { before, after }: ReportChange, maxUtilization: number): Generator<string> {
+  for (const [old, next] of paired(before.edges, after.edges, ({ id }) => id)) {
+    const [oldPool, nextPool] = [old.connections, next.connections];
+    if (oldPool === null || nextPool === null || nextPool.size >= oldPool.size) continue;
+    const target = nodeName(design, design.edges.get(old.id)?.target ?? "");
+    if (risesAbove(maxUtilization, oldPool.utilization, nextPool.utilization))
+      yield `the connection pool to ${target} would be ${formatUtilization(nextPool.utilization)} in use`;
+  }
+}
+
+function* storageLimits(design: Design, { before, after }: ReportChange): Generator<string> {
+  const { horizonDays, limits } = after.data.growth;
+  const wasThrottled = before.nodes.some(({ saturated }) => saturated);
+  for (const { node, resource, used, warnAfterDays } of limits) {
+    // Skip throughput forecasts, because throughput is checked separately at the analyzed load.
+    if (resource === "capacity" || warnAfterDays > horizonDays) continue;
+    // Ignore faster data growth after relieving a bottleneck, which only restores the intended write rate.
+    const [oldCount, count] = [before, after].map(({ nodes }) => itemById(nodes, node)?.instances ?? 0);
+    if (wasThrottled && (count ?? 0) >= (oldCount ?? 0)) continue;
+    const old = before.data.growth.limits.find((limit) => limit.node === node && limit.resource === resource);
+    const fillsSooner =
+      old === undefined || used > old.used * (1 + rounding) || warnAfterDays < old.warnAfterDays * (1 - rounding);
+    if (!fillsSooner) continue;
+    const resourceName = resource === "shard" ? "planned shard size" : resource;
+    const when = warnAfterDays === 0 ? "" : ` in ${formatDays(warnAfterDays)}`;
+    yield `${nodeName(design, node)} would use over ${formatPercent(0.8)} of its ${resourceName}${when}`;
+  }
+}
+
+function* dataLimits(design: Design, { before, after }: ReportChange): Generator<string> {
+  for (const [old, next] of paired(before.data.stores, after.data.stores, ({ node }) => node)) {
+    const name = nodeName(design, old.node);
+    if (old.oneLost.meetsLoss === true && next.oneLost.meetsLoss === false) yield `${name} would miss the RPO`;
+    if (old.oneLost.meetsTime === true && next.oneLost.meetsTime === false) yield `${name} would miss the RTO`;
+    if (old.tolerates.writes > 0 && next.tolerates.writes === 0) yield `one failure would stop writes to ${name}`;
+  }
+  for (const [old, next] of paired(before.data.journeys, after.data.journeys, ({ id }) => id)) {
+    if (old.keepsConsistency && !next.keepsConsistency) yield `${journeyName(design, old.id)} could read stale data`;
+  }
+}

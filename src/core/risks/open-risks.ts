@@ -1,0 +1,118 @@
+import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { bySeverity } from "#src/core/results/finding.ts";
+import { formatCount } from "#src/core/util/format.ts";
+import { isDesignGap, isHint, isMinorRisk, unboundedLoopRuleId } from "./classify-risk.ts";
+import { outageOf } from "./risk-failure.ts";
+
+const noRisks: readonly Risk[] = [];
+const openRisksCache = new WeakMap<readonly Risk[], readonly Risk[]>();
+const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string, readonly Risk[]>>();
+
+/**
+ * Returns a report's risks, most severe first, without accepted risks and hints. Every list and count of risks starts
+ * here. The same input returns the same array, so store selectors can call it.
+ */
+export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
+  const risks =
+    openRisksCache.get(findings) ??
+    findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding)).sort(byPriority);
+  openRisksCache.set(findings, risks);
+  return risks;
+}
+
+/** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
+export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {
+  const risks = openRisks(findings);
+  const byNode = byNodeCache.get(risks) ?? groupByNode(risks);
+  byNodeCache.set(risks, byNode);
+  return byNode.get(nodeId) ?? noRisks;
+}
+
+/** Like `openRisksOf`, but a collapsed group also has the risks of the components that it hides. */
+export function openRisksOfCard(
+  findings: readonly Risk[] | undefined,
+  { members, shownAs }: CollapsedView,
+  id: string,
+): readonly Risk[] {
+  if (!members.has(id)) return openRisksOf(findings, id);
+  return openRisks(findings).filter(({ nodes: [cause = ""] }) => (shownAs.get(cause) ?? cause) === id);
+}
+
+/** Returns the notes about documentation and missing settings, except those that the user accepted. */
+export function openHints(findings: readonly Risk[]): readonly Risk[] {
+  return findings.filter((finding) => finding.acknowledged === undefined && isHint(finding));
+}
+
+export interface RiskSections {
+  readonly overloads: readonly Risk[];
+  readonly singlePoints: readonly Risk[];
+  readonly others: readonly Risk[];
+}
+
+/** Splits risks into the three sections that the editor, reports, and the CLI list. Each risk is in exactly one. */
+export function riskSections(risks: readonly Risk[]): RiskSections {
+  const isSinglePoint = ({ singlePointOfFailure }: Risk): boolean => singlePointOfFailure !== undefined;
+  return {
+    overloads: risks.filter(isOverload),
+    singlePoints: risks.filter(isSinglePoint),
+    others: risks.filter((risk) => !isOverload(risk) && !isSinglePoint(risk)),
+  };
+}
+
+export const riskSectionTitles: Readonly<Record<keyof RiskSections, string>> = {
+  overloads: "Overloaded components",
+  singlePoints: "Single points of failure",
+  others: "Other risks",
+};
+
+const saturationRules: ReadonlySet<string> = new Set([
+  "structure.saturated",
+  "edge.connections-saturated",
+  "edge.link-saturated",
+]);
+
+/** Whether the risk is that a component gets more traffic than it can serve. */
+export function isOverload(risk: Risk): boolean {
+  return saturationRules.has(risk.rule) || overloadOf(risk) >= 1;
+}
+
+export function formatRiskCount(count: number): string {
+  return `${formatCount(count)} ${count === 1 ? "risk" : "risks"}`;
+}
+
+function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {
+  const byNode = new Map<string, Risk[]>();
+  for (const risk of risks) {
+    const [id] = risk.nodes;
+    if (id === undefined) continue;
+    const group = byNode.get(id) ?? [];
+    group.push(risk);
+    byNode.set(id, group);
+  }
+  return byNode;
+}
+
+function byPriority(first: Risk, second: Risk): number {
+  return (
+    // An unbounded loop comes first, because all other findings count only one iteration of it.
+    Number(second.rule === unboundedLoopRuleId) - Number(first.rule === unboundedLoopRuleId) ||
+    bySeverity(first, second) ||
+    rankWithinSeverity(first) - rankWithinSeverity(second) ||
+    overloadOf(second) - overloadOf(first) ||
+    second.budgetShare - first.budgetShare
+  );
+}
+
+/** Ranks causes above the missed SLOs that they lead to, and both above risks that need a trigger. */
+function rankWithinSeverity(risk: Risk): number {
+  if (risk.waitsForReview && isDesignGap(risk)) return 4;
+  if (isMinorRisk(risk) && outageOf(risk) === undefined) return 3;
+  if (risk.waitsForReview) return 2;
+  return risk.rule.startsWith("target.") ? 1 : 0;
+}
+
+/** Returns demand divided by capacity, or 0. It breaks ties between overloads, which all use the whole error budget. */
+function overloadOf({ evidence }: Risk): number {
+  return Number(evidence["overloadFactor"] ?? 0);
+}

@@ -1,0 +1,239 @@
+import {
+  defaultAvailabilityTarget,
+  hangMinutesPerYear,
+  minutesPerAverageYear,
+  severityLimits,
+} from "#src/core/component-api/rules/failure-impact.ts";
+import { timeoutFix } from "#src/core/component-api/rules/fixes.ts";
+import type { CallFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatAvailability } from "#src/core/util/format-compact.ts";
+import type { StructuralRule } from "../evaluation/structural-rule.ts";
+
+/** In a call chain at least this long, the number of components limits availability more than the weakest one does. */
+const minChainLength = 5;
+
+const isBlockingCall = ({ mode, condition }: CallFacts): boolean => mode === "synchronous" && condition !== "fallback";
+
+const synchronousChain: StructuralRule = {
+  id: "structure.synchronous-chain",
+  title: "Long synchronous call chain",
+  waitsForReview: true,
+  firesWhen:
+    "A journey requires at least five components that together have twice the downtime of the weakest one and use 20% of the error budget.",
+  source:
+    "Beyer et al. 2016, Site Reliability Engineering, ch. 3; Treynor et al. 2017, The Calculus of Service Availability (ACM Queue).",
+  check: ({ design }) =>
+    design.journeys.flatMap((journey) => {
+      const nodes = requiredNodes(design.nodes, journey);
+      const combinedAvailability = nodes.reduce((product, { metrics }) => product * metrics.availability, 1);
+      const [weakest] = [...nodes].sort((first, second) => first.metrics.availability - second.metrics.availability);
+      if (nodes.length < minChainLength || weakest === undefined) return [];
+      const slo = availabilityTargetOf(design, journey.definition);
+      const target = slo ?? defaultAvailabilityTarget;
+      const unavailability = 1 - combinedAvailability;
+      const isLong = unavailability >= 2 * (1 - weakest.metrics.availability);
+      if (!isLong || unavailability < severityLimits.high * (1 - target)) return [];
+      const minutesPerYear = unavailability * minutesPerAverageYear;
+      return [
+        {
+          nodes: nodes.map(({ id }) => id),
+          at: [journey.id],
+          budgetImpact: { journeys: new Map([[journey.id, 1]]), lost: 1, minutesPerYear },
+          title: `${journey.name} fails if any of ${formatQuantity(nodes.length, "component")} fails`,
+          evidence: {
+            partsWaitedFor: nodes.length,
+            availabilityTogether: combinedAvailability,
+            availabilityOfWeakest: weakest.metrics.availability,
+          },
+          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. Downtime is ${formatDurationMs(minutesPerYear * 60_000)}/year, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs((1 - target) * minutesPerAverageYear * 60_000)}.`,
+          detection: `The ${journey.name} error rate exceeds that of any single component.`,
+          response: "Skip nonessential calls and return a partial response.",
+          prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",
+        },
+      ];
+    }),
+};
+
+/** Returns the components that every request of the journey calls synchronously, excluding the client. */
+function requiredNodes(nodes: readonly NodeFacts[], { id, definition, operation }: JourneyFacts): readonly NodeFacts[] {
+  const source = nodes.find((node) => node.id === definition.source);
+  const reached = new Set(source === undefined ? [] : [source]);
+  for (const node of reached) {
+    for (const call of node.callees) {
+      const isBatched = call.batch > 1 && operation === "write";
+      if (isBlockingCall(call) && !isBatched && !call.optional && isAlwaysVisited(call.to, id)) reached.add(call.to);
+    }
+  }
+  return [...reached].filter((node) => node !== source);
+}
+
+function isAlwaysVisited({ visits }: NodeFacts, journey: string): boolean {
+  return visits.some((visit) => visit.journey.id === journey && visit.share > 1 - 1e-9);
+}
+
+/** Estimated downtime: one deadlock per year, resolved manually. */
+const deadlockMinutesPerYear = 60;
+
+const dependencyCycle: StructuralRule = {
+  id: "structure.dependency-cycle",
+  title: "Circular dependency",
+  waitsForReview: true,
+  firesWhen: "Synchronous calls form a cycle.",
+  source: "Newman 2021, Building Microservices, ch. 2: cyclic dependencies.",
+  check: ({ design: { nodes } }) => {
+    const indexByNode = new Map(nodes.map((node, index) => [node, index]));
+    const successors = nodes.map(({ callees }) =>
+      callees.filter(isBlockingCall).flatMap(({ to }) => indexByNode.get(to) ?? []),
+    );
+    return stronglyConnectedComponents(successors)
+      .filter(([first = -1, ...others]) => others.length > 0 || successors[first]?.includes(first) === true)
+      .map((cycle) => {
+        const members = cycle.flatMap((index) => nodes[index] ?? []).reverse();
+        const calls = members.flatMap(({ callees }) =>
+          callees.filter((call) => isBlockingCall(call) && members.includes(call.to)),
+        );
+        const perSecond = calls.reduce((sum, { callsPerSecond }) => sum + callsPerSecond, 0);
+        const names = formatNameList(members.map(({ name }) => name));
+        return {
+          nodes: members.map(({ id }) => id),
+          edges: calls.map(({ id }) => id),
+          budgetImpact: { lost: 1, minutesPerYear: deadlockMinutesPerYear },
+          title: members.length === 1 ? `${names} calls itself` : `${names} have a circular dependency`,
+          evidence: { partsInCircle: members.length, callsInCirclePerSecond: perSecond },
+          impact: `The cycle handles ${formatRateOf(perSecond, "calls")}. If one component slows down, they all do, and none can be started or changed independently.`,
+          detection: "All threads in the cycle are busy, but throughput is low.",
+          response: "Disable one of the calls, then restart the components one at a time.",
+          prevention: "Extract the shared logic into a separate component, or make one call asynchronous.",
+        };
+      });
+  },
+};
+
+const noCircuitBreaker: StructuralRule = {
+  id: "structure.no-circuit-breaker",
+  title: "Calls without a timeout",
+  waitsForReview: true,
+  firesWhen: "A synchronous call to a component that can fail has no timeout, circuit breaker, or fallback.",
+  source: "Nygard 2018, Release It!, ch. 5: timeouts, circuit breaker.",
+  check: ({ design }) => {
+    const unprotected = design.nodes
+      .flatMap(({ callees }) => callees.filter(hangsOnFailure))
+      // Skip calls to caches if any connection sets a timeout, because the cache rules then report them.
+      .filter(({ to }) => !(cacheAsideKinds.has(to.kind) && design.isSetOnAnyEdge("timeoutMs")));
+    const [worst] = [...unprotected].sort(
+      (first, second) => first.to.metrics.availability - second.to.metrics.availability,
+    );
+    if (worst === undefined) return [];
+    const minutesPerYear = (1 - worst.to.metrics.availability) * minutesPerAverageYear;
+    const callers = new Set(unprotected.map(({ from }) => from.name));
+    return [
+      {
+        nodes: [worst.from.id, worst.to.id],
+        edges: unprotected.map(({ id }) => id),
+        at: unprotected.map(({ id }) => id),
+        budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
+        title: `${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout`,
+        evidence: {
+          callsWithoutLimit: unprotected.length,
+          callsWithTimeout: design.nodes.reduce(
+            (sum, { callees }) => sum + callees.filter(({ timeoutMs }) => timeoutMs !== null).length,
+            0,
+          ),
+          worstAvailability: worst.to.metrics.availability,
+          worstDownMinutesPerYear: minutesPerYear,
+        },
+        impact: `If ${worst.to.name} hangs, ${formatRateOf(worst.callsPerSecond)} pile up in ${worst.from.name}, and users get no response. Calls from ${formatNameList([...callers])} have no timeout, circuit breaker, or fallback.`,
+        detection: `Calls from ${worst.from.name} to ${worst.to.name} take more than 10× their normal time.`,
+        response: `Restart ${worst.from.name} after ${worst.to.name} recovers.`,
+        prevention:
+          "Set a timeout just above the slowest normal response. Add a circuit breaker if the dependency needs time to recover.",
+        ...timeoutFix(unprotected),
+      },
+    ];
+  },
+};
+
+const cacheAsideKinds: ReadonlySet<string> = new Set(["cache", "query-cache"]);
+
+const guardKinds: ReadonlySet<string> = new Set(["circuit-breaker", "service-mesh-proxy"]);
+
+/**
+ * Whether the caller hangs if the callee does. Excludes load balancers (they use health checks), clients (users give
+ * up), and third-party calls (other rules cover them).
+ */
+function hangsOnFailure(call: CallFacts): boolean {
+  const { from, to, timeoutMs, hasCircuitBreaker } = call;
+  return (
+    isBlockingCall(call) &&
+    (from.role === "server" || from.role === "broker") &&
+    to.role !== "external" &&
+    !guardKinds.has(to.kind) &&
+    // Redundant instances protect against a crash, but not against a hang.
+    (to.metrics.availability < 1 || to.metrics.units > 1) &&
+    call.callsPerSecond > 0 &&
+    timeoutMs === null &&
+    !hasCircuitBreaker &&
+    !from.callees.some((other) => other.condition === "fallback" && !backsAnotherCall(other, call))
+  );
+}
+
+/**
+ * Whether a fallback belongs to a call other than `call`. A fallback applies only to the call with the same `order`, if
+ * any.
+ */
+function backsAnotherCall({ order, from }: CallFacts, call: CallFacts): boolean {
+  return order !== call.order && from.callees.some((other) => other.condition !== "fallback" && other.order === order);
+}
+
+/** Estimated downtime: one request flood every six years, stopped manually within an hour. */
+const floodMinutesPerYear = 10;
+
+const noRateLimit: StructuralRule = {
+  id: "structure.no-rate-limit",
+  title: "No rate limit on clients",
+  waitsForReview: true,
+  firesWhen: "Client requests reach a service without passing through a rate limit.",
+  source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21: handling overload.",
+  check: ({ design, report }) => {
+    const entries = design.nodes.filter(({ role }) => role === "source").flatMap(unlimitedEntries);
+    const [first] = entries;
+    if (first === undefined) return [];
+    const spare = report.verdict.overloaded ? 0 : Math.max(0, (report.maxLoad ?? 0) - report.load) * peakRateOf(report);
+    return [
+      {
+        nodes: [...new Set(entries.map(({ id }) => id))],
+        budgetImpact: { lost: 1, minutesPerYear: floodMinutesPerYear },
+        title: "Clients have no rate limit",
+        evidence: { unlimitedEntries: new Set(entries).size, sparePerSecond: spare },
+        impact:
+          spare > 0
+            ? `One client that sends ${formatRateOf(spare)} more saturates the design and slows down all other clients.`
+            : `One client can flood ${first.name} and slow down all other clients.`,
+        detection: "One client sends 100× the median request rate.",
+        response: "Block the client at the gateway or load balancer.",
+        prevention: "Add a per-client rate limit at the gateway or load balancer, allowing for legitimate bursts.",
+      },
+    ];
+  },
+};
+
+/** Returns the first services that a client can reach without passing through a rate limit. */
+function unlimitedEntries(client: NodeFacts): readonly NodeFacts[] {
+  const visited = new Set([client]);
+  const entries: NodeFacts[] = [];
+  for (const node of visited) {
+    for (const { to, callsPerSecond } of node.callees) {
+      if (callsPerSecond === 0 || to.metrics.rateLimit !== null) continue;
+      if (to.role === "router" || to.role === "cache") visited.add(to);
+      else if (to.role === "server" && !entries.includes(to)) entries.push(to);
+    }
+  }
+  return entries;
+}
+
+export const callRules: readonly StructuralRule[] = [synchronousChain, dependencyCycle, noCircuitBreaker, noRateLimit];

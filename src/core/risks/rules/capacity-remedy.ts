@@ -1,0 +1,58 @@
+import { scaleOutFix } from "#src/core/component-api/rules/database/scale-out.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { isDatabase } from "#src/core/sizing/data-access.ts";
+import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
+import { hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
+import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import type { StructureContext } from "../evaluation/structural-rule.ts";
+import { spreadKeysFix } from "./spread-keys-fix.ts";
+
+type Remedy = Pick<Finding, "prevention" | "fix">;
+
+const goal = `keep utilization below ${formatPercent(utilizationTarget)}`;
+
+/** Returns the advice that brings a node back to the utilization target, and a fix if one edit does that. */
+export function capacityRemedy(context: StructureContext, node: NodeReport): Remedy {
+  const component = itemById(context.design.nodes, node.id);
+  const factor = Math.max(node.offeredUtilization, node.unclippedUtilization) / utilizationTarget;
+  // A node that isn't a component is a machine that several components share.
+  if (component === undefined)
+    return {
+      prevention: `Use ${formatMultiple(factor)} the cores to ${goal}, or move a component to another machine.`,
+    };
+  const spreadKeys = spreadKeysFix(context.design, node.id);
+  if (spreadKeys !== null) return { prevention: hotShardAdvice, fix: spreadKeys };
+  const prevention = describeScalingOut(component, node);
+  const fix = scaleOutFix(component) ?? addInstancesFix(component).fix;
+  return fix === undefined ? scaleUp(context, component, factor, prevention) : { prevention, fix };
+}
+
+function describeScalingOut({ role, fixedInstances }: NodeFacts, { instancesNeeded }: NodeReport): string {
+  if (role !== "replica") return fixedInstances ?? `Run ${formatCount(instancesNeeded)} instances to ${goal}.`;
+  return instancesNeeded === null
+    ? "Every replica applies every write, so more replicas don't help. Use a larger machine or more shards."
+    : `Run ${formatCount(instancesNeeded)} replicas in total to ${goal}.`;
+}
+
+/** Adds the scaling plan's larger machine to the advice for a database that can't scale out. */
+function scaleUp({ analysis }: StructureContext, component: NodeFacts, factor: number, prevention: string): Remedy {
+  const { id, name, fixedInstances, isHotShard } = component;
+  const database = analysis.compiled.resolved.nodeById.get(id);
+  if (database === undefined || !isDatabase(database) || fixedInstances === undefined || isHotShard || factor <= 1)
+    return { prevention };
+  const [current = 0, ...larger] = machineSizes(database);
+  if (larger.length === 0) return { prevention };
+  const vcpus = larger.find((size) => size >= current * factor);
+  if (vcpus === undefined) return { prevention: `${prevention} Even ${larger.at(-1)} vCPUs wouldn't ${goal}.` };
+  return {
+    prevention: `${prevention} Scale up from ${current} to ${vcpus} vCPUs to ${goal}, if the disks can keep up.`,
+    fix: {
+      title: `Move ${name} to ${vcpus} vCPUs`,
+      edit: { nodeSettings: { [id]: machineSettingsFor(database, vcpus) } },
+    },
+  };
+}

@@ -1,0 +1,119 @@
+import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import { maxCallDurationMs, suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
+import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatCount, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+/**
+ * A callee can stay this many times slower for days. A hang only delays async work, so async callers are reported only
+ * if a smaller slowdown blocks all their threads.
+ */
+const maxSustainedSlowdown = 10;
+
+export const cascadeRule: StructuralRule = {
+  id: "gateway.cascade",
+  title: "Cascading failure from a slow dependency",
+  waitsForReview: true,
+  firesWhen:
+    "Blocking calls have no circuit breaker, and they exhaust the thread pool before the first hung call times out.",
+  source: "Nygard 2018, Release It!, ch. 4: cascading failures, blocked threads; Little 1961.",
+  check: ({ design }) =>
+    design.nodes
+      .filter(({ settings, metrics }) => settings["holdsWorkerWhileWaiting"] === true && !metrics.saturated)
+      .flatMap((node): readonly StructuralFinding[] => {
+        const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
+        const calls = node.callees
+          .filter(
+            (call) => canExhaustThreads(call) && (hasSyncCallers || slowdownToExhaustion(call) < maxSustainedSlowdown),
+          )
+          .sort((first, second) => slowdownToExhaustion(first) - slowdownToExhaustion(second));
+        const [call, ...others] = calls;
+        if (call === undefined) return [];
+        const { to, timeoutMs } = call;
+        const [workers, slowdown, afterMs] = [
+          totalConcurrencyOf(node),
+          smallestSlowdown(call),
+          timeToExhaustionMs(call),
+        ];
+        const timeoutNote =
+          timeoutMs === null ? "" : ` The ${formatDurationMs(timeoutMs)} timeout is too long to prevent this.`;
+        return [
+          {
+            nodes: [node.id, to.id],
+            edges: [call.id],
+            budgetImpact: { lost: 1, minutesPerYear: hangMinutesPerYear },
+            title: `A slowdown in ${to.name} takes down ${node.name}`,
+            evidence: {
+              smallestSlowdown: slowdown,
+              workers,
+              busyWorkers: workers - idleThreadsOf(node),
+              fullAfterMs: afterMs,
+            },
+            impact: `If ${to.name} hangs, all ${formatCount(workers)} threads of ${node.name} block within ${formatDurationMs(afterMs)}, and it stops serving requests.${slowdown < maxSustainedSlowdown ? ` A ${formatMultiple(slowdown)} slowdown is enough.` : ""}${timeoutNote}${others.length === 0 ? "" : ` ${formatNameList(others.map((other) => other.to.name))} can cause the same failure.`}`,
+            detection: `More than 80% of the threads in ${node.name} are busy while its CPU is idle.`,
+            response: `Stop calling ${to.name}, or restart ${node.name} after it recovers.`,
+            prevention: "Set a timeout just above the slowest normal response, and add a circuit breaker.",
+            ...timeoutAndBreakerFix(calls),
+          },
+        ];
+      }),
+};
+
+function idleThreadsOf(node: NodeFacts): number {
+  return totalConcurrencyOf(node) * (1 - node.metrics.utilization);
+}
+
+/** Returns the time until all threads are blocked, assuming that no call returns. */
+function timeToExhaustionMs({ from, callsPerSecond }: CallFacts): number {
+  return (idleThreadsOf(from) / callsPerSecond) * 1000;
+}
+
+/**
+ * Returns the callee slowdown factor at which λ × blocking time equals the thread count (Little's law). Ignores
+ * queueing, which only lowers the factor.
+ */
+function slowdownToExhaustion(call: CallFacts): number {
+  return 1 + timeToExhaustionMs(call) / (call.to.metrics.residenceMs.mean ?? 0);
+}
+
+/**
+ * Returns the smallest slowdown that exhausts the caller's threads or saturates the callee, which also blocks the
+ * caller. It never exceeds the slowdown that `database.slow-query` reports.
+ */
+function smallestSlowdown(call: CallFacts): number {
+  const { rateLimit, offeredUtilization, utilization } = call.to.metrics;
+  return Math.min(slowdownToExhaustion(call), Math.max(1, 1 / (rateLimit === null ? offeredUtilization : utilization)));
+}
+
+function canExhaustThreads(call: CallFacts): boolean {
+  const { mode, to, timeoutMs, hasCircuitBreaker } = call;
+  if (mode !== "synchronous" || hasCircuitBreaker || to.kind === "circuit-breaker") return false;
+  const normalMs = to.metrics.residenceMs.mean ?? 0;
+  return (
+    Number.isFinite(slowdownToExhaustion(call)) &&
+    (timeoutMs === null || maxCallDurationMs(call) > normalMs + timeToExhaustionMs(call))
+  );
+}
+
+/** Proposes timeouts that allow normal responses, plus circuit breakers if those timeouts are still too long. */
+function timeoutAndBreakerFix(calls: readonly CallFacts[]): Pick<Finding, "fix"> {
+  const changes = calls.map((call) => {
+    const timeoutMs = Math.min(call.timeoutMs ?? Number.POSITIVE_INFINITY, suggestedTimeoutMs(call));
+    return {
+      call,
+      settings: { timeoutMs, ...(canExhaustThreads({ ...call, timeoutMs }) && { circuitBreaker: true }) },
+    };
+  });
+  const longest = Math.max(...changes.map(({ settings }) => settings.timeoutMs));
+  if (!Number.isFinite(longest)) return {};
+  const breakerTargets = changes.filter(({ settings }) => settings.circuitBreaker).map(({ call }) => call.to.name);
+  return {
+    fix: {
+      title: `Set a ${formatDurationMs(longest)} timeout${breakerTargets.length === 0 ? "" : ` and add a circuit breaker for ${formatNameList(breakerTargets)}`}`,
+      edit: { edgeSettings: Object.fromEntries(changes.map(({ call, settings }) => [call.id, settings])) },
+    },
+  };
+}

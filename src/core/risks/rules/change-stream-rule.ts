@@ -1,0 +1,92 @@
+import { peakFactorOf } from "#src/core/compile/results/monthly-usage.ts";
+import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { assumedRecordBytes, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { formatBytes, formatNumber, formatRateOf } from "#src/core/util/format.ts";
+import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+/** A placeholder for designs that set no disk size. */
+const assumedFreeBytes = 100e9;
+/** Estimate: someone notices a stalled stream within a month. */
+const maxStallDays = 30;
+
+const changeCapture = /\b(?:cdc|wal|changes?|changelog|changefeed|logical|slot)\b|debezium|connect/i;
+const periodicRead = /poll|night|daily|hourly|backup|dump|export|snapshot/i;
+/** These databases expire their log by age or size, whether or not a reader has caught up. */
+const expiringLog =
+  /mysql|maria|percona|galera|binlog|vitess|planetscale|oracle|cockroach|yugabyte|tidb|spanner|sqlite/i;
+
+export const changeStreamRule: StructuralRule = {
+  id: "structure.stalled-change-stream",
+  title: "A stalled change stream fills the disk",
+  waitsForReview: true,
+  firesWhen: "A relational database retains its log for a change stream, and no limit keeps that log within the disk.",
+  source: "Google Cloud, Datastream documentation: work with PostgreSQL database WAL log files.",
+  check({ design }) {
+    const reported = new Set<string>();
+    return design.nodes.flatMap((node): readonly StructuralFinding[] => {
+      const { id, name, kind, growth, metrics } = node;
+      if (kind !== "relational-database" || reported.has(ownerId(id))) return [];
+      const reader = changeReaderOf(node);
+      if (reader === undefined || node.writesPerSecond === 0) return [];
+      const instances = metrics.instances ?? 1;
+      const diskBytes = numericSetting(node, "diskBytes");
+      const freeBytes = diskBytes === null ? assumedFreeBytes : diskBytes - (growth?.storedBytes ?? 0) / instances;
+      const limitBytes = numericSetting(node, "maxRetainedLogBytes");
+      // `database.disk-full` reports a disk that's already full.
+      if (freeBytes <= 0 || (limitBytes !== null && (diskBytes === null || limitBytes < freeBytes))) return [];
+      const recordBytes = growth?.recordBytes ?? null;
+      const peakFactor = peakFactorOf(design);
+      const meanPerSecond = node.writesPerSecond / peakFactor;
+      const logPerDayBytes = (meanPerSecond * 86_400 * (recordBytes ?? assumedRecordBytes)) / instances;
+      const daysToFull = freeBytes / logPerDayBytes;
+      if (!Number.isFinite(daysToFull) || (diskBytes !== null && daysToFull > maxStallDays)) return [];
+      reported.add(ownerId(id));
+      const basis = `a mean of ${formatRateOf(meanPerSecond / instances, "writes")}${instances > 1 ? " per instance" : ""} (peak-to-average ratio: ${formatNumber(peakFactor)}) at ${formatBytes(recordBytes ?? assumedRecordBytes)} per write`;
+      const maxRetainedLogBytes = Math.ceil(Number((freeBytes / 2).toPrecision(1)));
+      return [
+        {
+          nodes: [id, reader.id],
+          at: [id],
+          budgetImpact: {
+            journeys: writersOf(node),
+            lost: 1,
+            // Assumes one stall per year. The longer the disk lasts, the more likely someone notices in time.
+            minutesPerYear: minutesToShedLoad * Math.min(1, maxStallDays / daysToFull),
+          },
+          title: `A stalled change stream fills the disk of ${name}`,
+          evidence: { logPerDayBytes, freeDiskBytes: freeBytes, daysToFull },
+          impact: `${name} retains its write-ahead log until the changes reach ${reader.name}. If that stops, the log grows by ${formatBytes(logPerDayBytes)} per day and fills ${formatBytes(freeBytes)} of free disk in ${formatRoughDuration(daysToFull * 86_400)}. Then ${formatRateOf(node.writesPerSecond, "writes")} fail. This assumes ${basis}${diskBytes === null ? ", and that much free space" : ""}.`,
+          detection: `A replication slot in ${name} is inactive, or its lag keeps growing.`,
+          response: `Restart ${reader.name}. If the disk is nearly full, drop the slot and take a new snapshot later.`,
+          prevention:
+            "Limit the retained log (max_slot_wal_keep_size in PostgreSQL), and alert on slot lag. A stream that exceeds the limit needs a new snapshot.",
+          fix: {
+            title: `Limit the retained log to ${formatBytes(maxRetainedLogBytes)}`,
+            edit: { nodeSettings: { [id]: { maxRetainedLogBytes } } },
+          },
+        },
+      ];
+    });
+  },
+};
+
+/** Returns the component that reads the database's log, whichever way the connection is drawn. */
+function changeReaderOf({ name, definition, callers, callees }: NodeFacts): NodeFacts | undefined {
+  const textOf = (call: CallFacts, other: NodeFacts): string =>
+    `${other.name} ${other.definition.product ?? ""} ${call.definition.name ?? ""}`;
+  const isLogRead = (text: string): boolean => !periodicRead.test(text) && !expiringLog.test(text);
+  if (expiringLog.test(`${name} ${definition.product ?? ""}`)) return undefined;
+  const pushed = callees.find((call) => {
+    const text = textOf(call, call.to);
+    // A relay usually polls an outbox table, which retains no log.
+    const isImplied = call.to.role === "broker" && !/outbox/i.test(`${name} ${text}`);
+    return call.mode !== "replication" && isLogRead(text) && (isImplied || changeCapture.test(text));
+  });
+  // A connector that has callers is a sink, which writes to the database.
+  const pulled = callers.find(({ from }) => from.callers.length === 0 && /debezium|\bcdc\b/i.test(from.name));
+  return pushed?.to ?? pulled?.from;
+}

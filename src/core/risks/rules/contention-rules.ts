@@ -1,0 +1,101 @@
+import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+/** As a rule of thumb, a batch API isn't worthwhile below this call count or this fraction of a journey's latency. */
+const minSequentialCalls = 5;
+const minLatencyFraction = 0.25;
+/** Maximum value of the `callsPerTrip` setting. */
+const maxCallsPerTrip = 10_000;
+
+const sequentialCalls: StructuralRule = {
+  id: "structure.calls-in-turn",
+  title: "Sequential calls that could be batched (N+1)",
+  waitsForReview: true,
+  firesWhen:
+    "A component calls another at least five times per request, and those calls take at least 25% of the latency.",
+  source: "Fowler 2002, Patterns of Enterprise Application Architecture: remote facade (citation not verified).",
+  check: ({ design }) =>
+    design.nodes
+      .filter(({ role }) => role === "server")
+      .flatMap(({ callees }) => callees)
+      .filter((call) => call.mode === "synchronous" && call.condition === "always" && call.isSet("calls"))
+      .flatMap((call) => {
+        const [worst] = call.from.visits
+          .flatMap(({ journey }) => measureSequentialCalls(call, journey))
+          .sort((first, second) => second.shareOfTime - first.shareOfTime);
+        if (worst === undefined || worst.shareOfTime < minLatencyFraction) return [];
+        const { journey, lookups, calls, callsMs, shareOfTime } = worst;
+        const { from, to } = call;
+        return {
+          nodes: [from.id, to.id],
+          edges: [call.id],
+          at: [call.id],
+          budgetImpact: { minutesPerYear: 0 },
+          title: `${from.name} makes ${formatCount(calls)} sequential calls to ${to.name}`,
+          evidence: { calls, callsMs, shareOfTime },
+          impact: `These calls take ${formatDurationMs(callsMs)}, or ${formatPercent(shareOfTime, { digits: 2 })} of the latency of ${journey.name}. Any per-call delay is multiplied by ${formatCount(calls)}.`,
+          detection: `Traces of ${journey.name} show a staircase of calls to ${to.name}.`,
+          response: "Run independent calls in parallel.",
+          prevention: `Batch the calls to ${to.name} into one request.`,
+          fix: {
+            title: `Batch ${formatCount(Math.min(maxCallsPerTrip, lookups))} calls to ${to.name} per round trip`,
+            edit: { edgeSettings: { [call.id]: { callsPerTrip: Math.min(maxCallsPerTrip, Math.ceil(lookups)) } } },
+          },
+        };
+      }),
+};
+
+/** Returns an empty array if there are only a few calls, or if the journey doesn't wait for all of them. */
+function measureSequentialCalls({ to, definition, networkMs, callsPerTrip }: CallFacts, journey: JourneyFacts) {
+  const { calls: amounts, concurrentCalls = 1 } = edgeSettingsOf(definition);
+  const lookups = (typeof amounts === "object" ? amounts[journey.id] : amounts) ?? 0;
+  const callsAtOnce = callsPerTrip * concurrentCalls;
+  const calls = callsAtOnce > 1 ? Math.ceil(lookups / callsAtOnce) : lookups;
+  if (calls < minSequentialCalls) return [];
+  const visits = journey.breakdown.find(({ node }) => node === to.id)?.visits ?? 0;
+  const [journeyMs, perCallMs] = [journey.latencyMs.mean, to.metrics.residenceMs.mean];
+  if (journeyMs === null || perCallMs === null || visits < 0.999 * calls) return [];
+  const callsMs = calls * (perCallMs + networkMs);
+  return [{ journey, lookups, calls, callsMs, shareOfTime: Math.min(1, callsMs / journeyMs) }];
+}
+
+/** Estimate: once a year, an import, backup, or traffic spike saturates the disks for 30 minutes. */
+const contentionMinutesPerYear = 30;
+
+const sharedDisk: StructuralRule = {
+  id: "structure.shared-disk",
+  title: "Data stores share a disk",
+  waitsForReview: true,
+  firesWhen: "Data stores of different types use the same block storage.",
+  source: "Gregg 2020, Systems Performance, ch. 9: disks (citation not verified).",
+  check: ({ design }) =>
+    design.nodes
+      .filter(({ kind, metrics }) => kind === "block-storage" && !metrics.saturated)
+      .flatMap(({ id, name, callers, metrics }): readonly StructuralFinding[] => {
+        const calls = callers
+          .filter(({ from, callsPerSecond }) => from.role === "store" && callsPerSecond > 0)
+          .sort((first, second) => second.callsPerSecond - first.callsPerSecond);
+        const [busiest] = calls;
+        const other = calls.find(({ from }) => from.kind !== busiest?.from.kind);
+        if (busiest === undefined || other === undefined || metrics.capacityPerSecond === null) return [];
+        const sparePerSecond = metrics.capacityPerSecond - metrics.arrivalsPerSecond;
+        return [
+          {
+            nodes: [id, ...calls.map(({ from }) => from.id)],
+            at: [id],
+            budgetImpact: { lost: 1, minutesPerYear: contentionMinutesPerYear },
+            title: `${formatNameList(calls.map(({ from }) => from.name))} share ${name}`,
+            evidence: { stores: calls.length, sparePerSecond },
+            impact: `The disks have ${formatRateOf(sparePerSecond, "operations")} of headroom. If ${other.from.name} uses it up or the disks slow down, requests to ${busiest.from.name} slow down too.`,
+            detection: `${busiest.from.name} responds slowly while its CPU is idle.`,
+            response: "Pause nonurgent work, such as imports, backups, and copy jobs.",
+            prevention: `Give ${busiest.from.name} dedicated disks.`,
+          },
+        ];
+      }),
+};
+
+export const contentionRules: readonly StructuralRule[] = [sequentialCalls, sharedDisk];

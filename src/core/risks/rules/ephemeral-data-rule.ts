@@ -1,0 +1,96 @@
+import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+/**
+ * Estimate: a deployment, migration, or failure replaces the instance monthly, and users notice 30 minutes of lost
+ * writes.
+ */
+const lostWorkMinutesPerYear = 12 * 30;
+
+const reasons = {
+  "own-disk": {
+    why: "They're stored on an ephemeral disk with no replica",
+    prevention: "Use a persistent volume or a standby, and take backups.",
+  },
+  "only-in-cache": {
+    why: "They never reach a database, and the cache can evict them",
+    prevention: "Also write to a database. If the data is disposable, set a TTL.",
+  },
+  "local-files": {
+    why: "The files are stored on local disk",
+    prevention: "Store files in object storage or persistent file storage.",
+  },
+} as const;
+
+export const ephemeralDataRule: StructuralRule = {
+  id: "structure.data-dies-with-instance",
+  title: "Data on ephemeral storage",
+  waitsForReview: true,
+  firesWhen: "Writes are stored only on a single instance's ephemeral disk, or in a cache with no replicas or TTL.",
+  source: "Wiggins 2011, The Twelve-Factor App: processes are stateless; Kubernetes documentation, Volumes: emptyDir.",
+  check: ({ design }) =>
+    design.nodes.flatMap((node): readonly StructuralFinding[] => {
+      const reason = ephemeralReasonOf(node, design.nodes);
+      if (reason === null) return [];
+      const { id, name, writesPerSecond, visits } = node;
+      const writers = formatNameList(
+        visits.filter((visit) => visit.writesPerSecond > 0).map(({ journey }) => journey.name),
+      );
+      return [
+        {
+          nodes: [id],
+          budgetImpact: { journeys: writersOf(node), lost: 1, minutesPerYear: lostWorkMinutesPerYear },
+          title: `${name} loses its data if its instance is replaced`,
+          evidence: { writesPerSecond, reason },
+          impact: `It receives ${formatRateOf(writesPerSecond, "writes")} from ${writers}. ${reasons[reason].why}. A deployment, migration, or crash erases all of the data.`,
+          detection: `The record count in ${name} drops to zero.`,
+          response: "Notify users which data they need to reenter.",
+          prevention: reasons[reason].prevention,
+          ...(reason === "own-disk" && {
+            fix: {
+              title: "Use a persistent disk",
+              edit: { nodeSettings: { [id]: { dataKeptOn: "lasting-disk" } } },
+            },
+          }),
+        },
+      ];
+    }),
+};
+
+function ephemeralReasonOf(node: NodeFacts, nodes: readonly NodeFacts[]): keyof typeof reasons | null {
+  const { kind, settings, metrics } = node;
+  if (settings["dataKeptOn"] === "instance") {
+    return (node.store?.copies ?? 1) === 1 && node.writesPerSecond > 0 ? "own-disk" : null;
+  }
+  // Report local files only for a single instance. With more, reads already fail, and another rule reports that.
+  if ((numericSetting(node, "localFileRatio") ?? 0) > 0) {
+    return metrics.instances === 1 && node.writesPerSecond > 0 ? "local-files" : null;
+  }
+  if (kind !== "cache" || (numericSetting(node, "copies") ?? 1) > 1 || node.isSet("ttlMs")) return null;
+  return cacheOnlyWritesPerSecond(node, nodes) > 0 ? "only-in-cache" : null;
+}
+
+/** Returns the rate of a cache's writes that no other component persists. */
+export function cacheOnlyWritesPerSecond({ visits }: NodeFacts, nodes: readonly NodeFacts[]): number {
+  return visits
+    .filter(({ journey, writesPerSecond }) => writesPerSecond > 0 && !persistingJourneys(nodes).has(journey.id))
+    .reduce((sum, { writesPerSecond }) => sum + writesPerSecond, 0);
+}
+
+const persistingJourneysCache = new WeakMap<readonly NodeFacts[], ReadonlySet<string>>();
+
+/** Returns the IDs of the journeys that reach a component that can persist their writes. */
+function persistingJourneys(nodes: readonly NodeFacts[]): ReadonlySet<string> {
+  const cached =
+    persistingJourneysCache.get(nodes) ??
+    new Set(
+      nodes
+        .filter(({ role }) => role === "store" || role === "broker" || role === "external")
+        .flatMap(({ visits }) => visits.map(({ journey }) => journey.id)),
+    );
+  persistingJourneysCache.set(nodes, cached);
+  return cached;
+}

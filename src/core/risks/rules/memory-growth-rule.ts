@@ -1,0 +1,137 @@
+import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
+import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { assumedRecordBytes, dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { defaultRequirements } from "#src/core/design/requirements.ts";
+import { daysUntilStored, type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
+import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+import { cacheOnlyWritesPerSecond } from "./ephemeral-data-rule.ts";
+
+/** More memory than this on one machine isn't a practical fix. */
+const maxInstanceMemoryBytes = 1e12;
+
+const inMemoryProduct = /redis|valkey|keydb|dragonfly|memorydb|in.memory/i;
+/** Components with these names overwrite a fixed set of keys, or expire them by design. */
+const boundedData = /count|leaderboard|rank|presence|online|status|location|geo|limit|quota|lock|session|token/i;
+
+export const memoryGrowthRule: StructuralRule = {
+  id: "structure.data-outgrows-memory",
+  title: "Data outgrows memory",
+  waitsForReview: true,
+  firesWhen:
+    "Within the planning horizon, a database's working set or the data that only a cache stores exceeds its memory.",
+  source: "Denning 1968, The Working Set Model for Program Behavior (CACM).",
+  check({ design }) {
+    const reported = new Set<string>();
+    return design.nodes.flatMap((node): readonly StructuralFinding[] => {
+      const use = node.kind === "cache" ? cacheMemoryUse(node, design) : storeMemoryUse(node, design);
+      if (use === null || reported.has(ownerId(node.id))) return [];
+      const { growth, memoryBytes, residentShare, assumption, outcome } = use;
+      const horizonDays = 365 * (design.requirements.planningYears ?? defaultRequirements.planningYears);
+      const daysToFull = residentShare === 0 ? null : daysUntilStored(growth, memoryBytes / residentShare);
+      if (daysToFull === null || daysToFull > horizonDays) return [];
+      reported.add(ownerId(node.id));
+      const { id, name, metrics } = node;
+      const neededBytes = residentShare * Math.max(growth.storedBytes, storedAfter(growth, horizonDays));
+      const setBytes = numericSetting(node, "memoryBytes") ?? memoryBytes;
+      // Leave 20% free at the horizon. A cache's setting is its total, and a database's is per instance.
+      const enoughBytes = roundUpToNice((setBytes * neededBytes) / memoryBytes / 0.8);
+      const isPractical =
+        enoughBytes <= maxInstanceMemoryBytes * (node.kind === "cache" ? (metrics.instances ?? 1) : 1);
+      const data = residentShare === 1 ? "Its data" : `Its working set (${formatPercent(residentShare)} of the data)`;
+      const size = `${formatBytes(memoryBytes)} of memory`;
+      const growthPerDayBytes = growth.bytesPerDay * residentShare;
+      return [
+        {
+          nodes: [id],
+          // Assumes one outage, which lasts until an operator adds memory.
+          budgetImpact: { lost: 1, minutesPerYear: (minutesToShedLoad * 365) / Math.max(365, horizonDays) },
+          title: `${name} outgrows its memory`,
+          evidence: {
+            daysToFull,
+            memoryBytes,
+            growthPerDayBytes,
+            ...(Number.isFinite(neededBytes) && { memoryNeededBytes: neededBytes }),
+          },
+          impact: `${data} ${daysToFull === 0 ? `already exceeds ${size}` : `grows by ${formatBytes(growthPerDayBytes)} per day and fills ${size} in ${formatRoughDuration(daysToFull * 86_400)}`}. ${outcome}${assumption}`,
+          detection: `Memory use in ${name} above ${formatPercent(0.8)}, evictions, or rising disk reads.`,
+          response: "Add memory, or delete old data. Adding a shard under load is slow, because it must copy data.",
+          prevention:
+            node.kind === "cache"
+              ? "Set a TTL, store the data in a database, or add memory."
+              : "Add memory or shards in advance, or set a retention period.",
+          ...(isPractical && {
+            fix: {
+              title: `Increase ${name} memory to ${formatBytes(enoughBytes)}`,
+              edit: { nodeSettings: { [id]: { memoryBytes: enoughBytes } } },
+            },
+          }),
+        },
+      ];
+    });
+  },
+};
+
+/** Sizes are totals across all instances, including replicas. */
+interface MemoryUse {
+  readonly growth: StorageGrowth;
+  readonly memoryBytes: number;
+  /** Fraction of the data that must fit in memory. */
+  readonly residentShare: number;
+  readonly outcome: string;
+  /** A sentence that names the assumed values, with a leading space. Empty if there are none. */
+  readonly assumption: string;
+}
+
+/** A cache in front of a database evicts by design, so only writes that have no other home count. */
+function cacheMemoryUse(node: NodeFacts, design: DesignFacts): MemoryUse | null {
+  const { requirements } = design;
+  const writesPerSecond = cacheOnlyWritesPerSecond(node, design.nodes);
+  // If the number of keys is set, the data doesn't grow, and `cache.eviction` checks whether it fits.
+  if (writesPerSecond === 0 || numericSetting(node, "keys") !== null || boundedData.test(node.name)) return null;
+  const ttlMs = numericSetting(node, "ttlMs");
+  const isMemorySet = Object.hasOwn(userSettings(node.definition), "memoryBytes");
+  if (ttlMs !== null && !isMemorySet) return null;
+  const objectBytes = numericSetting(node, "objectBytes") ?? assumedRecordBytes;
+  const replicas = Math.min(numericSetting(node, "copies") ?? 1, node.metrics.instances ?? 1);
+  return {
+    growth: {
+      storedBytes: 0,
+      bytesPerDay: dailyTotal(design, writesPerSecond) * objectBytes * replicas,
+      growthPerYear: requirements.growthPerYear ?? 0,
+      retentionDays: ttlMs ? ttlMs / 86_400_000 : null,
+    },
+    memoryBytes: numericSetting(node, "memoryBytes") ?? 0,
+    residentShare: 1,
+    outcome: "It then rejects writes or evicts data that's stored nowhere else.",
+    assumption: ` This assumes that each write adds a key of ${formatBytes(objectBytes)}${isMemorySet ? "" : ", and the default memory size"}.`,
+  };
+}
+
+function storeMemoryUse(node: NodeFacts, { requirements }: DesignFacts): MemoryUse | null {
+  const instanceBytes = numericSetting(node, "memoryBytes");
+  // A search index has its own rule, and a replica has the same data as its primary.
+  if (instanceBytes === null || node.kind === "search-index" || node.role === "replica" || node.growth === null)
+    return null;
+  const { storedBytes, bytesPerDay, recordsPerDay, retentionDays } = node.growth;
+  const isInMemory = inMemoryProduct.test(`${node.definition.product ?? ""} ${node.name}`);
+  return {
+    growth: {
+      storedBytes,
+      bytesPerDay: bytesPerDay ?? recordsPerDay * assumedRecordBytes,
+      growthPerYear: requirements.growthPerYear ?? 0,
+      retentionDays,
+    },
+    memoryBytes: instanceBytes * (node.metrics.instances ?? 1),
+    residentShare: isInMemory ? 1 : (requirements.hotDataShare ?? defaultRequirements.hotDataShare),
+    outcome: isInMemory
+      ? "A full in-memory store rejects writes."
+      : "Reads that don't fit go to disk, which lowers its capacity below the modeled value.",
+    assumption:
+      bytesPerDay === null && recordsPerDay > 0 ? ` This assumes records of ${formatBytes(assumedRecordBytes)}.` : "",
+  };
+}

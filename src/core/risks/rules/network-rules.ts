@@ -1,0 +1,112 @@
+import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+
+const source = "NIST SP 800-41 rev. 1 (2009), Guidelines on Firewalls and Firewall Policy.";
+
+const networkOf = ({ groups }: NodeFacts) => groups.find(({ kind }) => kind === "network");
+
+/**
+ * Returns the servers whose innermost network is private. A network with no access setting, such as a box labeled
+ * "VPC," counts as private only if another network is public.
+ */
+function findPrivateServers({ design, analysis }: StructureContext): readonly { node: NodeFacts; network: string }[] {
+  const { nodes, nodeById } = analysis.compiled.resolved;
+  const hasPublic = nodes.some(({ settings }) => settings["access"] === "public");
+  return design.nodes.flatMap((node) => {
+    const network = networkOf(node);
+    if (network === undefined) return [];
+    const access = nodeById.get(network.id)?.node.settings?.["access"];
+    const isPrivate = access === "private" || (access === undefined && hasPublic);
+    return isPrivate && node.role === "server" && !node.kind.endsWith("-gateway")
+      ? [{ node, network: network.name }]
+      : [];
+  });
+}
+
+const privateIngress: StructuralRule = {
+  id: "structure.private-entrance",
+  title: "Public client calls a private service",
+  waitsForReview: true,
+  firesWhen: "A client outside all networks directly calls a service in a private network.",
+  source,
+  check: (context) =>
+    findPrivateServers(context).flatMap(({ node, network }) =>
+      node.callers
+        .filter(({ from }) => from.role === "source" && networkOf(from) === undefined)
+        .map(({ id, from, callsPerSecond }) => ({
+          nodes: [node.id, from.id],
+          edges: [id],
+          budgetImpact: { minutesPerYear: 0 },
+          title: `${from.name} can't reach ${node.name} from the internet`,
+          evidence: { callsPerSecond, network },
+          impact: `${network} is private. Either these ${formatRateOf(callsPerSecond)} fail, or the network is actually public.`,
+          detection: `${node.name} gets connections from public IP addresses.`,
+          response: "Direct clients to the public endpoint.",
+          prevention: "Add a load balancer or gateway in a public network, or a VPN for employees.",
+        })),
+    ),
+};
+
+const missingEgress: StructuralRule = {
+  id: "structure.no-way-out",
+  title: "Private network without internet egress",
+  waitsForReview: true,
+  firesWhen: "A service in a private network calls a third-party service without a NAT gateway or proxy.",
+  source: "Amazon VPC User Guide: NAT gateways.",
+  check: (context) =>
+    findPrivateServers(context).flatMap(({ node, network }) => {
+      const calls = node.callees.filter(({ to }) => to.role === "external" && networkOf(to) === undefined);
+      if (calls.length === 0) return [];
+      const callsPerSecond = calls.reduce((sum, call) => sum + call.callsPerSecond, 0);
+      return {
+        nodes: [node.id],
+        edges: calls.map(({ id }) => id),
+        budgetImpact: { minutesPerYear: 0 },
+        title: `${node.name} has no route to ${formatNameList(calls.map(({ to }) => to.name))}`,
+        evidence: { callsPerSecond, network },
+        impact: `${network} is private, so these ${formatRateOf(callsPerSecond)} need a NAT gateway. The analysis doesn't include its cost, port limit, or failures.`,
+        detection: "Outbound connection attempts time out.",
+        response: "Add a route through a NAT gateway.",
+        prevention: "Route the calls through a NAT gateway in each zone, or use a private link to the provider.",
+      };
+    }),
+};
+
+/** Returns the component's callers, looking through load balancers. */
+function upstreamTierOf({ callers }: NodeFacts): readonly NodeFacts[] {
+  return callers.flatMap(({ from }) => (from.role === "router" ? from.callers.map((call) => call.from) : [from]));
+}
+
+const skippedTier: StructuralRule = {
+  id: "structure.skipped-tier",
+  title: "Database access bypasses a tier",
+  waitsForReview: true,
+  firesWhen: "A data store in a security group is called by both a service and that service's caller.",
+  source,
+  check: ({ design }) =>
+    design.nodes.flatMap((node) => {
+      const group = node.role === "store" ? node.groups.find(({ kind }) => kind === "security-group") : undefined;
+      if (group === undefined) return [];
+      const calls = node.callers.filter(({ from }) => applicationServers.has(from.kind));
+      return calls.flatMap(({ id, from, callsPerSecond }) => {
+        const skipped = calls.find((other) => upstreamTierOf(other.from).includes(from))?.from;
+        if (skipped === undefined || from.groups.some((container) => container.id === group.id)) return [];
+        return {
+          nodes: [from.id, node.id],
+          edges: [id],
+          budgetImpact: { minutesPerYear: 0 },
+          title: `${from.name} bypasses ${skipped.name} to access ${node.name}`,
+          evidence: { callsPerSecond },
+          impact: `${group.name} must allow both. An attacker who compromises ${from.name} can read the data without the checks in ${skipped.name}.`,
+          detection: `${node.name} gets connections from sources other than ${skipped.name}.`,
+          response: `Give ${from.name} a least-privilege account.`,
+          prevention: `Access the data through ${skipped.name}, and allow only that tier to connect.`,
+        };
+      });
+    }),
+};
+
+export const networkRules: readonly StructuralRule[] = [privateIngress, missingEgress, skippedTier];

@@ -1,0 +1,213 @@
+import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
+import { expectedDowntimeMinutes } from "#src/core/component-api/rules/failure-impact.ts";
+import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
+import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatRateOf } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+
+const databaseKinds: ReadonlySet<string> = new Set([
+  "relational-database",
+  "document-store",
+  "graph-database",
+  "wide-column-store",
+]);
+
+/** Component types that must stay in sync with a database. Files, logs, and counters don't have to. */
+const derivedDataKinds: ReadonlySet<string> = new Set(["search-index", "queue", "stream", "pub-sub"]);
+
+/** Returns the indexes of the journeys that write through this call. Fallback calls don't count. */
+function writingJourneysOf(
+  { analysis: { compiled } }: StructureContext,
+  { id, from, condition }: CallFacts,
+): readonly number[] {
+  const { resolved, callsOfEdge, model } = compiled;
+  const edge = resolved.outgoing[resolved.nodeById.get(from.id)?.index ?? -1]?.find(
+    (candidate) => candidate.edge.id === id,
+  );
+  if (edge === undefined || condition === "fallback") return [];
+  return (callsOfEdge[edge.index] ?? []).flatMap((call) => {
+    const routine = model.routines[model.calls[call]?.routine ?? -1];
+    return routine?.operation === "write" ? [routine.journey] : [];
+  });
+}
+
+/** Returns a key shared by copies of one service, which get the same journeys through the same group of copies. */
+function serviceKeyOf(node: NodeFacts): string {
+  const route = new Set([node]);
+  let outermost: number | null = null;
+  for (const { callers } of route) {
+    for (const call of callers) {
+      const copies = copiesOf(call).length;
+      if (copies > 1) outermost = call.copyGroup;
+      if (call.from.role === "router" && call.from.callees.length === copies) route.add(call.from);
+    }
+  }
+  return outermost === null
+    ? node.id
+    : JSON.stringify([outermost, node.visits.map(({ journey }) => journey.id).sort()]);
+}
+
+const sharedDatabase: StructuralRule = {
+  id: "structure.shared-database",
+  title: "Shared database",
+  waitsForReview: true,
+  firesWhen: "Two different services write to the same database.",
+  source: "Newman 2021, Building Microservices, ch. 2: common coupling (citation not verified).",
+  check: (context) =>
+    context.design.nodes
+      .filter(({ kind }) => databaseKinds.has(kind))
+      .flatMap((node) => {
+        const calls = node.callers.filter(
+          (call) =>
+            applicationServers.has(call.from.kind) &&
+            call.callsPerSecond > 0 &&
+            writingJourneysOf(context, call).length > 0,
+        );
+        const services = [...new Map(calls.map(({ from }) => [serviceKeyOf(from), from])).values()];
+        if (services.length < 2) return [];
+        return {
+          nodes: [node.id, ...services.map(({ id }) => id)],
+          at: [node.id],
+          budgetImpact: { minutesPerYear: 0 },
+          title: `${formatNameList(services.map(({ name }) => name))} share ${node.name}`,
+          evidence: { services: services.length, writesPerSecond: node.writesPerSecond },
+          impact:
+            "Schema changes require coordination between the services, and one service's slow query affects them all.",
+          detection: "One service's deployments are blocked by another's.",
+          response: "Give each service its own database account and connection limit.",
+          prevention:
+            "Let one service own the data and expose an API. If the services always change together, merge them.",
+        };
+      }),
+};
+
+/** Detects a job queue whose workers use the same database. It contains pending work rather than duplicated data. */
+function jobQueueEvidence(...calls: readonly CallFacts[]): { readonly jobsPerSecond?: number } {
+  const isWritten = (store: NodeFacts) => databaseKinds.has(store.kind) && calls.some(({ to }) => to === store);
+  const jobs = calls.find(
+    ({ to }) => to.kind === "queue" && to.callees.some((job) => job.to.callees.some((call) => isWritten(call.to))),
+  );
+  return jobs === undefined ? {} : { jobsPerSecond: jobs.callsPerSecond };
+}
+
+interface DualWrite {
+  readonly first: CallFacts;
+  readonly second: CallFacts;
+  readonly visit: NodeFacts["visits"][number];
+  readonly jobsPerSecond?: number;
+}
+
+function findDualWrite(context: StructureContext, node: NodeFacts): DualWrite | null {
+  const { kind } = node;
+  if (!applicationServers.has(kind) && kind !== "worker" && kind !== "serverless-function") return null;
+  const byJourney = new Map<number, Map<NodeFacts, CallFacts>>();
+  for (const call of node.callees) {
+    if (call.callsPerSecond === 0 || !(databaseKinds.has(call.to.kind) || derivedDataKinds.has(call.to.kind))) continue;
+    for (const journey of writingJourneysOf(context, call))
+      byJourney.set(journey, (byJourney.get(journey) ?? new Map()).set(call.to, call));
+  }
+  const [index = -1, written] = [...byJourney].find(([, calls]) => calls.size > 1) ?? [];
+  const [first, second] = written?.values() ?? [];
+  const visit = node.visits.find(({ journey }) => journey === context.design.journeys[index]);
+  if (first === undefined || second === undefined || visit === undefined) return null;
+  // If the two calls total at most one per request, they may be alternatives instead of a dual write.
+  if (first.callsPerSecond + second.callsPerSecond <= 1.001 * visit.perSecond) return null;
+  return { first, second, visit, ...(written?.size === 2 && jobQueueEvidence(first, second)) };
+}
+
+/** Reports all writers of one pair of destinations as one risk. */
+function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): StructuralFinding {
+  const [{ first, second }] = writes;
+  const names = `${first.to.name} and ${second.to.name}`;
+  const [, ...otherWriters] = writes.map((write) => write.first.from);
+  const writers = formatNameList(writes.map((write) => write.first.from.name));
+  const journeys = [...new Set(writes.map(({ visit }) => visit.journey))].map((journey) => {
+    const total = (key: "perSecond" | "share"): number =>
+      writes.reduce((sum, { visit }) => sum + (visit.journey === journey ? visit[key] : 0), 0);
+    const writesAt = ({ to }: CallFacts): number =>
+      to.visits.find((visit) => visit.journey === journey)?.writesPerSecond ?? 0;
+    const perSecond = Math.min(total("perSecond"), writesAt(first), writesAt(second));
+    return { id: journey.id, name: journey.name, fraction: Math.min(1, total("share")), perSecond };
+  });
+  const writesPerSecond = journeys.reduce((sum, { perSecond }) => sum + perSecond, 0);
+  const jobs = writes.flatMap(({ jobsPerSecond }) => jobsPerSecond ?? []);
+  return {
+    nodes: [first.from, first.to, second.to, ...otherWriters].map(({ id }) => id),
+    // The first writer identifies the risk, so it stays accepted if another writer is added.
+    at: [first.from.id, first.to.id, second.to.id, first.id, second.id],
+    edges: writes.flatMap((write) => [write.first.id, write.second.id]),
+    budgetImpact: {
+      journeys: new Map(journeys.map(({ id, fraction }) => [id, fraction])),
+      degraded: 1,
+      minutesPerYear: expectedDowntimeMinutes(second.to.metrics),
+    },
+    title: `${names} can get out of sync`,
+    evidence: {
+      writesPerSecond,
+      ...(jobs.length === writes.length && { jobsPerSecond: jobs.reduce((sum, rate) => sum + rate, 0) }),
+    },
+    impact: `${writers} ${writes.length === 1 ? "writes" : "write"} to both for ${formatNameList(journeys.map(({ name }) => name))} (${formatRateOf(writesPerSecond, "writes")}). If one write fails, the other isn't rolled back, so users see inconsistent data. A retry duplicates the first write.`,
+    detection: `Reconcile ${names} daily.`,
+    response: "Replay the missing writes.",
+    prevention:
+      "Write once and propagate the change. Use a stream with one consumer group per destination, or a transactional outbox.",
+  };
+}
+
+const dualWrite: StructuralRule = {
+  id: "structure.dual-write",
+  title: "Dual write",
+  waitsForReview: true,
+  firesWhen: "A service or worker writes to two databases, indexes, or brokers in one request.",
+  source:
+    "Kleppmann 2017, Designing Data-Intensive Applications, ch. 11: keeping systems in sync (citation not verified).",
+  check(context) {
+    const byPair = new Map<string, readonly [DualWrite, ...DualWrite[]]>();
+    for (const write of context.design.nodes.flatMap((node) => findDualWrite(context, node) ?? [])) {
+      const pair = JSON.stringify([write.first.to.id, write.second.to.id].sort());
+      const earlier = byPair.get(pair);
+      byPair.set(pair, earlier === undefined ? [write] : [...earlier, write]);
+    }
+    return [...byPair.values()].map(describeDualWrites);
+  },
+};
+
+/** Estimated downtime: one deadlock per year, until the leases expire or are revoked. */
+const deadlockMinutesPerYear = 10;
+
+const lockOrder: StructuralRule = {
+  id: "structure.lock-order",
+  title: "Inconsistent lock order",
+  waitsForReview: true,
+  firesWhen: "Two components call the same two lock services in opposite order.",
+  source: "Coffman, Elphick, and Shoshani 1971, System Deadlocks: circular wait (citation not verified).",
+  check: ({ design }) => {
+    const firstCallByLockOrder = new Map<string, CallFacts>();
+    const pairs = design.nodes
+      .filter(({ role }) => role === "server")
+      .flatMap(({ callees }) => {
+        const locks = callees.filter(({ to, callsPerSecond }) => to.kind === "lock-service" && callsPerSecond > 0);
+        return locks.flatMap((first) =>
+          locks.filter(({ order }) => order > first.order).map((next) => ({ first, next })),
+        );
+      });
+    return pairs.flatMap(({ first, next }) => {
+      const other = firstCallByLockOrder.get(JSON.stringify([next.to.id, first.to.id]));
+      firstCallByLockOrder.set(JSON.stringify([first.to.id, next.to.id]), first);
+      if (other === undefined || other.from === first.from || first.to === next.to) return [];
+      return {
+        nodes: [first.from.id, other.from.id, first.to.id, next.to.id],
+        budgetImpact: { lost: 1, minutesPerYear: deadlockMinutesPerYear },
+        title: `${other.from.name} and ${first.from.name} can deadlock`,
+        evidence: { callsPerSecond: first.callsPerSecond + other.callsPerSecond },
+        impact: `One acquires ${next.to.name} first, and the other acquires ${first.to.name} first. Each can then block on the other's lock.`,
+        detection: "Locks aren't released until their leases expire.",
+        response: "Terminate one of the lock holders.",
+        prevention: "Always acquire locks in the same order, with a lease and a timeout.",
+      };
+    });
+  },
+};
+
+export const ownershipRules: readonly StructuralRule[] = [sharedDatabase, dualWrite, lockOrder];

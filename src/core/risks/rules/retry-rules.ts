@@ -1,0 +1,170 @@
+import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import { circuitBreakerFix, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import { upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
+import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { hasAssumedLimit } from "#src/core/metrics/assumed-limits.ts";
+import { minStableSeconds } from "#src/core/results/verdict-report.ts";
+import { formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import type { StructuralRule } from "../evaluation/structural-rule.ts";
+
+const source = "Bronson et al. 2021, Metastable Failures in Distributed Systems (HotOS).";
+
+/** Estimates: a retry storm takes an hour to stop manually, and the load is at its peak for an hour a day. */
+const stormMinutes = 60;
+const peakSecondsPerYear = 365.25 * 3600;
+
+/** Estimates the yearly downtime from storms that random bursts start, or else from one stall per year. */
+function stormMinutesPerYear(timeToCollapseSeconds: number): number {
+  if (timeToCollapseSeconds < minStableSeconds) return minutesPerAverageYear;
+  return stormMinutes * Math.max(1, peakSecondsPerYear / timeToCollapseSeconds);
+}
+
+/**
+ * Whether retries can pile up at the node. Without an estimate of the time to collapse, that's the case if a caller
+ * neither cancels on timeout nor has a retry budget within the node's headroom.
+ */
+function canPileUp({ nodes }: DesignFacts, id: string): boolean {
+  const component = nodes.find((candidate) => candidate.id === id);
+  if (component === undefined || !canSaturate(component)) return false;
+  const { timeToCollapseSeconds } = component.metrics;
+  if (timeToCollapseSeconds !== undefined) return timeToCollapseSeconds !== null;
+  const headroom = 1 / component.metrics.offeredUtilization - 1;
+  const isUnbounded = ({ retries, definition }: CallFacts): boolean => {
+    const { cancelOnTimeout = false, retryBudget = Number.POSITIVE_INFINITY } = edgeSettingsOf(definition);
+    return retries > 0 && !cancelOnTimeout && Math.min(retries, retryBudget) >= headroom;
+  };
+  return [...upstreamNodes(component)].some(({ callers }) => callers.some(isUnbounded));
+}
+
+/**
+ * Whether retries can saturate the node. False for a third party of unknown capacity, or with a rate limit below
+ * capacity.
+ */
+function canSaturate(component: NodeFacts): boolean {
+  const { rateLimit, capacityPerSecond } = component.metrics;
+  const isKnown = component.role !== "external" || component.isSet("capacityPerSecond");
+  return isKnown && !(rateLimit !== null && rateLimit.ratePerSecond < (capacityPerSecond ?? 0));
+}
+
+/** The retry budget that Google's SRE book (ch. 21) describes. */
+const suggestedBudget = 0.1;
+/** A default breaker needs 20 calls in 10 s to open, and this leaves room for noise. */
+const minBreakerCallsPerSecond = 4;
+
+/** Below this time to collapse, a breaker or a budget would act so often that it fails many requests itself. */
+const frequentStormSeconds = 3600;
+/** The utilization to size for if every call uses all its attempts, so that a backlog drains. */
+const stormUtilization = 0.9;
+
+/**
+ * Suggests enough instances for every retry if storms are frequent. Otherwise, suggests a circuit breaker if it can
+ * open, or else a retry budget.
+ */
+function stormFixFor(design: DesignFacts, id: string): Pick<Finding, "fix"> {
+  const component = design.nodes.find((candidate) => candidate.id === id);
+  if (component === undefined) return {};
+  const { instances, retrySafeUpToLoad, timeToCollapseSeconds } = component.metrics;
+  const isFrequent = (timeToCollapseSeconds ?? frequentStormSeconds) < frequentStormSeconds;
+  if (isFrequent && component.isScalable && instances !== null && retrySafeUpToLoad !== null)
+    return setInstancesFix(component, Math.ceil((instances * design.load) / retrySafeUpToLoad / stormUtilization));
+  const retried = [...upstreamNodes(component)].flatMap(({ callers }) =>
+    callers.filter(({ retries, hasCircuitBreaker }) => retries > 0 && !hasCircuitBreaker),
+  );
+  const direct = retried.filter(({ to }) => to === component);
+  const canOpen = ({ callsPerSecond, from, timeoutMs }: CallFacts): boolean =>
+    timeoutMs !== null && callsPerSecond / (from.metrics.instances ?? 1) >= minBreakerCallsPerSecond;
+  if (direct.length > 0 && direct.every(canOpen)) return circuitBreakerFix(component);
+  if (retried.length === 0 || design.load * (1 + suggestedBudget) >= component.saturationLoad) return {};
+  const edgeSettings = Object.fromEntries(retried.map((call) => [call.id, { retryBudget: suggestedBudget }]));
+  return { fix: { title: `Limit retries to ${formatPercent(suggestedBudget)} of calls`, edit: { edgeSettings } } };
+}
+
+function describeStorm(overload: number, seconds: number, isAssumed: boolean): string {
+  const effect = `retries raise its load to ${formatMultiple(overload)} its capacity. The retries also time out, so it stays down`;
+  if (seconds < minStableSeconds)
+    return `At this load${isAssumed ? " and its assumed capacity" : ""}, it collapses after ${formatRoughDuration(seconds)} on average. A random burst causes timeouts, and ${effect}.`;
+  const chance = Number.isFinite(seconds)
+    ? ` Without a stall, its mean time to collapse is ${formatRoughDuration(seconds)}.`
+    : "";
+  return `After a brief stall, ${effect} after the stall ends.${chance}`;
+}
+
+const potentialRetryStorm: StructuralRule = {
+  id: "structure.retry-storm",
+  title: "Retry storm after a stall",
+  waitsForReview: true,
+  firesWhen: "Traffic would exceed a component's capacity if every call used all of its retries.",
+  source,
+  check: ({ report, design, analysis, nameOf }) => {
+    const amplification = new Map(report.journeys.map(({ id, retryAmplification }) => [id, retryAmplification]));
+    const visits = new Map(design.nodes.map((component) => [component.id, component.visits]));
+    return report.nodes
+      .filter(({ id, retryZone }) => retryZone === "vulnerable" && canPileUp(design, id))
+      .map((node) => ({
+        node,
+        seconds: node.timeToCollapseSeconds ?? Number.POSITIVE_INFINITY,
+        isAssumed: hasAssumedLimit(analysis.compiled.resolved.design, report, node.id),
+      }))
+      .map(({ node, seconds, isAssumed }) => ({
+        nodes: [node.id],
+        budgetImpact: { lost: 1, minutesPerYear: isAssumed ? stormMinutes : stormMinutesPerYear(seconds) },
+        title: `${nameOf(node.id)} ${seconds < minStableSeconds && !isAssumed ? "collapses in" : "is vulnerable to"} a retry storm`,
+        evidence: {
+          ...(Number.isFinite(seconds) && { timeToCollapseSeconds: seconds }),
+          safeUpToLoad: node.retrySafeUpToLoad,
+          stableUpToLoad: node.retryStableUpToLoad,
+          mostAttemptsPerRequest: Math.max(
+            1,
+            ...(visits.get(node.id) ?? []).map(({ journey }) => amplification.get(journey.id) ?? 1),
+          ),
+        },
+        impact: describeStorm(report.load / (node.retrySafeUpToLoad ?? report.load), seconds, isAssumed),
+        detection: `Attempts per call to ${nameOf(node.id)} stay high after a stall.`,
+        response: "Shed load or disable retries until the queue drains. Adding instances may not be enough.",
+        prevention:
+          "Use a retry budget, a circuit breaker, fewer retries, more capacity, or a queue that drains within the timeout.",
+        ...stormFixFor(design, node.id),
+      }));
+  },
+};
+
+const activeRetryStorm: StructuralRule = {
+  id: "retries.unstable",
+  title: "Sustained retry storm",
+  waitsForReview: false,
+  firesWhen:
+    "The component could handle the load without retries, but has no steady state in which most first attempts succeed.",
+  source,
+  check: ({ report, design, nameOf }) => {
+    const saturationLoads = new Map([...report.breakingLoads].reverse().map(({ node, load }) => [node, load]));
+    return report.nodes
+      .filter(
+        // Skip a node that's past its saturation load, because it's overloaded even without retries.
+        ({ id, retryZone }) =>
+          retryZone === "unstable" &&
+          report.load < (saturationLoads.get(id) ?? Number.POSITIVE_INFINITY) &&
+          canPileUp(design, id),
+      )
+      .map((node) => ({
+        nodes: [node.id],
+        budgetImpact: { lost: 1, minutesPerYear: minutesPerAverageYear },
+        title: `${nameOf(node.id)} is overloaded by retries`,
+        evidence: {
+          load: report.load,
+          stableUpToLoad: node.retryStableUpToLoad,
+          arrivalsPerSecond: node.arrivalsPerSecond,
+        },
+        impact: `It could handle the original traffic, but retries of timed-out calls raise its load to ${formatRateOf(node.arrivalsPerSecond)}.${node.retryStableUpToLoad === null ? "" : ` The retry storm starts at ${formatLimit(node.retryStableUpToLoad)} peak load and is self-sustaining.`}`,
+        detection: `Calls to ${nameOf(node.id)} time out, and it receives more requests than its callers do.`,
+        response: "Disable retries or shed load until the queue drains.",
+        prevention: "Use fewer retries, a retry budget, a circuit breaker, a longer timeout, or more capacity.",
+        ...stormFixFor(design, node.id),
+      }));
+  },
+};
+
+export const retryRules: readonly StructuralRule[] = [potentialRetryStorm, activeRetryStorm];

@@ -1,0 +1,94 @@
+import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
+import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { formatDurationMs, formatMoney, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
+
+/** As a rule of thumb, one server is enough below this request rate. */
+const lowTrafficPerSecond = 100;
+
+/** For each component type, text that explains when a design needs it. */
+const justifications: Readonly<Record<string, string>> = {
+  "load-balancer": "a second instance for capacity or zero-downtime deployments",
+  "api-gateway": "shared authentication and rate limits for multiple services",
+  cdn: "to serve distant users, deliver large files, or absorb attacks",
+};
+
+const prematureIngress: StructuralRule = {
+  id: "structure.early-entrance",
+  title: "Premature load balancer, gateway, or CDN",
+  waitsForReview: true,
+  firesWhen:
+    "A load balancer, gateway, or CDN with no documented reason forwards under 100 req/s from clients to one instance that could handle twice that.",
+  source: "Rule of thumb; Beck 1999, Extreme Programming Explained: simple design (citation not verified).",
+  check: safeReductions(({ design }) =>
+    design.nodes.flatMap(({ id, name, kind, definition, metrics, callers, callees }) => {
+      const [call, other] = callees;
+      const justification = justifications[kind];
+      if (justification === undefined || call === undefined || other !== undefined || definition.reason !== undefined)
+        return [];
+      const { to } = call;
+      const { arrivalsPerSecond, monthlyCost, rateLimit } = metrics;
+      const directUtilization = arrivalsPerSecond / (to.metrics.capacityPerSecond ?? 0);
+      const isSmall =
+        design.load >= 1 &&
+        arrivalsPerSecond < lowTrafficPerSecond &&
+        directUtilization > 0 &&
+        directUtilization < utilizationTarget / 2;
+      const isSingle =
+        applicationServers.has(to.kind) && to.metrics.instances === 1 && to.settings["maxInstances"] == null;
+      if (!isSmall || !isSingle || rateLimit !== null || callers.some(({ from }) => from.role !== "source")) return [];
+      const finding = {
+        nodes: [id],
+        budgetImpact: { minutesPerYear: 0 },
+        title: `${name} may not be needed yet`,
+        evidence: { arrivalsPerSecond, utilizationWithout: directUtilization, monthlyCost },
+        impact: `${to.name} could handle these ${formatRateOf(arrivalsPerSecond)} directly at ${formatPercent(directUtilization)} utilization. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
+        detection: `Peak traffic is below ${formatRateOf(lowTrafficPerSecond)}.`,
+        response: "No immediate action is needed.",
+        prevention: `Remove it unless you need ${justification}. If you do, document that as its reason.`,
+      };
+      return { finding, change: { without: id } };
+    }),
+  ),
+};
+
+/**
+ * At this availability SLO or higher, one outage that goes unnoticed until users report it uses the yearly error
+ * budget.
+ */
+const strictSlo = 0.9999;
+
+const monitoringKinds: ReadonlySet<string> = new Set(["monitoring", "heartbeat-monitor", "log-pipeline"]);
+
+const noMonitoring: StructuralRule = {
+  id: "structure.not-watched",
+  title: "No monitoring",
+  waitsForReview: true,
+  firesWhen: "An availability SLO is 99.99% or higher, but the design has no monitoring component.",
+  source:
+    "Beyer et al. 2016, Site Reliability Engineering, ch. 6: monitoring distributed systems (citation not verified).",
+  check: ({ design: { nodes, journeys, requirements } }) => {
+    const target = Math.max(
+      ...journeys.map(({ definition }) => availabilityTargetOf({ requirements }, definition) ?? 0),
+    );
+    if (target < strictSlo || nodes.some(({ kind }) => monitoringKinds.has(kind))) return [];
+    const allowedMs = (1 - target) * minutesPerAverageYear * 60_000;
+    return [
+      {
+        nodes: [],
+        at: journeys.map(({ id }) => id),
+        budgetImpact: { minutesPerYear: 0 },
+        title: "The design has no monitoring or alerting",
+        evidence: { target, allowedDowntimeMs: allowedMs },
+        impact: `A ${formatPercent(target)} SLO allows ${formatDurationMs(allowedMs)} of downtime per year. One outage that users have to report lasts longer than that.`,
+        detection: "Users report outages before the team detects them.",
+        response: "Probe the busiest page externally once a minute.",
+        prevention: "Monitor the error rate and latency of each journey, and page the on-call engineer.",
+      },
+    ];
+  },
+};
+
+export const rightSizingRules: readonly StructuralRule[] = [prematureIngress, noMonitoring];

@@ -1,0 +1,99 @@
+import { type CallPath, callPathsTo, maxPathWaitMs } from "#src/core/component-api/rules/external/call-path.ts";
+import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import { suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
+import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+interface PartnerPath extends CallPath {
+  readonly partner: NodeFacts;
+}
+
+export const sharedQueueRule: StructuralRule = {
+  id: "structure.shared-partner-queue",
+  title: "One queue for several external services",
+  waitsForReview: true,
+  firesWhen:
+    "A queue's consumer calls several external services, and hung calls to one of them can occupy all of its workers.",
+  source: "Nygard 2018, Release It!, ch. 5: bulkheads; Little 1961.",
+  check: ({ design }) =>
+    [...pathsByCaller(design.nodes)].flatMap(([consumer, paths]): readonly StructuralFinding[] => {
+      const delivery = consumer.callers.find(
+        ({ from, callsPerSecond }) => from.role === "broker" && callsPerSecond > 0,
+      );
+      const partners = new Set(paths.map(({ partner }) => partner));
+      const isNonBlocking =
+        consumer.isSet("holdsWorkerWhileWaiting") && consumer.settings["holdsWorkerWhileWaiting"] === false;
+      if (delivery === undefined || partners.size < 2 || isNonBlocking) return [];
+      const workers = totalConcurrencyOf(consumer);
+      const idleWorkers = workers * Math.max(0, 1 - consumer.metrics.utilization);
+      const exposed = paths
+        .filter((path) => !isIsolated(path) && (rateOf(path) * maxPathWaitMs(path)) / 1000 > idleWorkers)
+        .sort((first, second) => rateOf(second) - rateOf(first));
+      const [worst] = exposed;
+      if (worst === undefined) return [];
+      const { from: queue, callsPerSecond: messagesPerSecond } = delivery;
+      const fullAfterMs = (idleWorkers / rateOf(worst)) * 1000;
+      // With a timeout, the workers still finish messages, at the rate at which hung calls end.
+      const drainedFraction = Math.min(1, workers / ((rateOf(worst) * maxPathWaitMs(worst)) / 1000));
+      const backlogPerHour = Math.round(messagesPerSecond * (1 - drainedFraction) * 3600);
+      if (backlogPerHour === 0) return [];
+      const others = formatNameList([...partners].filter((other) => other !== worst.partner).map(({ name }) => name));
+      return [
+        {
+          nodes: [queue.id, consumer.id],
+          edges: exposed.map(({ call }) => call.id),
+          at: [queue.id, consumer.id],
+          budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear * exposed.length },
+          title: `One slow partner delays every message in ${queue.name}`,
+          evidence: { partners: partners.size, workers, fullAfterMs, backlogPerHour },
+          impact: `If ${worst.partner.name} hangs, its calls occupy all ${formatCount(workers)} workers of ${consumer.name} within ${formatDurationMs(fullAfterMs)}. Messages for ${others} wait behind them, and the backlog grows by ${formatCount(backlogPerHour)} messages per hour.`,
+          detection: `The oldest message in ${queue.name} gets older while only one partner is slow.`,
+          response: "Move the slow partner's messages to another queue, and replay them after it recovers.",
+          prevention:
+            "Give each partner its own queue and workers. Or add a timeout and a circuit breaker for each, and retry failed messages later.",
+          ...breakerFix(exposed),
+        },
+      ];
+    }),
+};
+
+function pathsByCaller(nodes: readonly NodeFacts[]): ReadonlyMap<NodeFacts, readonly PartnerPath[]> {
+  const byCaller = new Map<NodeFacts, PartnerPath[]>();
+  for (const partner of nodes) {
+    if (partner.role !== "external") continue;
+    for (const path of callPathsTo(partner)) {
+      const paths = byCaller.get(path.from) ?? [];
+      paths.push({ ...path, partner });
+      byCaller.set(path.from, paths);
+    }
+  }
+  return byCaller;
+}
+
+function rateOf({ calls }: CallPath): number {
+  return Math.min(...calls.map(({ callsPerSecond }) => callsPerSecond));
+}
+
+/** A breaker needs a timeout to notice a hang. A connection pool is a bulkhead only if it rejects excess calls. */
+function isIsolated(path: CallPath): boolean {
+  const hasBreaker = path.calls.some(({ hasCircuitBreaker }) => hasCircuitBreaker);
+  const hasBulkhead = path.calls.some(({ connections, pendingLimit }) => connections !== null && pendingLimit !== null);
+  return hasBulkhead || (hasBreaker && Number.isFinite(maxPathWaitMs(path)));
+}
+
+function breakerFix(paths: readonly CallPath[]): Pick<Finding, "fix"> {
+  const changes = paths
+    .flatMap(({ calls }) => calls.slice(-1))
+    .map((call) => [call.id, { timeoutMs: call.timeoutMs ?? suggestedTimeoutMs(call), circuitBreaker: true }] as const);
+  if (changes.some(([, { timeoutMs }]) => !Number.isFinite(timeoutMs))) return {};
+  return {
+    fix: {
+      title: "Add a timeout and a circuit breaker for each partner",
+      edit: { edgeSettings: Object.fromEntries(changes) },
+    },
+  };
+}

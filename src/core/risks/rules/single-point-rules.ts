@@ -1,0 +1,283 @@
+import type { SinglePoint } from "#src/core/compile/results/single-points-of-failure.ts";
+import {
+  expectedDowntimeMinutes,
+  failureMinutesPerYear,
+  minutesPerAverageYear,
+} from "#src/core/component-api/rules/failure-impact.ts";
+import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
+import { redundancyFix, replicatedCacheSettings, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import { mayOverload } from "#src/core/component-api/rules/node-queries.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { OutageImpact } from "#src/core/results/finding.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { assessOutage } from "#src/core/what-if/assess-outage.ts";
+import { computeBaseline } from "#src/core/what-if/baseline.ts";
+import { describeLoadImpact, describeUserImpact, failsRequests } from "#src/core/what-if/format-what-if.ts";
+import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
+import { OutageCache } from "#src/core/what-if/outage-cache.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { cachedStateWithEffects } from "#src/core/what-if/outage-states.ts";
+import { insufficientRedundancyRuleId } from "../classify-risk.ts";
+import type {
+  StructuralFinding,
+  StructuralRule,
+  StructuralSearch,
+  StructureContext,
+} from "../evaluation/structural-rule.ts";
+
+const instanceAdvice = {
+  response: "Restart or replace it.",
+  prevention: "Add a second instance for failover, or give its callers a fallback.",
+};
+
+const replicaAdvice = {
+  response: "Promote its replica.",
+  prevention:
+    "Only a standby counts as automatic failover. If the replica is promoted automatically, set it as a standby.",
+};
+
+const providerAdvice = {
+  response: "Serve requests without it if possible. Only the provider can fix the outage.",
+  prevention: "Give its callers a fallback, such as cached responses or a deployment in another region.",
+};
+
+const locationAdvice = {
+  response: "Fail over to another location, or wait for recovery.",
+  prevention: "Deploy the components that these journeys need to a second location, and replicate their data.",
+};
+
+/** Finds the components that a journey can't do without, from the design's structure alone. */
+const noRedundancy: StructuralRule = {
+  id: "structure.single-point-of-failure",
+  title: "Single point of failure",
+  waitsForReview: false,
+  firesWhen: "A journey depends on a component that has no redundancy.",
+  source: "Barlow and Proschan 1975, Statistical Theory of Reliability: minimal cut sets.",
+  check: (context) =>
+    context.analysis.loadIndependent.outages.details().singlePoints.map((point) => describeDependency(context, point)),
+};
+
+function describeDependency(context: StructureContext, { node: id, errorRates }: SinglePoint): StructuralFinding {
+  const { design, report, nameOf } = context;
+  const availability = itemById(report.nodes, id)?.availability ?? 1;
+  const component = itemById(design.nodes, id);
+  const { partitions = 1, units = 1, availabilityFrom } = component?.metrics ?? {};
+  const isManaged = availabilityFrom === "service-level";
+  const isSharded = partitions > 1 && !isManaged;
+  const journeys = [...errorRates]
+    .map(([journey, errorRate]) => ({ id: journey, errorRate }))
+    .sort((first, second) => second.errorRate - first.errorRate);
+  const affected = formatNameList(
+    journeys.map((journey) =>
+      formatAffectedJourney(itemById(design.journeys, journey.id)?.name ?? journey.id, journey.errorRate),
+    ),
+  );
+  const minutesPerYear = (1 - availability) * minutesPerAverageYear;
+  const down = formatDurationMs(minutesPerYear * 60_000);
+  const outage: OutageImpact = {
+    unit: isSharded ? "shard" : units > 1 && !isManaged ? "instance" : "component",
+    journeys,
+    overloaded: [],
+    summary: `${describeMissingRedundancy(component)}, down ${isManaged ? "up to" : "about"} ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} a year`,
+  };
+  return {
+    nodes: [id],
+    budgetImpact: {
+      journeys: errorRates,
+      lost: 1,
+      minutesPerYear: component === undefined ? minutesPerYear : expectedDowntimeMinutes(component.metrics),
+    },
+    title: formatTitle(context, id, outage),
+    singlePointOfFailure: outage,
+    evidence: { availability, journeysLost: journeys.length },
+    impact:
+      component !== undefined && isManaged
+        ? `${component.isSet("promisedAvailability") ? "Its SLA is" : "It's assumed to be a managed service with an SLA of"} ${formatAvailability(availability)} (up to ${down} of downtime per year), and it has no fallback.${component.isSet("promisedAvailability") ? "" : " If you host it yourself, set its MTBF and MTTR."}`
+        : partitions > 1
+          ? `Its ${formatCount(partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. A shard is down for ${down} per year.`
+          : `If it goes down, requests fail for ${affected}. Expect ${down} of downtime per year (${formatAvailability(availability)} availability).`,
+    detection: `Monitor the health of ${nameOf(id)} and the error rate of ${affected}.`,
+    ...adviceFor(component),
+    ...(component === undefined ? {} : redundancyFix(component)),
+  };
+}
+
+function describeMissingRedundancy(component: NodeFacts | undefined): string {
+  if (component === undefined) return "No second location";
+  const { availabilityFrom, units, partitions } = component.metrics;
+  if (availabilityFrom === "service-level") return "Managed, no fallback";
+  if (units > 1) return "Needs every instance";
+  return component.store === null && partitions === 1 ? "No spare instance" : "No failover replica";
+}
+
+function adviceFor(component: NodeFacts | undefined): Pick<Finding, "response" | "prevention"> {
+  if (component === undefined) return locationAdvice;
+  if (component.metrics.availabilityFrom === "service-level") return providerAdvice;
+  return component.store?.oneLost.remedy === "failover" ? replicaAdvice : instanceAdvice;
+}
+
+/** Fractions above this round to 100%. */
+const nearlyAll = 0.995;
+
+function formatAffectedJourney(name: string, fraction: number): string {
+  return fraction > nearlyAll ? name : `${formatPercent(fraction, { digits: 2 })} of ${name}`;
+}
+
+const minTitleFraction = 0.1;
+
+/** Every outage that fails requests has this title, whichever rule explains it. */
+function formatTitle({ design, nameOf }: StructureContext, id: string, outage: OutageImpact): string {
+  const subject = `${nameOf(id)}${outage.unit === "component" ? "" : ` ${outage.unit}`} outage`;
+  const [overloaded] = outage.overloaded;
+  if (overloaded !== undefined)
+    return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
+  const offered = design.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
+  const failed = outage.journeys.reduce(
+    (sum, journey) => sum + journey.errorRate * (itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0),
+    0,
+  );
+  const fraction = offered === 0 ? 1 : failed / offered;
+  const [worst] = outage.journeys;
+  const isOneOfSeveral = design.journeys.length > 1 && outage.journeys.length === 1;
+  // A percentage of all requests would understate the outage of a low-traffic journey.
+  if (worst !== undefined && (isOneOfSeveral || (design.journeys.length > 1 && fraction < minTitleFraction))) {
+    const name = itemById(design.journeys, worst.id)?.name ?? worst.id;
+    return `${subject} ${worst.errorRate > nearlyAll ? "takes down" : "fails"} ${formatAffectedJourney(name, worst.errorRate)}`;
+  }
+  return `${subject} fails ${fraction > nearlyAll ? "all" : `${formatPercent(fraction, { digits: 2 })} of`} requests`;
+}
+
+/**
+ * Finds the failures that the design's structure tolerates but its capacity or routing doesn't. It solves each outage
+ * in the same way as the what-if analysis, so the two agree.
+ */
+const insufficientRedundancy: StructuralRule = {
+  id: insufficientRedundancyRuleId,
+  title: "Redundancy doesn't cover one failure",
+  waitsForReview: false,
+  firesWhen: "Requests fail after one failure, because what remains is overloaded or doesn't receive them.",
+  source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures.",
+  check: (context) => {
+    const { analysis, design } = context;
+    const known = new Set(analysis.loadIndependent.outages.details().singlePoints.map(({ node }) => node));
+    const outages = listOutages(analysis).filter(
+      ({ isLeast, scope, target }) =>
+        isLeast && !known.has(target) && (scope === "zone" || mayFailRequests(itemById(design.nodes, target), scope)),
+    );
+    return outages.length === 0 ? [] : findFailingOutages(context, outages);
+  },
+};
+
+/** Queues grow long before saturation, so timeouts can start below 100% utilization. */
+const riskyUtilization = 0.9;
+
+/** A cheap filter for the outages that are worth solving. */
+function mayFailRequests(node: NodeFacts | undefined, scope: Outage["scope"]): boolean {
+  if (node === undefined || !node.visits.some(({ perSecond }) => perSecond > 0)) return false;
+  const { cache, instances, offeredUtilization, rateLimit, failsOver, saturated } = node.metrics;
+  const lostFraction = scope === "instance" ? 1 / (instances ?? 1) : 1;
+  if (cache !== undefined && mayOverload(node, 1 + (lostFraction * cache.hitRatio) / (1 - cache.hitRatio))) return true;
+  // A consumer's outage only delays messages, unless a full queue blocks their producers.
+  if (!node.callers.some(({ mode, from }) => mode === "synchronous" || hasBoundedBacklog(from))) return false;
+  if (scope !== "instance") return cache === undefined || node.callees.length > 0;
+  if (failsOver || saturated) return false;
+  const busiest = Math.max(
+    offeredUtilization,
+    rateLimit?.utilization ?? 0,
+    ...node.callees.map(({ connections }) => connections?.utilization ?? 0),
+  );
+  return busiest >= riskyUtilization * (1 - lostFraction);
+}
+
+function hasBoundedBacklog({ role, settings }: NodeFacts): boolean {
+  return role === "broker" && typeof settings["maxMessages"] === "number";
+}
+
+function* findFailingOutages(context: StructureContext, outages: readonly Outage[]): StructuralSearch {
+  yield;
+  const { analysis, catalog, report } = context;
+  const baseline = computeBaseline(analysis, catalog, report.load, report);
+  const outageCache = new OutageCache(baseline);
+  const isFailing = (journey: string): boolean =>
+    (baseline.journeys.get(journey)?.successFraction ?? 1) <= minErrorRate;
+  const found: StructuralFinding[] = [];
+  for (const outage of outages) {
+    yield;
+    const state = cachedStateWithEffects(analysis, catalog, outage.effects);
+    // The state has only the journeys that the outage can affect. If they already fail, it can't fail more requests.
+    if (state === null || [...state.design.journeys.keys()].every(isFailing)) continue;
+    const consequence = outageCache.recall(outage, () => assessOutage(baseline, outage, state));
+    // The retry storm rules report a failover that never recovers.
+    if (consequence !== null && consequence.journeys.length > 0 && failsRequests(consequence))
+      found.push(describeFailingOutage(context, consequence));
+  }
+  return found;
+}
+
+function describeFailingOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
+  const { analysis, design, report, nameOf } = context;
+  const { loss, saturated, moreLoaded, failedPerSecond } = consequence;
+  const { target, scope, repairMs } = loss;
+  const component = itemById(design.nodes, target);
+  const journeys = consequence.journeys
+    .map(({ id, failedPerSecond: failed, offeredPerSecond }) => ({ id, errorRate: failed / offeredPerSecond }))
+    .filter(({ errorRate }) => errorRate > minErrorRate);
+  const overloaded = saturated.map(({ node, utilization }) => ({
+    id: node,
+    utilization,
+    arrivalsPerSecond:
+      moreLoaded.find((loaded) => loaded.node === node)?.arrivalsAfter ??
+      itemById(report.nodes, node)?.arrivalsPerSecond ??
+      0,
+  }));
+  const mtbfHours = component === undefined ? null : numericSetting(component, "mtbfHours");
+  const minutesPerYear =
+    scope === "instance" && mtbfHours !== null
+      ? failureMinutesPerYear(mtbfHours / (component?.metrics.instances ?? 1), (repairMs ?? 0) / 60_000)
+      : (1 - (itemById(report.nodes, target)?.availability ?? 1)) * minutesPerAverageYear;
+  const [worst] = overloaded;
+  const outage: OutageImpact = {
+    unit: scope === "instance" ? "instance" : "component",
+    journeys,
+    overloaded,
+    summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatPercent(worst.utilization)} of capacity for`} about ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} a year`,
+  };
+  const { design: document } = analysis.compiled.resolved;
+  return {
+    nodes: [target, ...overloaded.map(({ id }) => id)],
+    at: [target],
+    budgetImpact: { lost: 1, journeys: new Map(journeys.map(({ id, errorRate }) => [id, errorRate])), minutesPerYear },
+    title: formatTitle(context, target, outage),
+    outageUnderLoad: outage,
+    evidence: { failedPerSecond, ...(worst !== undefined && { utilizationAfter: worst.utilization }) },
+    impact: [
+      ...describeLoadImpact(document, consequence).slice(0, 1),
+      ...describeUserImpact(document, consequence),
+    ].join(" "),
+    detection: `Failed health checks on ${nameOf(target)}, followed by a rising error rate.`,
+    response: `Shed load until ${nameOf(target)} is back.`,
+    prevention:
+      worst === undefined
+        ? `Add redundancy to ${nameOf(target)}, or give its callers a fallback.`
+        : `Add enough capacity to ${nameOf(worst.id)} to absorb the failure.`,
+    ...(component === undefined ? {} : fixFor(component, scope)),
+  };
+}
+
+function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
+  const { id, name, role, settings, metrics } = node;
+  const instances = metrics.instances ?? 1;
+  if (role === "cache" && settings["copies"] === 1)
+    return {
+      fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicatedCacheSettings(instances) } } },
+    };
+  if (scope !== "instance") return redundancyFix(node);
+  const needed = Math.floor((metrics.offeredUtilization * instances) / riskyUtilization) + 2;
+  return setInstancesFix(node, Math.max(instances + 1, needed));
+}
+
+export const singlePointRules: readonly StructuralRule[] = [noRedundancy, insufficientRedundancy];

@@ -1,0 +1,69 @@
+import {
+  failureMinutesPerYear,
+  minutesAboveLoad,
+  minutesToShedLoad,
+} from "#src/core/component-api/rules/failure-impact.ts";
+import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
+
+/** By convention, this fraction of a large fleet is offline during a deployment or repair. */
+const offlineFraction = 0.1;
+
+const offlineCountOf = (instances: number): number => Math.max(1, Math.floor(instances * offlineFraction));
+
+export const survivorOverloadRule: StructuralRule = {
+  id: "structure.survivors-overloaded",
+  title: "No headroom for an instance failure",
+  waitsForReview: true,
+  firesWhen: "Losing one instance, or 10% of a large fleet, saturates the remaining instances.",
+  source: "Beyer et al. 2016, Site Reliability Engineering, ch. 22: cascading failures, server overload.",
+  check: ({ design }) =>
+    design.nodes.flatMap((node): readonly StructuralFinding[] => {
+      const { id, name, metrics } = node;
+      const [instances, utilization] = [metrics.instances ?? 1, metrics.demandUtilization];
+      const offline = offlineCountOf(instances);
+      if (instances < 2 || utilization * instances < instances - offline || !isFixedSizePool(node)) return [];
+      const survivorUtilization = (utilization * instances) / (instances - offline);
+      // If losing one instance causes the overload, it lasts until the repair. Otherwise, assume one incident per year.
+      // Either way, add the time spent in traffic spikes.
+      const minutesPerYear =
+        minutesAboveLoad(1 / utilization) +
+        (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));
+      let neededInstances = Math.max(instances + 1, Math.floor(utilization * instances));
+      while (neededInstances - offlineCountOf(neededInstances) <= utilization * instances) neededInstances += 1;
+      return [
+        {
+          nodes: [id],
+          budgetImpact: { lost: 1, minutesPerYear },
+          title: `Losing ${formatCount(offline)} of the ${formatCount(instances)} instances of ${name} overloads the rest`,
+          evidence: { instances, instancesAway: offline, utilization, utilizationOfSurvivors: survivorUtilization },
+          impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Each instance that then fails shifts its load to the others, until all of them are down.`,
+          detection: `${name} exceeds ${formatPercent(1 - offline / instances)} utilization.`,
+          response: "Shed load upstream, and bring all instances back simultaneously.",
+          prevention: `Run ${formatCount(neededInstances)} instances, and have saturated instances reject excess requests instead of failing.`,
+          ...setInstancesFix(node, neededInstances),
+        },
+      ];
+    }),
+};
+
+function oneInstanceDownMinutes(node: NodeFacts): number {
+  const mtbfHours = numericSetting(node, "mtbfHours") ?? Number.POSITIVE_INFINITY;
+  return failureMinutesPerYear(mtbfHours / (node.metrics.instances ?? 1), numericSetting(node, "mttrMinutes") ?? 0);
+}
+
+/** Whether the instances are interchangeable, serve synchronous requests, and have no autoscaling or rate limit. */
+function isFixedSizePool({ role, metrics, settings, callers }: NodeFacts): boolean {
+  return (
+    (role === "server" || role === "router") &&
+    !metrics.saturated &&
+    metrics.backlog === null &&
+    metrics.rateLimit === null &&
+    metrics.availabilityFrom === "failures-and-repairs" &&
+    (numericSetting({ settings }, "maxInstances") ?? 0) <= (metrics.instances ?? 1) &&
+    callers.some(({ mode }) => mode === "synchronous")
+  );
+}
