@@ -1,12 +1,33 @@
+import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
+import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings(8, ["machines", "requests"], {
+    concurrency: 8,
+    capacityPerSecond: 1000,
+    latencyMs: 10,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate(
+        "1,000 token validations per second on eight cores. With a 100 ms password hash, the same cores handle 80 logins/s.",
+      ),
+      latency: estimate("10 ms to look up a session and sign or verify a token."),
+      failure: estimate(
+        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
+      ),
+    },
+  }),
+  rateLimitSettings,
+]);
 
 export default defineKind({
   id: "authentication-service",

@@ -1,8 +1,18 @@
+import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { published } from "#src/core/design/setting-builders.ts";
+import { outageSettings } from "#src/core/component-api/outage-settings.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+export const settings = v.object({
+  ...outageSettings({
+    mtbfHours: 35_064,
+    mttrMinutes: 120,
+    groupLabel: "zone",
+    source: estimate("A zone has one two-hour outage every four years."),
+  }),
+});
 
 const dataCenterTiers = [
   { tier: "I", availability: 0.99671 },

@@ -2,12 +2,13 @@ import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { falsePositiveRatio } from "#src/core/engine/caching/bloom-filter.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
-import { settings } from "./settings.ts";
+import { type BloomFilterSettings, settings } from "./settings.ts";
 
 export default defineKind({
   id: "bloom-filter",
@@ -79,3 +80,22 @@ export default defineKind({
     },
   ],
 });
+
+/** Forwards all writes, and reads whose key may exist. A read whose key is definitely absent ends at the filter. */
+export function visit(context: VisitContext<BloomFilterSettings>): Program {
+  if (context.operation === "write") return serveThenCall(context);
+  const forwardedRatio = forwardedReadRatio(context.settings);
+  if (forwardedRatio === 1) return serveThenCall(context);
+  return context.serve({
+    op: "choice",
+    options: [
+      { probability: forwardedRatio, step: context.callsInOrder() },
+      { probability: 1 - forwardedRatio, step: context.nothing() },
+    ],
+  });
+}
+
+/** Returns the fraction of reads that are forwarded: true positives plus false positives. */
+function forwardedReadRatio({ elements, bits, hashes, presentRatio }: BloomFilterSettings): number {
+  return presentRatio + (1 - presentRatio) * falsePositiveRatio(elements, bits, hashes);
+}

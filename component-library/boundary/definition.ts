@@ -1,7 +1,29 @@
+import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { groupReliability } from "#src/core/component-api/outage-settings.ts";
-import { settings } from "./settings.ts";
+import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
+import { byDefinition, optionalQuantity, text } from "#src/core/design/setting-builders.ts";
+
+const settings = v.object({
+  purpose: text({
+    title: "Purpose",
+    default: "",
+    help: "The reason that these components are grouped.",
+    source: byDefinition,
+    group: "Boundary",
+  }),
+  cores: optionalQuantity({
+    title: "Shared CPU cores",
+    unit: "count",
+    minimum: 1,
+    maximum: 10_000,
+    integer: true,
+    help: "Models the boundary as one machine: all instances inside compete for these cores, based on their vCPUs. If empty, each instance has a dedicated machine.",
+    source: byDefinition,
+    group: "Boundary",
+  }),
+  ...optionalOutageSettings("boundary"),
+});
 
 export default defineKind({
   id: "boundary",

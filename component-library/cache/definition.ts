@@ -3,12 +3,16 @@ import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api
 import { managedCacheCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
+import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
+import { staleCacheRule } from "#src/core/component-api/rules/cache/stale-cache.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { commonSlas, parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { visit } from "./behavior.ts";
-import { rules } from "./rules.ts";
-import { settings, withUsableMemory } from "./settings.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import { type CacheSettings, settings, withUsableMemory } from "./settings.ts";
+
+export const rules = [...cacheRules, staleCacheRule] as const;
 
 const writeModeByStrategy = {
   "cache-aside": "invalidate",
@@ -171,3 +175,47 @@ export default defineKind({
     },
   ],
 });
+
+/**
+ * Looks up the key. Misses and write-through writes call the origin, except with cache-aside, where the caller queries
+ * the origin itself. With write-behind, writes reach the origin asynchronously and may be coalesced.
+ */
+export function visit(context: VisitContext<CacheSettings>): Program {
+  const { strategy, refreshedHits, coalescedWrites } = context.settings;
+  const hitRatio = context.hitRatio ?? hitRatioOf(withUsableMemory(context.settings));
+  if (context.operation === "write") {
+    const replicaCount = Math.min(context.settings.copies, context.settings.instances);
+    if (strategy === "write-behind") {
+      return context.sequence(
+        writeToReplicas(context, replicaCount),
+        deliverWithProbability(context, 1 / coalescedWrites),
+      );
+    }
+    if (replicaCount === 1) return serveOrFetch(context, hitRatio);
+    return context.outgoing.length === 0
+      ? writeToReplicas(context, replicaCount)
+      : context.serve(context.callsForOutcome(hitRatio), replicaCount, 1, 1);
+  }
+  const lookup = serveOrFetch(context, hitRatio);
+  if (strategy !== "refresh-ahead") return lookup;
+  const hitProbability = context.outcome === null ? hitRatio : context.outcome === "hit" ? 1 : 0;
+  const refreshProbability = hitProbability * (context.refreshRatio ?? refreshedHits);
+  return refreshProbability === 0 ? lookup : context.sequence(lookup, context.refresh(refreshProbability));
+}
+
+/** Writes to every replica and waits for the first to finish. */
+function writeToReplicas(context: VisitContext<CacheSettings>, replicas: number): Program {
+  return replicas === 1 ? context.serve() : context.serve(undefined, replicas, 1, 1);
+}
+
+/** Sends an async message downstream with the given probability. */
+function deliverWithProbability(context: VisitContext<CacheSettings>, probability: number): Program {
+  if (probability >= 1) return context.deliver("each");
+  return {
+    op: "choice",
+    options: [
+      { probability, step: context.deliver("each") },
+      { probability: 1 - probability, step: context.nothing() },
+    ],
+  };
+}

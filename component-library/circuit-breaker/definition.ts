@@ -1,13 +1,38 @@
+import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
+import {
+  detectionMsOf,
+  healthCheckSettings,
+  kubernetesProbes,
+  rejoinMsOf,
+} from "#src/core/component-api/health-checks.ts";
+import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { breakerOf } from "#src/core/design/circuit-breaker.ts";
-import { published } from "#src/core/design/setting-builders.ts";
+import { breakerOf, breakerSettings } from "#src/core/design/circuit-breaker.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+const settings = v.intersect([
+  servingSettings({
+    concurrency: 4,
+    capacityPerSecond: 100000,
+    latencyMs: 0.05,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate(
+        "100,000 calls/s, well above the host proxy's capacity. Each call only updates and compares a counter.",
+      ),
+      latency: estimate("0.05 ms. An in-process circuit breaker is faster."),
+      failure: estimate(
+        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
+      ),
+    },
+  }),
+  v.object({ ...breakerSettings, ...healthCheckSettings(kubernetesProbes) }),
+]);
 
 export default defineKind({
   id: "circuit-breaker",

@@ -1,9 +1,23 @@
+import * as v from "valibot";
 import { joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { defined, estimate } from "#src/core/design/setting-builders.ts";
+import { byDefinition, defined, estimate, quantity } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+/** Request rates and SLOs are set on journeys, not on the client. */
+const settings = v.object({
+  accessMs: quantity({
+    title: "Last-mile latency",
+    unit: "ms",
+    default: 0,
+    minimum: 0,
+    maximum: 1e9,
+    help: "Round-trip time between the device and its ISP, added once per request. Use 0 if the outgoing connections already include it.",
+    source: byDefinition,
+    group: "Device",
+  }),
+});
 
 export default defineKind({
   id: "client",

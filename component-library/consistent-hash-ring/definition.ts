@@ -1,12 +1,42 @@
+import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
-import { detectionMsOf, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { dispatchOf, parallelReliability, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { hashedKeysSettings, keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
+import {
+  detectionMsOf,
+  healthCheckSettings,
+  kubernetesProbes,
+  rejoinMsOf,
+} from "#src/core/component-api/health-checks.ts";
+import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
+import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
+import {
+  dispatchOf,
+  parallelReliability,
+  routingPolicy,
+  serveThenRoute,
+} from "#src/core/component-api/visit-programs.ts";
+import { estimate, published } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  servingSettings({
+    concurrency: 4,
+    capacityPerSecond: 100_000,
+    latencyMs: 0.05,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate("25,000 req/s per core in a client library or thin proxy. A ring lookup takes microseconds."),
+      latency: estimate("0.05 ms to hash the key, search the ring, and forward the request."),
+      failure: estimate(
+        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
+      ),
+    },
+  }),
+  v.object({ policy: routingPolicy("hash"), virtualNodes, ...healthCheckSettings(kubernetesProbes) }),
+  hashedKeysSettings("the nodes"),
+]);
 
 export default defineKind({
   id: "consistent-hash-ring",

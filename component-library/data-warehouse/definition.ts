@@ -1,14 +1,27 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import { type ComponentCost, type MonthlyUsage, storageOf, useOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatBytes } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
-import { cost } from "./cost.ts";
 import { type DataWarehouseSettings, scanMs, settings } from "./settings.ts";
+
+const bytesPerTerabyte = 1e12;
+
+function cost({ scannedBytes }: DataWarehouseSettings, { reads, storedBytes }: MonthlyUsage): ComponentCost {
+  return {
+    uses: [
+      useOf("warehouse-scan", scannedBytes === null ? null : (reads * scannedBytes) / bytesPerTerabyte),
+      storageOf("object-storage", storedBytes),
+    ],
+    explanation: "Queries are billed by bytes scanned, and storage by size.",
+  };
+}
 
 /** Adds the per-node scan time to the service time and latency. */
 function addScanTime(config: DataWarehouseSettings): ServingSettings {
@@ -193,3 +206,14 @@ export default defineKind({
     },
   ],
 });
+
+/** If `scannedBytes` is set, a query runs on all nodes in parallel. A write goes to one node and is replicated. */
+export function visit(context: VisitContext<DataWarehouseSettings>): Program {
+  const { scannedBytes, instances, writeWork, replication } = context.settings;
+  if (context.operation === "read") return context.serve(context.callsInOrder(), scannedBytes === null ? 1 : instances);
+  const after = context.sequence(context.callsInOrder(), context.replicate(replication === "synchronous"));
+  // The service time includes a table scan. Writes don't scan, so remove that fraction of the work.
+  const withoutScanMs = serviceTimeMs(context.settings);
+  const nonScanFraction = withoutScanMs / (withoutScanMs + scanMs(context.settings));
+  return context.serve(after, 1, writeWork * nonScanFraction);
+}

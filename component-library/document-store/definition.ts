@@ -1,15 +1,71 @@
+import * as v from "valibot";
 import { formatTopology } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
+import { hashedKeysSettings, keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
-import { failoverOf, quorumOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import {
+  electionFailover,
+  failoverOf,
+  quorumOf,
+  quorumSettings,
+  replicationWithStandbys,
+  standbyReliability,
+  standbys,
+} from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
-import { servingOfShards } from "#src/core/component-api/sharding.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { servingOfShards, shardingSettings } from "#src/core/component-api/sharding.ts";
+import {
+  backupSettings,
+  dataKeptOn,
+  diskAndMemorySettings,
+  fencing,
+  recordSettings,
+  storageSpecOf,
+} from "#src/core/component-api/storage-settings.ts";
+import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
+import { byDefinition, defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings("as-concurrency", ["managed", "machines", "requests"], {
+    concurrency: 8,
+    capacityPerSecond: 16_000,
+    latencyMs: 1,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: estimate("2,000 indexed in-memory reads/s per vCPU, on 8 vCPUs."),
+      latency: estimate("1 ms for an indexed in-memory read."),
+      failure: estimate("Two crashes a year (MTBF 4,380 h), and 60 minutes to restore a member and its data."),
+    },
+  }),
+  v.object(shardingSettings),
+  v.object({
+    writeWork: writeWorkSetting(
+      2,
+      estimate("A write updates the journal, the document, and its indexes, so it costs twice as much as a read."),
+    ),
+    shardsAsked: quantity({
+      title: "Shards per query",
+      unit: "count",
+      default: 1,
+      minimum: 1,
+      maximum: 1000,
+      integer: true,
+      help: "Number of shards that a read without the shard key queries in parallel, up to the instance count. The slowest shard determines latency. Use 1 if every read has the shard key.",
+      source: byDefinition,
+      group: "Routing",
+      advanced: true,
+    }),
+    replication: replicationWithStandbys,
+    standbys,
+    ...electionFailover,
+  }),
+  quorumSettings,
+  hashedKeysSettings("the shards"),
+  v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, dataKeptOn, fencing }),
+]);
 
 export default defineKind({
   id: "document-store",

@@ -1,17 +1,23 @@
+import * as v from "valibot";
 import { joinClauses } from "#src/core/component-api/captions.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
+import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
 import { externalRules } from "#src/core/component-api/rules/external/external-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import {
   thirdPartyCost,
   thirdPartyReliability,
   thirdPartyScalingNote,
+  thirdPartySettings,
 } from "#src/core/component-api/third-party-service.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate } from "#src/core/design/setting-builders.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+export const settings = v.intersect([
+  thirdPartySettings(150, estimate("150 ms for an internet call to a service that has downstream dependencies.")),
+  rateLimitSettings,
+]);
 
 export default defineKind({
   id: "external-api",

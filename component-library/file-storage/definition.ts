@@ -5,10 +5,11 @@ import type { ServingSettings } from "#src/core/component-api/kind.ts";
 import { storageRules } from "#src/core/component-api/rules/storage/storage-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
 import { effectiveIops, type FileStorageSettings, settings } from "./settings.ts";
 
 /** Caps capacity at the lower of the IOPS and throughput limits, so larger operations take longer. */
@@ -111,3 +112,15 @@ export default defineKind({
     },
   ],
 });
+
+/** A write takes more work than a read, is acknowledged later, and is replicated. */
+export function visit(context: VisitContext<FileStorageSettings>): Program {
+  if (context.operation === "read") return serveThenCall(context);
+  const { replication, writeWork, extraWriteMs } = context.settings;
+  const after = context.sequence(
+    context.pause(extraWriteMs, 0),
+    context.callsInOrder(),
+    context.replicate(replication === "synchronous"),
+  );
+  return context.serve(after, 1, writeWork);
+}

@@ -1,15 +1,95 @@
+import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import type { ServingSettings } from "#src/core/component-api/kind.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import {
+  assumedDatabaseFailover,
+  failoverOf,
+  replicationWithStandbys,
+  standbyReliability,
+  standbys,
+} from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { serviceTimeMs, servingOf } from "#src/core/component-api/serving-settings.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { type GraphDatabaseSettings, settings } from "./settings.ts";
+import { readFrom } from "#src/core/component-api/sharding.ts";
+import {
+  backupSettings,
+  diskAndMemorySettings,
+  fencing,
+  recordSettings,
+  storageSpecOf,
+} from "#src/core/component-api/storage-settings.ts";
+import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
+import {
+  byDefinition,
+  defined,
+  estimate,
+  optionalQuantity,
+  published,
+  quantity,
+} from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
+    concurrency: 8,
+    capacityPerSecond: 8000,
+    latencyMs: 2,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: estimate("1,000 single-node lookups per second per vCPU, on 8 vCPUs."),
+      latency: estimate("2 ms for a short in-memory query, including parsing and planning."),
+      failure: estimate("Two crashes a year (MTBF 4,380 h), and 60 minutes to restore a database without a standby."),
+    },
+  }),
+  v.object({
+    hops: optionalQuantity({
+      title: "Hops per query",
+      unit: "count",
+      minimum: 1,
+      maximum: 10,
+      integer: true,
+      help: "Traversal depth of a query. If set, query time grows with the number of edges traversed. If empty, capacity alone determines query time.",
+      source: byDefinition,
+      group: "Traversal",
+    }),
+    neighbours: quantity({
+      title: "Neighbors per node",
+      unit: "count",
+      default: 50,
+      minimum: 0,
+      maximum: 100_000,
+      help: "Number of edges that a query follows from each node. Applies only if “Hops per query” is set.",
+      source: estimate("50 neighbors per node. Social graphs have hundreds, and product graphs have a few."),
+      group: "Traversal",
+    }),
+    edgesPerSecondOfWorker: quantity({
+      title: "Traversal rate per thread",
+      unit: "per second",
+      default: 1_000_000,
+      minimum: 1,
+      maximum: 1e12,
+      help: "In-memory edges that one thread traverses per second. Applies only if “Hops per query” is set.",
+      source: estimate("1 million in-memory edges per second per core is commonly quoted for native graph databases."),
+      group: "Traversal",
+      advanced: true,
+    }),
+    writeWork: writeWorkSetting(
+      2,
+      estimate("A write updates both ends of an edge, the log, and the indexes, so it costs twice as much as a read."),
+    ),
+    replication: replicationWithStandbys,
+    readFrom,
+    standbys,
+    ...assumedDatabaseFailover,
+  }),
+  v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, fencing }),
+]);
+
+export type GraphDatabaseSettings = v.InferOutput<typeof settings>;
 
 /** Returns d + d² + … + d^h, the number of edges in a tree of depth h with d neighbors per node. */
 function countTraversedEdges(hops: number, neighbors: number): number {

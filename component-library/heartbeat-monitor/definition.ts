@@ -1,12 +1,88 @@
+import * as v from "valibot";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { computeFailureDetection } from "./failure-detection.ts";
-import { settings } from "./settings.ts";
+
+const group = "Heartbeats";
+
+const settings = v.intersect([
+  machineSettings(4, {
+    concurrency: 4,
+    capacityPerSecond: 20000,
+    latencyMs: 0.2,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate("20,000 heartbeats/s on four cores. Each heartbeat updates an in-memory timestamp."),
+      latency: estimate("0.2 ms to record a heartbeat."),
+      failure: estimate(
+        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
+      ),
+    },
+  }),
+  v.object({
+    heartbeatIntervalMs: quantity({
+      title: "Heartbeat interval",
+      unit: "ms",
+      default: 10_000,
+      minimum: 1,
+      maximum: 1e9,
+      help: "Time between heartbeats from each monitored instance.",
+      source: published("A Kubernetes node renews its lease every 10 s.", "vendor", "2026-12"),
+      group,
+    }),
+    missedHeartbeats: quantity({
+      title: "Missed heartbeat threshold",
+      unit: "count",
+      default: 4,
+      minimum: 1,
+      maximum: 1000,
+      integer: true,
+      help: "Consecutive missed heartbeats before an instance is marked down. A lower value detects failures sooner but causes more false alarms.",
+      source: published(
+        "Kubernetes marks a node not ready after 40 s without a heartbeat (50 s in recent versions).",
+        "vendor",
+        "2026-12",
+      ),
+      group,
+    }),
+    lostRatio: quantity({
+      title: "Heartbeat loss rate",
+      unit: "ratio",
+      default: 0.001,
+      minimum: 0,
+      maximum: 1,
+      help: "Percentage of heartbeats from healthy instances that are randomly dropped or late.",
+      source: estimate("0.1% for a data center network under load."),
+      group,
+    }),
+  }),
+]);
+
+const msPerDay = 86_400_000;
+
+/**
+ * Computes detection time and false alarm rate for a threshold of m missed heartbeats at interval T. Detection takes at
+ * most mT, and (m − 1/2)T on average. If heartbeats are dropped independently with probability p, the false alarm rate
+ * is (1 − p)pᵐ/T (runs of Bernoulli trials; see Chen, Toueg, and Aguilera 2002 on failure detectors).
+ */
+export function computeFailureDetection(settings: {
+  readonly heartbeatIntervalMs: number;
+  readonly missedHeartbeats: number;
+  readonly lostRatio: number;
+}): { readonly longestMs: number; readonly meanMs: number; readonly falseAlarmsPerDay: number } {
+  const { heartbeatIntervalMs, missedHeartbeats, lostRatio } = settings;
+  return {
+    longestMs: heartbeatIntervalMs * missedHeartbeats,
+    meanMs: heartbeatIntervalMs * (missedHeartbeats - 0.5),
+    falseAlarmsPerDay: ((1 - lostRatio) * lostRatio ** missedHeartbeats * msPerDay) / heartbeatIntervalMs,
+  };
+}
 
 export default defineKind({
   id: "heartbeat-monitor",

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { recordVisit } from "#tests/support/components/record-visit.ts";
-import monitor from "./definition.ts";
-import { computeFailureDetection } from "./failure-detection.ts";
+import monitor, { computeFailureDetection } from "./definition.ts";
 
 test("receives heartbeats asynchronously", () => {
   expect(recordVisit(monitor, {})).toBe("serve(calls in order)");

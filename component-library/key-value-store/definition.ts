@@ -1,15 +1,76 @@
+import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
+import { hashedKeysSettings, keySpreadOf } from "#src/core/component-api/hashed-keys.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
-import { failoverOf, quorumOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import {
+  assumedElectionFailover,
+  failoverOf,
+  quorumOf,
+  quorumSettings,
+  replicationWithStandbys,
+  standbyReliability,
+  standbys,
+} from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
+import { readFrom } from "#src/core/component-api/sharding.ts";
+import {
+  backupSettings,
+  dataKeptOn,
+  diskAndMemorySettings,
+  fencing,
+  recordSettings,
+  storageSpecOf,
+} from "#src/core/component-api/storage-settings.ts";
+import { serveAndReplicate, writeWorkSetting } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings(2, ["requests", "machines"], {
+    concurrency: 12,
+    capacityPerSecond: 3000,
+    latencyMs: 4,
+    mtbfHours: 9999,
+    mttrMinutes: 60,
+    sources: {
+      capacity: published(
+        "One instance is one partition. A DynamoDB partition serves 3,000 strongly consistent 4 kB reads/s, twice as many eventually consistent reads, or 1,000 writes/s of 1 kB each.",
+        "vendor",
+        "2026-12",
+      ),
+      latency: published(
+        "DynamoDB documents single-digit millisecond latency: about 4 ms per read and 6 ms per write.",
+        "vendor",
+        "2026-12",
+      ),
+      failure: published(
+        "DynamoDB has a 99.99% SLA (2019 SLA list), modeled as a one-hour outage every 9,999 h.",
+        "vendor",
+        "2019",
+      ),
+    },
+  }),
+  v.object({
+    writeWork: writeWorkSetting(
+      1,
+      published(
+        "By default, a write costs the same as a read. For DynamoDB, use 3: a partition serves 3,000 reads/s or 1,000 writes/s.",
+        "vendor",
+        "2026-12",
+      ),
+    ),
+    replication: replicationWithStandbys,
+    readFrom,
+    standbys,
+    ...assumedElectionFailover,
+  }),
+  quorumSettings,
+  hashedKeysSettings("the partitions"),
+  v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, dataKeptOn, fencing }),
+]);
 
 export default defineKind({
   id: "key-value-store",

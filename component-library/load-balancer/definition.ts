@@ -1,7 +1,10 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { hoursOf, machineOrManagedCost, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { gatewayTimeoutRule } from "#src/core/component-api/gateway-timeout.ts";
 import { rejoinMsOf } from "#src/core/component-api/health-checks.ts";
+import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
+import { proxyRules } from "#src/core/component-api/rules/proxy/proxy-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import {
   envoyOnFourCores,
@@ -15,9 +18,23 @@ import {
 } from "#src/core/component-api/upstream-settings.ts";
 import { dispatchOf, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
+import { singleBalancerRule, tlsOverloadRule } from "./balancer-rules.ts";
 import { effectivePolicy, visit } from "./behavior.ts";
-import { rules } from "./rules.ts";
-import { settings } from "./settings.ts";
+import { sessionAffinityRule, stickySessionLossRule } from "./session-rules.ts";
+import { type LoadBalancerSettings, settings } from "./settings.ts";
+import { shallowHealthCheckRule, slowBackendRule, unevenLoadRule } from "./target-rules.ts";
+
+export const rules: readonly FailureRule<LoadBalancerSettings>[] = [
+  singleBalancerRule,
+  shallowHealthCheckRule,
+  ...proxyRules,
+  unevenLoadRule,
+  stickySessionLossRule,
+  sessionAffinityRule,
+  slowBackendRule,
+  tlsOverloadRule,
+  gatewayTimeoutRule,
+];
 
 export default defineKind({
   id: "load-balancer",

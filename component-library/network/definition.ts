@@ -1,8 +1,23 @@
+import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { groupReliability } from "#src/core/component-api/outage-settings.ts";
-import { defined } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
+import { byDefinition, choice, defined } from "#src/core/design/setting-builders.ts";
+
+const settings = v.object({
+  access: choice({
+    title: "Access",
+    default: "private",
+    choices: [
+      { value: "private", title: "Private" },
+      { value: "public", title: "Public" },
+    ],
+    help: "A public network is reachable from the internet. A private network is reachable only from within the design.",
+    source: byDefinition,
+    group: "Network",
+  }),
+  ...optionalOutageSettings("network"),
+});
 
 export default defineKind({
   id: "network",

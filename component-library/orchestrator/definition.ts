@@ -1,12 +1,50 @@
+import * as v from "valibot";
 import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
+import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { failoverOf } from "#src/core/component-api/replication.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
+import { failoverOf, failoverSettings } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall, serveThenRoute } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { byDefinition, choice, estimate, published } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineSettings(4, {
+    concurrency: 16,
+    capacityPerSecond: 1000,
+    latencyMs: 20,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: estimate("One leader schedules 1,000 tasks/s and records each in a consistent store."),
+      latency: estimate("20 ms to choose a worker and record the assignment."),
+      failure: estimate("Two crashes per member per year (4,380 h MTBF), and 60 minutes to recover."),
+    },
+  }),
+  v.object({
+    members: membersSetting(3),
+    assignment: choice({
+      title: "Task assignment",
+      default: "all",
+      choices: [
+        { value: "all", title: "All workers, in order" },
+        { value: "one", title: "Least busy worker" },
+      ],
+      help: "Use all workers for workflow steps that run in connection order. Use the least busy worker for a pool of identical workers.",
+      source: byDefinition,
+      group: "Routing",
+    }),
+    ...failoverSettings({
+      failureDetectionMs: 15_000,
+      promotionMs: 2000,
+      sources: {
+        detection: published("A Kubernetes leader lease lasts 15 s.", "vendor", "2026-12"),
+        promotion: published("Kubernetes candidates try to acquire the lease every 2 s.", "vendor", "2026-12"),
+      },
+    }),
+  }),
+]);
 
 export default defineKind({
   id: "orchestrator",

@@ -8,10 +8,11 @@ import {
   thirdPartyReliability,
   thirdPartyScalingNote,
 } from "#src/core/component-api/third-party-service.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatRate } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
-import { settings } from "./settings.ts";
+import { type PaymentProviderSettings, settings } from "./settings.ts";
 
 export default defineKind({
   id: "payment-provider",
@@ -69,3 +70,18 @@ export default defineKind({
     },
   ],
 });
+
+/** Processes a payment. A fraction of payments first waits for a 3-D Secure challenge. */
+export function visit(context: VisitContext<PaymentProviderSettings>): Program {
+  const { challengedRatio, challengeMs } = context.settings;
+  const payment = context.serve(context.callsInOrder());
+  if (challengedRatio === 0) return payment;
+  const challenge: Program = {
+    op: "choice",
+    options: [
+      { probability: challengedRatio, step: context.pause(challengeMs, 1) },
+      { probability: 1 - challengedRatio, step: context.nothing() },
+    ],
+  };
+  return context.sequence(challenge, payment);
+}

@@ -1,8 +1,10 @@
+import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { groupReliability } from "#src/core/component-api/outage-settings.ts";
+import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+
+const settings = v.object(optionalOutageSettings("provider"));
 
 export default defineKind({
   id: "provider",

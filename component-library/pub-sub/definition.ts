@@ -1,16 +1,36 @@
+import * as v from "valibot";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
   acknowledgeWithGuarantee,
   brokerPartitioning,
+  deliveryGuaranteeSettings,
   effectiveMaxReceives,
 } from "#src/core/component-api/delivery-guarantee.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
+import { redeliverySettings } from "#src/core/component-api/redelivery.ts";
 import { messageRules } from "#src/core/component-api/rules/broker/broker-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+
+const serving = machineOrServiceSettings(4, ["machines", "requests"], {
+  concurrency: 8,
+  capacityPerSecond: 20_000,
+  latencyMs: 5,
+  mtbfHours: 4380,
+  mttrMinutes: 5,
+  sources: {
+    capacity: estimate("20,000 published messages/s per node, the same as a queue. Managed services accept more."),
+    latency: estimate("5 ms to acknowledge a message."),
+    failure: estimate(
+      "Two crashes per broker per year, with automatic restart. Managed topics use the Google Pub/Sub SLA of 99.95%.",
+    ),
+  },
+});
+
+export const settings = v.intersect([serving, v.object({ ...redeliverySettings, ...deliveryGuaranteeSettings })]);
 
 export default defineKind({
   id: "pub-sub",

@@ -1,13 +1,61 @@
-import { contentOf } from "#src/core/component-api/cached-content.ts";
+import * as v from "valibot";
+import {
+  type ContentSettings,
+  contentOf,
+  contentSettings,
+  hitRatioOf,
+} from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { managedCacheCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { cacheRules } from "#src/core/component-api/rules/cache/cache-rules.ts";
-import { servingOf } from "#src/core/component-api/serving-settings.ts";
+import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveOrFetch } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { effectiveHitRatio, survivalRatio } from "./effective-hit-ratio.ts";
-import { settings } from "./settings.ts";
+import { byDefinition, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  servingSettings({
+    concurrency: 4,
+    capacityPerSecond: 40_000,
+    latencyMs: 0.3,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate("10,000 lookups/s per core on four cores, for a proxy that hashes each query."),
+      latency: estimate("0.3 ms to parse the query and look up its result."),
+      failure: estimate(
+        "Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart with a cold cache.",
+      ),
+    },
+  }),
+  contentSettings({
+    hitRatio: 0.5,
+    memoryBytes: 1_000_000_000,
+    objectBytes: 5000,
+    skew: 0.8,
+    sources: {
+      hitRatio: estimate("50%, because whole queries repeat less often than single objects."),
+      memory: estimate("1 GB for cached results."),
+      skew: published(
+        "Web requests follow Zipf's law with exponents from 0.64 to 0.83 in six traces (Breslau et al., INFOCOM 1999).",
+        "secondary",
+        "1999",
+      ),
+    },
+  }),
+  v.object({
+    invalidatedPerWrite: quantity({
+      title: "Invalidations per write",
+      unit: "count",
+      default: 0,
+      minimum: 0,
+      maximum: 1e9,
+      help: "Mean number of cached results that one write invalidates. If read and write rates are set, this lowers the hit ratio. With 0, results expire only by TTL.",
+      source: byDefinition,
+      group: "Cached content",
+    }),
+  }),
+]);
 
 export default defineKind({
   id: "query-cache",
@@ -108,3 +156,21 @@ export default defineKind({
     },
   ],
 });
+
+type InvalidationSettings = ContentSettings & { readonly invalidatedPerWrite: number };
+
+/**
+ * Returns r / (r + w·d), the probability that a cached result is read again before a write invalidates it. Assumes
+ * Poisson reads (r) and writes (w), with d invalidations per write.
+ */
+function survivalRatio({ readsPerSecond, writesPerSecond, invalidatedPerWrite }: InvalidationSettings): number {
+  const invalidationsPerSecond = (writesPerSecond ?? 0) * invalidatedPerWrite;
+  return readsPerSecond === null || invalidationsPerSecond === 0
+    ? 1
+    : readsPerSecond / (readsPerSecond + invalidationsPerSecond);
+}
+
+/** Returns the hit ratio after invalidation by writes. */
+function effectiveHitRatio(settings: InvalidationSettings): number {
+  return hitRatioOf(settings) * survivalRatio(settings);
+}

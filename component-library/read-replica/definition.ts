@@ -1,11 +1,43 @@
+import * as v from "valibot";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
+import { ownWritesVisible } from "#src/core/component-api/sharding.ts";
+import { diskAndMemorySettings, storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { byDefinition, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
+    concurrency: 8,
+    capacityPerSecond: 32_000,
+    latencyMs: 0.5,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: published(
+        "Read-only pgbench exceeds 70,000 transactions/s on 8 cores. The default assumes 4,000 simple reads/s per vCPU on 8 vCPUs.",
+        "secondary",
+        "2015",
+      ),
+      latency: estimate("0.5 ms for a simple in-memory read."),
+      failure: estimate("Two crashes per year (4,380 h MTBF), and 60 minutes to rebuild the replica."),
+    },
+  }),
+  v.object({
+    failoverOnly: toggle({
+      title: "Failover only",
+      default: false,
+      help: "The replica applies writes and can be promoted, but its primary sends it no reads.",
+      source: byDefinition,
+      group: "Shards and replicas",
+    }),
+    ownWritesVisible,
+    ...diskAndMemorySettings,
+  }),
+]);
 
 export default defineKind({
   id: "read-replica",

@@ -4,13 +4,49 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
+import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
+import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { servingOfShards } from "#src/core/component-api/sharding.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { commonSlas } from "#src/core/component-api/visit-programs.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { commonSlas, serveWithSlowFraction } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
-import { visit } from "./behavior.ts";
-import { missingIndexRule } from "./missing-index-rule.ts";
-import { settings } from "./settings.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import { formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { findMissingIndexes, specializedIndexCost, unindexedReadFraction } from "./index-types.ts";
+import { type RelationalDatabaseSettings, settings } from "./settings.ts";
+
+const missingIndexRule: FailureRule<RelationalDatabaseSettings> = {
+  id: "database.unfit-index",
+  title: "Missing index type",
+  waitsForReview: true,
+  firesWhen:
+    "The database gets range, non-leading column, full-text, or spatial queries but has no index of the required type.",
+  source: "PostgreSQL documentation, Index Types.",
+  check({ node: { id, name, metrics, readsPerSecond }, settings }) {
+    const missingIndexes = findMissingIndexes(settings);
+    const shareOfReads = unindexedReadFraction(settings);
+    const scansPerSecond = readsPerSecond * shareOfReads;
+    if (scansPerSecond === 0) return null;
+    const utilization = (scansPerSecond * settings.scanWork) / (settings.capacityPerSecond * settings.instances);
+    const indexNames = missingIndexes.map(({ index }) => index).join(" and ");
+    return {
+      title: `${name} has no index for ${missingIndexes.map(({ queryType }) => queryType).join(" and ")} queries`,
+      budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(1 / metrics.offeredUtilization) },
+      evidence: { shareOfReads, scansPerSecond, utilization },
+      impact: `${formatRateOf(scansPerSecond, "reads")} scan a whole table, and each costs ${formatMultiple(settings.scanWork)} an indexed read. These scans require ${formatPercent(utilization)} of the capacity of ${name}.`,
+      detection: "Query plans show full table scans on indexed tables.",
+      response: "Throttle these queries, or send them to a replica.",
+      prevention: `Add ${indexNames}. Each index makes writes more expensive.`,
+      fix: {
+        title: `Add ${indexNames} to ${name}`,
+        edit: {
+          nodeSettings: { [id]: Object.fromEntries(missingIndexes.map(({ setting, value }) => [setting, value])) },
+        },
+      },
+    };
+  },
+};
 
 export default defineKind({
   id: "relational-database",
@@ -237,3 +273,30 @@ export default defineKind({
     },
   ],
 });
+
+/** Serves a read on one instance. A write runs on every primary and is then replicated. */
+export function visit(context: VisitContext<RelationalDatabaseSettings>): Program {
+  const { settings } = context;
+  if (context.operation === "read") return serveRead(context);
+  const downstreamSteps = [context.callsInOrder(), context.replicate(settings.replication === "synchronous")];
+  const after =
+    settings.commitWaitMs === 0
+      ? context.sequence(...downstreamSteps)
+      : context.sequence(context.pause(settings.commitWaitMs, 0), ...downstreamSteps);
+  return context.serve(after, settings.multiPrimary ? settings.instances : 1, computeWriteCost(settings));
+}
+
+/** Reads with no usable index cost a full table scan. */
+function serveRead(context: VisitContext<RelationalDatabaseSettings>): Program {
+  const { scanRatio, scanWork } = context.settings;
+  const scanFraction = Math.min(1, scanRatio + unindexedReadFraction(context.settings));
+  return serveWithSlowFraction(context, scanFraction, scanWork, context.callsInOrder);
+}
+
+/** Returns the relative cost of a write, including index updates and 1 / (1 − c) attempts at conflict rate c. */
+function computeWriteCost(settings: RelationalDatabaseSettings): number {
+  const { writeWork, indexes, indexWork, isolation, conflictRatio } = settings;
+  const rollsBack = isolation === "repeatable-read" || isolation === "serializable";
+  const attempts = rollsBack ? 1 / (1 - conflictRatio) : 1;
+  return (writeWork + (indexes + specializedIndexCost(settings)) * indexWork) * attempts;
+}

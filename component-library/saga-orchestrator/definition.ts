@@ -2,11 +2,12 @@ import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
-import { settings } from "./settings.ts";
+import { type SagaOrchestratorSettings, settings } from "./settings.ts";
 
 export default defineKind({
   id: "saga-orchestrator",
@@ -80,3 +81,18 @@ export default defineKind({
     },
   ],
 });
+
+/** Calls each step in order. A fraction of writes is compensated, which calls every step again. */
+export function visit(context: VisitContext<SagaOrchestratorSettings>): Program {
+  const { compensatedRatio } = context.settings;
+  const steps = context.callsInOrder();
+  if (context.operation === "read" || compensatedRatio === 0) return context.serve(steps);
+  const compensation: Program = {
+    op: "choice",
+    options: [
+      { probability: compensatedRatio, step: context.callsInOrder() },
+      { probability: 1 - compensatedRatio, step: context.nothing() },
+    ],
+  };
+  return context.serve(context.sequence(steps, compensation));
+}

@@ -3,12 +3,24 @@ import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
 import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { commonSlas, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { rules } from "./rules.ts";
-import { settings } from "./settings.ts";
+import { mappingExplosion, splitBrain } from "./cluster-rules.ts";
+import { indexLag, memoryPressure } from "./indexing-rules.ts";
+import { queryOfDeath, shardImbalance } from "./query-rules.ts";
+import { type SearchIndexSettings, settings } from "./settings.ts";
+
+export const rules: readonly FailureRule<SearchIndexSettings>[] = [
+  indexLag,
+  queryOfDeath,
+  shardImbalance,
+  splitBrain,
+  memoryPressure,
+  mappingExplosion,
+];
 
 export default defineKind({
   id: "search-index",

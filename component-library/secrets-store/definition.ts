@@ -1,13 +1,41 @@
+import * as v from "valibot";
 import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
+import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
-import { failoverOf, majorityOf } from "#src/core/component-api/replication.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
+import { rateLimitOf, rateLimitSettings } from "#src/core/component-api/rate-limit.ts";
+import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, published } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings(2, ["machines", "requests"], {
+    concurrency: 8,
+    capacityPerSecond: 2000,
+    latencyMs: 5,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: estimate("One active member serves 2,000 reads/s, including authorization and audit logging."),
+      latency: estimate("5 ms to check the policy, decrypt the secret, and write the audit log."),
+      failure: estimate("Two crashes per member per year (4,380 h MTBF), and 60 minutes to recover and catch up."),
+    },
+  }),
+  v.object({
+    members: membersSetting(3),
+    ...failoverSettings({
+      failureDetectionMs: 2500,
+      promotionMs: 5000,
+      sources: {
+        detection: estimate("2.5 s for followers to detect a leader failure."),
+        promotion: estimate("5 s for another member to unlock its state and start serving."),
+      },
+    }),
+  }),
+  rateLimitSettings,
+]);
 
 export default defineKind({
   id: "secrets-store",

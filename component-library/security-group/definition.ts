@@ -1,8 +1,19 @@
+import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { groupReliability } from "#src/core/component-api/outage-settings.ts";
-import { defined } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
+import { byDefinition, defined, text } from "#src/core/design/setting-builders.ts";
+
+const settings = v.object({
+  allows: text({
+    title: "Allowed traffic",
+    default: "",
+    help: "A free-text description of the allowed sources and ports.",
+    source: byDefinition,
+    group: "Security group",
+  }),
+  ...optionalOutageSettings("security group"),
+});
 
 export default defineKind({
   id: "security-group",

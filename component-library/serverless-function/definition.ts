@@ -1,12 +1,13 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import { type ComponentCost, type MonthlyUsage, requestsOf, useOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { visit } from "./behavior.ts";
-import { cost } from "./cost.ts";
-import { settings } from "./settings.ts";
+import { type ServerlessFunctionSettings, settings } from "./settings.ts";
 
 export default defineKind({
   id: "serverless-function",
@@ -113,3 +114,28 @@ export default defineKind({
     },
   ],
 });
+
+/** Adds a cold start to a fraction of requests. Downstream calls run in the same function instance. */
+export function visit(context: VisitContext<ServerlessFunctionSettings>): Program {
+  const { coldRatio, coldStartMs } = context.settings;
+  if (coldRatio === 0 || coldStartMs === 0) return context.serve(context.callsInOrder());
+  const coldStart: Program = {
+    op: "choice",
+    options: [
+      { probability: coldRatio, step: context.pause(coldStartMs, 0) },
+      { probability: 1 - coldRatio, step: context.nothing() },
+    ],
+  };
+  return context.serve(context.sequence(coldStart, context.callsInOrder()));
+}
+
+function cost({ memoryBytes }: ServerlessFunctionSettings, use: MonthlyUsage): ComponentCost {
+  return {
+    uses: [
+      useOf("function-time", (use.busySeconds * memoryBytes) / 1e9),
+      requestsOf("function-request", use.reads + use.writes),
+    ],
+    explanation:
+      "A function is billed per request and for memory × duration, including cold starts and time blocked on downstream calls.",
+  };
+}

@@ -1,12 +1,50 @@
+import * as v from "valibot";
 import { formatUnits } from "#src/core/component-api/captions.ts";
-import { leaderStandbyCount, majorityReliability } from "#src/core/component-api/consensus-members.ts";
+import { leaderStandbyCount, majorityReliability, membersSetting } from "#src/core/component-api/consensus-members.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { failoverOf, majorityOf } from "#src/core/component-api/replication.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
+import { failoverOf, failoverSettings, majorityOf } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { byDefinition, choice, defined, estimate, published } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineSettings(2, {
+    concurrency: 50,
+    capacityPerSecond: 10000,
+    latencyMs: 5,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: estimate("One member serves 10,000 in-memory lookups and renewals per second."),
+      latency: estimate("5 ms, including a quorum round trip if the registry uses consensus."),
+      failure: estimate("Two crashes per member per year (4,380 h MTBF), and 60 minutes to recover and catch up."),
+    },
+  }),
+  v.object({
+    members: membersSetting(3),
+    agreement: choice({
+      title: "Consistency",
+      default: "majority",
+      choices: [
+        { value: "majority", title: "Majority quorum: never stale" },
+        { value: "any", title: "Any member: can be stale" },
+      ],
+      help: "Consul, etcd, and ZooKeeper require a majority of members to be up. Eureka requires only one, but can return stale data.",
+      source: byDefinition,
+      group: "Replication",
+    }),
+    ...failoverSettings({
+      failureDetectionMs: 1000,
+      promotionMs: 500,
+      sources: {
+        detection: published("etcd starts an election after 1 s without a heartbeat.", "vendor", "2026-12"),
+        promotion: estimate("An election takes 0.5 s on average."),
+      },
+    }),
+  }),
+]);
 
 export default defineKind({
   id: "service-registry",

@@ -1,14 +1,50 @@
+import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { databaseCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { partitionedBy } from "#src/core/component-api/partitioning.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import {
+  databaseFailover,
+  failoverOf,
+  replicationWithStandbys,
+  standbyReliability,
+  standbys,
+} from "#src/core/component-api/replication.ts";
 import { databaseRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
-import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
+import { hotShardShare, readFrom, shardKey } from "#src/core/component-api/sharding.ts";
+import {
+  backupSettings,
+  diskAndMemorySettings,
+  fencing,
+  recordSettings,
+  storageSpecOf,
+} from "#src/core/component-api/storage-settings.ts";
 import { serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+
+const settings = v.intersect([
+  machineOrServiceSettings("as-concurrency", ["managed", "machines"], {
+    concurrency: 8,
+    capacityPerSecond: 5600,
+    latencyMs: 3,
+    mtbfHours: 4380,
+    mttrMinutes: 60,
+    sources: {
+      capacity: published(
+        "Same as an 8-vCPU relational database: 700 read-write transactions/s per vCPU, below published pgbench results.",
+        "secondary",
+        "2026",
+      ),
+      latency: estimate("3 ms per read-write transaction, including 1 ms to flush to an SSD."),
+      failure: estimate("Two crashes per year (4,380 h MTBF), and 60 minutes to restore without a standby."),
+    },
+  }),
+  v.object({ shardKey, hotShardShare, readFrom }),
+  v.object({ replication: replicationWithStandbys, standbys, ...databaseFailover }),
+  v.object({ ...recordSettings, ...diskAndMemorySettings, ...backupSettings, fencing }),
+]);
 
 export default defineKind({
   id: "shard",

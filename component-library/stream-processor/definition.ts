@@ -1,13 +1,48 @@
-import { autoscalingOf } from "#src/core/component-api/autoscaling.ts";
-import { batchOf } from "#src/core/component-api/batching.ts";
+import * as v from "valibot";
+import { autoscalingOf, autoscalingSettings } from "#src/core/component-api/autoscaling.ts";
+import { batchOf, batchSettings, checkBatchCompatibility } from "#src/core/component-api/batching.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
-import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
+import { byDefinition, defined, estimate, optionalQuantity, published } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { settings } from "./settings.ts";
+
+const serving = machineSettings(4, {
+  concurrency: 4,
+  capacityPerSecond: 20000,
+  latencyMs: 0.2,
+  mtbfHours: 4380,
+  mttrMinutes: 5,
+  sources: {
+    capacity: estimate(
+      "5,000 events/s per slot on four slots for stateful processing. Simple filters are 10 times faster.",
+    ),
+    latency: estimate("0.2 ms of processing time per event."),
+    failure: estimate(
+      "Two failures per machine per year (4,380 h MTBF), and 5 minutes to restart from the last checkpoint.",
+    ),
+  },
+});
+
+const outputSettings = v.object({
+  resultIntervalMs: optionalQuantity({
+    title: "Output interval",
+    unit: "ms",
+    minimum: 0,
+    maximum: 1e9,
+    help: "The window, micro-batch, or checkpoint interval. Each result is delayed until the interval ends. If not set, results are emitted immediately.",
+    source: byDefinition,
+    group: "Output",
+  }),
+});
+
+const settings = v.pipe(
+  v.intersect([serving, outputSettings, batchSettings, autoscalingSettings]),
+  checkBatchCompatibility(),
+);
 
 export default defineKind({
   id: "stream-processor",

@@ -1,4 +1,11 @@
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
+import {
+  type ComponentCost,
+  hoursOf,
+  type MonthlyUsage,
+  machineCost,
+  requestsOf,
+} from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import {
   acknowledgeWithGuarantee,
@@ -10,8 +17,19 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { estimate, published } from "#src/core/design/setting-builders.ts";
 import { partitionFractions } from "#src/core/engine/messaging/partition-load.ts";
-import { cost } from "./cost.ts";
-import { settings } from "./settings.ts";
+import { type StreamSettings, settings } from "./settings.ts";
+
+/** Ingest capacity of one Kinesis shard or one Event Hubs throughput unit. */
+const messagesPerSecondPerUnit = 1000;
+
+function cost(settings: StreamSettings, use: MonthlyUsage): ComponentCost {
+  if (settings.billing === "machines") return machineCost(settings, use);
+  const units = Math.ceil((use.instances * settings.capacityPerSecond) / messagesPerSecondPerUnit);
+  return {
+    uses: [hoursOf("stream-unit", units), requestsOf("stream-message", use.reads + use.writes)],
+    explanation: "A managed stream is billed hourly per 1,000 messages/s of capacity, plus per message.",
+  };
+}
 
 export default defineKind({
   id: "stream",

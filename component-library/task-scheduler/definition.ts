@@ -1,11 +1,38 @@
+import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
+import { failoverOf, failoverSettings, standbyReliability, standbys } from "#src/core/component-api/replication.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { commonSlas, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+
+const settings = v.intersect([
+  machineSettings(1, {
+    concurrency: 1,
+    capacityPerSecond: 500,
+    latencyMs: 2,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate("One scheduler starts 500 jobs/s and records each in a database."),
+      latency: estimate("2 ms to record and dispatch a job."),
+      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
+    },
+  }),
+  v.object({
+    standbys,
+    ...failoverSettings({
+      failureDetectionMs: 15_000,
+      promotionMs: 2000,
+      sources: {
+        detection: estimate("15 s is the leader lease duration in Kubernetes and similar systems."),
+        promotion: estimate("2 s for a standby scheduler to load the due jobs."),
+      },
+    }),
+  }),
+]);
 
 export default defineKind({
   id: "task-scheduler",

@@ -1,11 +1,73 @@
+import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
-import { failoverOf, standbyReliability } from "#src/core/component-api/replication.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
+import { failoverOf, failoverSettings, standbyReliability, standbys } from "#src/core/component-api/replication.ts";
+import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
+import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { rules } from "./rules.ts";
-import { settings } from "./settings.ts";
+import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+
+export const settings = v.intersect([
+  machineSettings(4, {
+    concurrency: 32,
+    capacityPerSecond: 8000,
+    latencyMs: 4,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: estimate("8,000 transactions/s per coordinator, with two log records each and group commit."),
+      latency: estimate("4 ms to flush two log records to an SSD, including processing."),
+      failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
+    },
+  }),
+  v.object({
+    standbys,
+    ...failoverSettings({
+      failureDetectionMs: 10_000,
+      promotionMs: 5000,
+      sources: {
+        detection: estimate("10 s to detect a coordinator failure."),
+        promotion: estimate("5 s to replay the log and resolve in-doubt transactions."),
+      },
+    }),
+  }),
+]);
+
+interface CoordinatorSettings {
+  readonly instances: number;
+  readonly standbys: number;
+  readonly mtbfHours: number;
+  readonly mttrMinutes: number;
+}
+
+const blockedParticipants: FailureRule<CoordinatorSettings> = {
+  id: "two-phase-commit.blocked",
+  title: "Coordinator failure blocks participants",
+  waitsForReview: true,
+  firesWhen: "A coordinator with active participants has no second instance or standby.",
+  source: "Gray and Lamport 2006, Consensus on Transaction Commit (ACM TODS 31): two-phase commit blocks.",
+  check({ node, settings: { instances, standbys, mtbfHours, mttrMinutes } }) {
+    const participants = node.callees.filter(({ callsPerSecond }) => callsPerSecond > 0);
+    if (instances + standbys > 1 || participants.length === 0 || mttrMinutes === 0) return null;
+    const downMs = mttrMinutes * 60_000;
+    return {
+      title: `If ${node.name} fails, prepared transactions stay locked`,
+      nodes: participants.map(({ to }) => to.id),
+      budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(mtbfHours, mttrMinutes) },
+      evidence: { participants: participants.length, lockedMs: downMs, transactionsPerSecond: node.writesPerSecond },
+      impact: `A prepared participant can't commit or abort without the coordinator. If ${node.name} fails between prepare and commit at ${formatRateOf(node.writesPerSecond, "transactions")}, row locks on ${formatCount(participants.length)} ${participants.length === 1 ? "participant" : "participants"} block other transactions for ${formatDurationMs(downMs)}.`,
+      detection: "Transactions stay in the prepared state for more than a minute.",
+      response: `Restore ${node.name} with its log. Don't resolve transactions manually while it might still recover.`,
+      prevention: "Add a standby that reads the decision log, or use a saga, which releases locks between steps.",
+      fix: { title: `Add a standby to ${node.name}`, edit: { nodeSettings: { [node.id]: { standbys: 1 } } } },
+    };
+  },
+};
+
+export const rules: readonly FailureRule<CoordinatorSettings>[] = [blockedParticipants];
 
 export default defineKind({
   id: "two-phase-commit",

@@ -7,10 +7,11 @@ import { quorumOf } from "#src/core/component-api/replication.ts";
 import { leaderlessRules } from "#src/core/component-api/rules/database/database-rules.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { parallelReliability } from "#src/core/component-api/visit-programs.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
+import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
-import { visit } from "./behavior.ts";
-import { settings } from "./settings.ts";
+import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import { settings, type WideColumnStoreSettings } from "./settings.ts";
 
 const reliabilitySource =
   "Estimate: two crashes per node per year and one hour to recover, or a provider's 99.99% SLA.";
@@ -130,3 +131,17 @@ export default defineKind({
     },
   ],
 });
+
+/** If `replicas` is set, a read queries a read quorum. A write goes to all replicas and waits for a write quorum. */
+export function visit(context: VisitContext<WideColumnStoreSettings>): Program {
+  const { instances, replicas, readQuorum, writeQuorum, replication, writeWork } = context.settings;
+  const synchronous = replication === "synchronous";
+  if (replicas === null) return serveAndReplicate(context, synchronous, writeWork);
+  if (context.operation === "read") {
+    const readFanOut = Math.min(readQuorum, instances);
+    return readFanOut > 1 ? context.serve(context.callsInOrder(), readFanOut) : context.serve(context.callsInOrder());
+  }
+  const writeFanOut = Math.min(replicas, instances);
+  const after = context.sequence(context.callsInOrder(), context.replicate(synchronous));
+  return context.serve(after, writeFanOut, writeWork, Math.min(writeQuorum, writeFanOut));
+}

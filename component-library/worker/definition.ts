@@ -1,12 +1,31 @@
-import { autoscalingOf } from "#src/core/component-api/autoscaling.ts";
-import { batchOf } from "#src/core/component-api/batching.ts";
+import * as v from "valibot";
+import { autoscalingOf, autoscalingSettings } from "#src/core/component-api/autoscaling.ts";
+import { batchOf, batchSettings, checkBatchCompatibility } from "#src/core/component-api/batching.ts";
 import { formatInstanceRange } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { estimate } from "#src/core/design/setting-builders.ts";
-import { settings } from "./settings.ts";
+
+const serving = machineSettings(4, {
+  concurrency: 4,
+  capacityPerSecond: 100,
+  latencyMs: 40,
+  mtbfHours: 4380,
+  mttrMinutes: 5,
+  sources: {
+    capacity: estimate("Four concurrent jobs of 40 ms each give 100 jobs/s. Jobs vary too much to use a benchmark."),
+    latency: estimate("40 ms of processing time per job."),
+    failure: estimate("Two crashes per instance per year (4,380 h MTBF), and 5 minutes to restart."),
+    holding: estimate(
+      "Off by default, so downstream calls don't affect capacity. Turn it on if the worker blocks on its calls.",
+    ),
+  },
+});
+
+const settings = v.pipe(v.intersect([serving, batchSettings, autoscalingSettings]), checkBatchCompatibility());
 
 export default defineKind({
   id: "worker",

@@ -16,14 +16,13 @@ import { templates as allTemplates } from "#src/io/templates/templates.ts";
 import { calibrateDesign, readRuns } from "./calibrate-design.ts";
 import { DesignError as Refusal, throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import { drawDesign } from "./draw-design.ts";
-import { openWithOptions } from "./open-with-options.ts";
+import { openWithOptions, today } from "./open-with-options.ts";
 import { checkOptions, isIsoDate } from "./options.ts";
 import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
 import { measurementsField, planFormat, reportContextOf, solvedStateOf, whatIfFormat } from "./results.ts";
 import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
 import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
-import { today } from "./today.ts";
 import type * as Promised from "./types.ts";
 
 function validateInput(design: Promised.Design, options: object) {

@@ -1,11 +1,13 @@
-import { useEffect, useMemo, useState } from "react";
+import { Suspense, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { scalingActions } from "#src/editor/analysis-pane/scaling/scaling-actions.ts";
+import { describeExportError } from "#src/editor/export/describe-export-error.ts";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { ExportEntries } from "#src/editor/export/export-entries.tsx";
 import { DesignLoadError } from "#src/editor/home/design-load-error.tsx";
 import { InspectorPane } from "#src/editor/inspector/inspector-pane.tsx";
 import {
+  type Action,
   type ActionRegistry,
   alwaysEnabled,
   createActionRegistry,
@@ -15,14 +17,17 @@ import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import { highlightActions } from "#src/editor/session/highlight-actions.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { matchesWhatIf } from "#src/editor/session/simulation-controller.ts";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { closeSettings } from "#src/editor/shared/show-settings.ts";
 import { StorageNotices } from "#src/editor/shared/storage-notices.tsx";
 import { Shell } from "#src/editor/shell/shell.tsx";
-import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
-import { EditorContext, useSession } from "#src/editor/ui-store/use-session.ts";
-import { ParticipantsBarHost } from "#src/features/collaboration/ui/participants-bar-host.tsx";
+import { shareDialogSlice, showDrill, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { ParticipantsBarHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
 import { GuideActions, GuideHost } from "#src/features/guide/ui/guide-host.tsx";
 import { drillActions } from "#src/features/interview/ui/drill-actions.ts";
 import { DrillHost } from "#src/features/interview/ui/drill-host.tsx";
@@ -30,14 +35,12 @@ import styles from "./application.module.css";
 import { CalibrationHost } from "./calibration/calibration-host.tsx";
 import { enableCollaboration } from "./collaboration/enable-collaboration.ts";
 import { type EditorSlots, editorSlots } from "./editor-slots.tsx";
-import { exportAnimationAction } from "./export-animation-action.ts";
 import { exerciseActions } from "./interview/exercise-actions.ts";
 import { findActiveInterview } from "./interview/find-active-interview.ts";
 import { type DesignOverlay, navigate, replaceRoute } from "./route.ts";
 import { saveAction } from "./save-action.ts";
 import { health, openAsNew, storage } from "./services.ts";
 import { openDesign } from "./sessions.ts";
-import { ShareHost } from "./share-host.tsx";
 import { useVersionHistory } from "./use-version-history.ts";
 
 interface EditorScreenProps {
@@ -211,4 +214,38 @@ export function Editor({ slots }: { readonly slots: EditorSlots }) {
       {slots.paneName === undefined ? <GuideActions /> : null}
     </>
   );
+}
+
+function exportAnimationAction(session: Session): Action {
+  return {
+    id: "export-film",
+    name: "Export simulation as GIF",
+    group: "design",
+    shortcuts: [],
+    keywords: ["export", "video", "animation"],
+    disabledReason: (state) => {
+      const { current } = state.simulation;
+      const isCurrent = current?.revision === state.modelRevision && matchesWhatIf(current, state);
+      return isCurrent && current.points.length > 1 ? null : "Run a simulation of the current design first.";
+    },
+    run: () =>
+      void import("./download-animation.ts")
+        .then(({ downloadAnimation }) => downloadAnimation(session))
+        .catch((error: unknown) => session.notify("problem", describeExportError(error))),
+  };
+}
+
+const ShareDialog = lazyComponent(async () => (await import("./app-share-dialog.tsx")).AppShareDialog, CancelSharing);
+
+/** Loads the share dialog on first use and closes it when the design closes. */
+function ShareHost() {
+  const session = useSessionCommands();
+  const requestedTab = useUi(shareDialogSlice);
+  useEffect(() => () => showShareDialog(session, null), [session]);
+  return <Suspense>{requestedTab !== null && <ShareDialog initialTab={requestedTab} />}</Suspense>;
+}
+
+function CancelSharing() {
+  const session = useSessionCommands();
+  return <FailedOverlay onClose={() => showShareDialog(session, null)} />;
 }

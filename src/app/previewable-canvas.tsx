@@ -1,5 +1,5 @@
 import { Suspense } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { ScalingHostProps } from "#src/editor/analysis-pane/scaling/scaling-host.tsx";
 import { Canvas } from "#src/editor/canvas/canvas.tsx";
 import { tabOfPage } from "#src/editor/session/pane-pages.ts";
@@ -9,7 +9,7 @@ import { planSettingsSlice, scalingBlockerSlice, useShownEditor } from "#src/edi
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { EditorContext, useSession } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
-import { PresenceLayerHost } from "#src/features/collaboration/ui/presence-layer-host.tsx";
+import { PresenceLayerHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
 import { openFollower } from "./sessions.ts";
 
 const LazyScalingHost = lazyComponent<ScalingHostProps>(

@@ -1,8 +1,7 @@
 import "./recover.css";
 import { resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import { backupName, describeBackup } from "#src/editor/shared/backup-text.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { type RawRecord, readRawRecords, readUnrestoredBackups } from "#src/editor/storage/raw-records.ts";
 import { writeBackup } from "#src/features/backup/storage/backup-jobs.ts";
 import { loadAllGoals } from "#src/features/interview/ui/goals/goal-storage.ts";

@@ -1,7 +1,6 @@
 import { Fragment, type ReactElement, type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { imageDropHandlerOf } from "#src/editor/shared/image-drop.ts";
-import { importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
+import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import styles from "./application.module.css";
 import type { ImportHost, ImportInput } from "./import/import-host.ts";

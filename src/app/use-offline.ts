@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import { trustedWorkerUrl } from "#src/editor/workers/client/trusted-worker-url.ts";
+import { trustedWorkerUrl } from "#src/editor/workers/client/start-worker.ts";
 import { flushOpenDesign } from "./services.ts";
 
 /** Delays precaching so that the first screen loads first. */

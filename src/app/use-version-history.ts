@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 import type { VersionHistorySession } from "./open-version-history.tsx";
 

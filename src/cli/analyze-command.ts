@@ -17,7 +17,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";

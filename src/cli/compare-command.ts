@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
+import { today } from "#src/api/open-with-options.ts";
 import { analysisOf } from "#src/api/results.ts";
-import { today } from "#src/api/today.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
 import { exitCodes } from "./cli-errors.ts";

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
+import { today } from "#src/api/open-with-options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { reportContextOf } from "#src/api/results.ts";
-import { today } from "#src/api/today.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import type { Design } from "#src/core/design/document.ts";

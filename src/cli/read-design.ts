@@ -6,7 +6,7 @@ import { prepareWithScenario } from "#src/api/prepare.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
-import { checkFileSize, maxFileBytes } from "#src/io/import/check-file-size.ts";
+import { checkFileSize, maxFileBytes } from "#src/io/import/size-limits.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
 import { formatErrorLine, formatWarningLine, InvalidInputError } from "./cli-errors.ts";

@@ -2,8 +2,7 @@ import { analyzeRecording } from "#src/features/interview/model/evaluation/analy
 import type { Level } from "#src/features/interview/model/questions/question.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { openInterviewFile } from "#src/features/interview/model/recording/open-interview-file.ts";
-import type { Recording } from "#src/features/interview/model/recording/recording.ts";
-import { removePrivateEvents } from "#src/features/interview/model/recording/remove-private-events.ts";
+import { type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { compareWithReference } from "#src/features/interview/model/report/compare-with-reference.ts";
 import { buildInterviewReport } from "#src/features/interview/model/report/interview-report.ts";
 import { formatAreaBasis } from "#src/features/interview/model/report/summary-blocks.ts";

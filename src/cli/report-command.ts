@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
+import { today } from "#src/api/open-with-options.ts";
 import { reportContextOf } from "#src/api/results.ts";
-import { today } from "#src/api/today.ts";
 import type { Circumstances } from "#src/api/types.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import type { ImportFlags } from "./import-options.ts";

@@ -14,7 +14,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "nod
 import { DesignError, throwInvalidValue } from "#src/api/design-error.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { formatBytes } from "#src/core/util/format.ts";
-import { maxFileBytes } from "#src/io/import/check-file-size.ts";
+import { maxFileBytes } from "#src/io/import/size-limits.ts";
 
 /** Services that the host program provides to the MCP tools. */
 export interface McpEnvironment {

@@ -1,9 +1,8 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
-import { maxFileBytes } from "#src/io/import/check-file-size.ts";
-import { folderLimits, ignoredFolder } from "#src/io/import/folder-limits.ts";
 import type { InputFile } from "#src/io/import/identify-file.ts";
+import { folderLimits, ignoredFolder, maxFileBytes } from "#src/io/import/size-limits.ts";
 
 /** Limits on the files that the user didn't name. */
 const limits = { depth: 5, entries: 20_000, referencedBytes: 5_000_000 };

@@ -1,6 +1,6 @@
 import { bench, describe } from "vitest";
 import { reportAt } from "#src/core/compile/analyze.ts";
-import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { analysisOf, DesignBuilder } from "./support/designs.ts";
 import { measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";
 

@@ -1,7 +1,7 @@
 import { bench, describe } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sketchFrom } from "../support/sketches.ts";

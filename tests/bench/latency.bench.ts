@@ -1,5 +1,5 @@
 import { bench, describe } from "vitest";
-import { exponentialDistribution } from "#src/core/engine/latency/exponential-distribution.ts";
+import { exponentialDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import { smoothDistribution } from "#src/core/engine/latency/smooth-distribution.ts";

@@ -4,7 +4,7 @@ import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/comp
 import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { RiskSearch } from "#src/core/risks/risk-search.ts";
 

@@ -1,7 +1,7 @@
 import { bench, describe } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
-import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { ModelBuilder, parallel, sequence, work } from "#tests/support/engine/build-model.ts";

@@ -1,6 +1,6 @@
 import { bench, describe } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { solveMDc } from "#src/core/engine/queueing/m-d-c.ts";
 import { solveMPHc } from "#src/core/engine/queueing/m-ph-c.ts";
 import { waitTermsMPHc } from "#src/core/engine/queueing/m-ph-c-wait-distribution.ts";

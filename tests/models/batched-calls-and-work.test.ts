@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
+import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { client, type DesignText, designOf, type NodeText, reportOf, serves } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 

@@ -4,7 +4,7 @@ import { planSimulation } from "#src/core/compile/simulation-plan.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { sumOverKeys, zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
-import { assertConserved } from "#src/core/engine/simulation/results/conservation.ts";
+import { assertConserved } from "#src/core/engine/simulation/results/run-result.ts";
 
 const emptiedAtMs = 20_000;
 const endMs = 60_000;

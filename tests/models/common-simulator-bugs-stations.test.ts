@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { erlangC } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { solveStation } from "#src/core/engine/queueing/solve-station.ts";
 import { meanWaitOf, relativeError, solveUnitStation } from "./station-helpers.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
+import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 
 function connect(source: object, target: object, edge: object = {}) {

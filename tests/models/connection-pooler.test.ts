@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { assessFix } from "#src/core/advice/assess-fix.ts";
-import { meanWaitMMc } from "#src/core/engine/queueing/erlang-c.ts";
+import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import {
   client,
   type DesignText,

@@ -3,17 +3,16 @@ import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
 import { describeChanges } from "#src/core/comparison/compare-designs.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
-import { duplicateItems } from "#src/core/design/commands/duplicate-items.ts";
 import {
   removeEndpoint,
   removeEntity,
   setEndpoint,
   setEntity,
 } from "#src/core/design/commands/edit-entities-and-endpoints.ts";
-import { pasteFragment } from "#src/core/design/commands/paste-fragment.ts";
+import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
+import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { designToValue, printDesignFile } from "#src/core/design/file/print-design-file.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
+import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import {
+  formatAvailability,
   formatBytes,
   formatCount,
   formatDurationMs,
@@ -15,7 +15,6 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
 import { formatLimit, formatMaxRate } from "#src/core/util/format-limit.ts";
 import { client, type DesignText, present, reportOf, serves, type TestReport } from "./design-reports.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
-import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/add-similar-journey.ts";
+import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
@@ -12,8 +12,8 @@ import {
   formatStepLatency,
   type JourneySteps,
   journeySteps,
+  journeyToFeature,
 } from "#src/core/metrics/journey-steps.ts";
-import { journeyToFeature } from "#src/core/metrics/journey-to-feature.ts";
 import { applyConnectionEdit, planConnectionToggle } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";

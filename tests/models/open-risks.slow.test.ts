@@ -4,7 +4,7 @@ import { formatFindingLines } from "#src/cli/finding-lines.ts";
 import { assessFix } from "#src/core/advice/assess-fix.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { acceptFinding } from "#src/core/design/commands/accept-finding.ts";
+import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";

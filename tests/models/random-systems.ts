@@ -1,6 +1,5 @@
 import type { StructureFunction } from "#src/core/engine/model/reliability.ts";
-import { dualOf } from "#src/core/engine/reliability/dual-structure-function.ts";
-import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
+import { dualOf, SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import { enumerateSystemStates } from "./enumerate-system-states.ts";
 import { seededRandom } from "./seeded-random.ts";
 

@@ -1,8 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { fixedWindowRejectionRate } from "#src/core/engine/rate-limiting/fixed-window.ts";
-import { slidingCounterRejectionRate } from "#src/core/engine/rate-limiting/sliding-counter.ts";
-import { slidingLogRejectionRate } from "#src/core/engine/rate-limiting/sliding-log.ts";
+import {
+  fixedWindowRejectionRate,
+  slidingCounterRejectionRate,
+  slidingLogRejectionRate,
+} from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import { simulateSlidingCounter } from "./call-simulation.ts";
 import { client, type DesignText, present, reportOf, serves } from "./design-reports.ts";

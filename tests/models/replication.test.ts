@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { exponentialDistribution } from "#src/core/engine/latency/exponential-distribution.ts";
+import { exponentialDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { missProbability, quorumsOverlap } from "#src/core/engine/replication/quorum-overlap.ts";
 import { staleProbabilities } from "#src/core/engine/replication/quorum-staleness.ts";
 import {
@@ -7,7 +7,7 @@ import {
   bytesPerDay,
   ratePerSecond,
   retainedBytes,
-} from "#src/core/engine/sizing/data-volume.ts";
+} from "#src/core/engine/sizing/traffic-rates.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { client, type DesignText, reportOf, serves, type TestReport } from "./design-reports.ts";
 import { simulateStaleness } from "./quorum-simulation.ts";

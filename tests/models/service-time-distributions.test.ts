@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { applyVariations } from "#src/core/assumptions/sensitivity/apply-variations.ts";
 import { describeSettingChanges } from "#src/core/comparison/setting-changes.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { client, type DesignText, designOf, named, present, reportAfter, reportOf, serves } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";

@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import { setRange } from "#src/core/design/commands/set-range.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
-import { updateJourney } from "#src/core/design/commands/update-journey.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
+import { setEdgeSetting, setRange, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,8 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { dualOf } from "#src/core/engine/reliability/dual-structure-function.ts";
-import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
+import { dualOf, SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import { findRandomSystemMismatches } from "../models/random-systems.ts";
 import tables from "../models/tables/availability.json" with { type: "json" };
 import { bySize, sampleOf } from "../support/sample-size.ts";

@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { simulateDesign } from "#src/api/simulate-design.ts";
 import { envoyUpstream, haproxyUpstream, nginxUpstream } from "#src/core/component-api/upstream-settings.ts";
-import { erlangB } from "#src/core/engine/queueing/erlang-b.ts";
-import { erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangB, erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { client, type DesignText, designOf, named, present, reportOf, serves } from "#tests/models/design-reports.ts";
 
 /** Four instances of two 100 ms workers, for a capacity of 80 req/s. */

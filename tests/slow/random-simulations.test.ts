@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
-import { assertConserved } from "#src/core/engine/simulation/results/conservation.ts";
+import { assertConserved } from "#src/core/engine/simulation/results/run-result.ts";
 import { createScriptReplication, resourcesInUse } from "#tests/support/engine/simulation-plans.ts";
 import { randomPlan } from "../models/random-plans.ts";
 import { bySize } from "../support/sample-size.ts";

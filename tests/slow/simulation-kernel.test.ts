@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-c.ts";
+import { erlangC, meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
 import { solveMMcK } from "#src/core/engine/queueing/mmck.ts";
 import { type Estimate, meanInterval, quantileInterval } from "#src/core/engine/simulation/confidence-interval.ts";
 import { findCommonWarmUp } from "#src/core/engine/simulation/warm-up.ts";

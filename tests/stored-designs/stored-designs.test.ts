@@ -5,8 +5,8 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { listBackupInterviews, openBackup } from "#src/features/backup/model/read-backup.ts";
 import { readGoals } from "#src/features/interview/model/goals/goals.ts";
-import { printRecording } from "#src/features/interview/model/recording/print-recording.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
+import { printRecording } from "#src/features/interview/model/recording/recording.ts";
 
 const names = readdirSync(new URL(".", import.meta.url)).filter((name) => name.endsWith(".plimsoll.json"));
 const textOf = (name: string) => readFileSync(new URL(name, import.meta.url), "utf8");

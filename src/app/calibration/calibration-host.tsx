@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
-import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import {
   type CalibrationPort,
   calibrationPortSlice,

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { imageDropHandlerOf } from "#src/editor/shared/image-drop.ts";
+import { imageDropHandlerOf } from "#src/editor/shared/import-request.ts";
 import { findActiveInterview } from "../interview/find-active-interview.ts";
 import { currentRoute } from "../route.ts";
 import { currentSession } from "../services.ts";

@@ -1,6 +1,6 @@
 import type { ChosenFile } from "#src/editor/import/import-engine.ts";
 import { pastedTextPath } from "#src/editor/import/import-text.ts";
-import { folderLimits, ignoredFolder } from "#src/io/import/folder-limits.ts";
+import { folderLimits, ignoredFolder } from "#src/io/import/size-limits.ts";
 import type { ImportInput } from "./import-host.ts";
 
 /** Only these files in a folder are read: importable formats, and the files that they refer to. */

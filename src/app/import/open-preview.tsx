@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { defaultDesignName } from "#src/core/design/empty-design.ts";
 import { succeed } from "#src/core/util/result.ts";

@@ -1,20 +1,22 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { ChosenFile, FileOutcome, ImportEngine } from "#src/editor/import/import-engine.ts";
 import { describeWorkerFailure, fileNameOf, pastedTextPath } from "#src/editor/import/import-text.ts";
 import { ProblemsDialog } from "#src/editor/import/problems-dialog.tsx";
-import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/image-drop.ts";
+import { imageDropHandlerOf, isImageFile } from "#src/editor/shared/import-request.ts";
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { createRpcWorker } from "#src/editor/workers/client/rpc-worker.ts";
 import { isBackup } from "#src/features/backup/model/read-backup.ts";
-import { checkFileSize } from "#src/io/import/check-file-size.ts";
+import { checkFileSize } from "#src/io/import/size-limits.ts";
 import { detectInterviewFormat, scannedBytes } from "#src/io/interview-format.ts";
+import styles from "../application.module.css";
 import { currentSession } from "../services.ts";
 import workerUrl from "../workers/import.worker.ts?worker&url";
 import { findUpdateTarget } from "./find-update-target.ts";
 import type { ImportHost, ImportInput } from "./import-host.ts";
-import { ImportProgress } from "./import-progress.tsx";
 import { listInputFiles } from "./list-input-files.ts";
 
 /** A design file opens sooner than this, so its import shows no progress. */
@@ -167,10 +169,28 @@ function addImagesToCanvas(
 async function importTextSyntax(text: string, host: ImportHost): Promise<boolean> {
   const [{ parsePastedText }, { detectFormat }, { designFromText }] = await Promise.all([
     import("#src/io/text-syntax/parse-pasted-text.ts"),
-    import("#src/io/import/detect-format.ts"),
+    import("#src/io/import/identify-file.ts"),
     import("#src/editor/home/design-from-text.ts"),
   ]);
   if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || parsePastedText(text) === null) return false;
   host.onAdd(designFromText(text));
   return true;
+}
+
+/** It isn't modal, because the file can turn out to be a design, which opens without a dialog. */
+function ImportProgress({ text, onCancel }: { readonly text: string; readonly onCancel: () => void }) {
+  useEffect(() => {
+    const onKeyDown = ({ key }: KeyboardEvent) => key === "Escape" && onCancel();
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
+  }, [onCancel]);
+  return (
+    <section className={styles["backup"]} aria-label="Import progress">
+      <p role="status">{text}</p>
+      <ProgressBar label={text} value={null} delayMs={0} />
+      <Button size="small" onClick={onCancel}>
+        Cancel
+      </Button>
+    </section>
+  );
 }

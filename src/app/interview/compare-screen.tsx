@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
-import { findComparisonError } from "#src/features/interview/model/recording/comparison-error.ts";
+import { findComparisonError } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewEngine, StoredInterview } from "#src/features/interview/state/ports.ts";
 import { type ComparedInterview, ComparePage } from "#src/features/interview/ui/compare/compare-page.tsx";
 import { createInterviewEngine } from "#src/features/interview/workers/interview-engine.ts";

@@ -1,5 +1,9 @@
 import { useEffect, useSyncExternalStore } from "react";
+import { DrawingTools } from "#src/editor/palette/drawing-tools.tsx";
+import { QuickAdd } from "#src/editor/quick-add/quick-add.tsx";
 import { SimulationStage } from "#src/editor/simulation-pane/simulation-stage.tsx";
+import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
+import { ParticipantsBarHost } from "#src/features/collaboration/ui/collaboration-hosts.tsx";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { ConsoleBar } from "#src/features/interview/ui/console/console-bar.tsx";
@@ -10,8 +14,8 @@ import { RoomSection } from "#src/features/interview/ui/room/room-section.tsx";
 import { InviteButton, OpenWindowButton } from "#src/features/interview/ui/start/invite-button.tsx";
 import { hashOf, navigate } from "../route.ts";
 import { storage } from "../services.ts";
+import styles from "./canvas-frame.module.css";
 import { CanvasFrame } from "./canvas-frame.tsx";
-import { ConsoleOverlay } from "./console-overlay.tsx";
 import { requestedRooms } from "./interviews.ts";
 
 interface ConsoleScreenProps {
@@ -79,5 +83,27 @@ export function ConsoleScreen({ console, remote, boardId }: ConsoleScreenProps) 
       sideName="Console"
       isSideWide
     />
+  );
+}
+
+/** Shows the participants on the console's canvas, plus editing tools if the candidate grants edit access. */
+function ConsoleOverlay() {
+  const isReadOnly = useIsReadOnly();
+  return (
+    <>
+      <div className={styles["people"]} data-over-drawing>
+        <ParticipantsBarHost />
+      </div>
+      {!isReadOnly && (
+        <>
+          <div className={styles["tools"]} data-over-drawing>
+            <DrawingTools />
+          </div>
+          <div className={styles["line"]} data-over-drawing>
+            <QuickAdd />
+          </div>
+        </>
+      )}
+    </>
   );
 }

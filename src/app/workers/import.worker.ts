@@ -1,10 +1,10 @@
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
-import { checkFileSize } from "#src/io/import/check-file-size.ts";
 import { type InputFile, identifyFile } from "#src/io/import/identify-file.ts";
 import { baseName } from "#src/io/import/paths.ts";
 import type { ImportSource } from "#src/io/import/read-files.ts";
 import { readFilesOnDemand } from "#src/io/import/read-files-on-demand.ts";
+import { checkFileSize } from "#src/io/import/size-limits.ts";
 
 type Handlers = {
   readonly [Name in keyof ImportRequests]: (

@@ -1,6 +1,6 @@
 import { applyRefinement, computeRefinement } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
-import { markEstimates } from "#src/core/compile/refinement/mark-estimates.ts";
+import { markEstimates } from "#src/core/compile/refinement/model-gap.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { startRiskChecks } from "./full-report.ts";

@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { succeed } from "#src/core/util/result.ts";

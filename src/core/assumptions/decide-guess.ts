@@ -1,9 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { changeKind } from "#src/core/design/commands/change-kind.ts";
 import { type CommandResult, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
-import { setDrawnOnly } from "#src/core/design/commands/set-drawn-only.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import { setSettings } from "#src/core/design/commands/set-settings.ts";
+import { changeKind } from "#src/core/design/commands/node-commands.ts";
+import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
+import { setEdgeSetting, setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";

@@ -5,9 +5,8 @@ import { severityLimits } from "#src/core/component-api/rules/failure-impact.ts"
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
-import { confirmedRisks } from "#src/core/risks/confirmed-risks.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
-import { openRisks } from "#src/core/risks/open-risks.ts";
+import { confirmedRisks, openRisks } from "#src/core/risks/open-risks.ts";
 import { groupByIssue, mergeIssue, significantRisks } from "#src/core/risks/rank-findings.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

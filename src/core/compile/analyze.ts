@@ -40,7 +40,7 @@ import type { ReusedDetails } from "./results/reused-details.ts";
 import { sloVerdict } from "./results/slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./results/solved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
-import { unboundedLoopError } from "./unbounded-call-loop.ts";
+import { unboundedLoopError } from "./unbounded-loops.ts";
 import { findUnmodeledSettings, type UnmodeledSettings } from "./unmodeled-settings.ts";
 
 /** A compiled design with its load-independent results, which are computed once. */

@@ -3,9 +3,8 @@ import { sustainedServers } from "#src/core/engine/queueing/universal-scalabilit
 import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { hasCompetingConsumers } from "./competing-consumers.ts";
 import type { CompiledDesign } from "./compile-design.ts";
-import { partitionsByConsumer } from "./consumer-partitions.ts";
+import { hasCompetingConsumers, partitionsByConsumer } from "./consumer-partitions.ts";
 import { buildNodeStation, upstreamRouters } from "./node-station.ts";
 import type { ResolvedNode } from "./resolved-design.ts";
 import { busiestOverMean } from "./results/instance-imbalance.ts";

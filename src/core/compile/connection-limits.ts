@@ -1,6 +1,6 @@
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { callerWaits } from "./caller-waits.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";

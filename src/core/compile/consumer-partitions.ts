@@ -1,4 +1,4 @@
-import type { ResolvedDesign } from "./resolved-design.ts";
+import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
 
 /**
  * Returns, for each stream consumer by node index, the fraction of its traffic that comes from each partition. Covers
@@ -20,4 +20,18 @@ export function partitionsByConsumer(resolved: ResolvedDesign): ReadonlyMap<numb
     );
   }
   return partitions;
+}
+
+/**
+ * Whether the node's instances share one queue, from which the next idle instance takes the oldest message. False for
+ * data stores and gateways, where a key or connection selects the instance. Also false if a caller sends requests
+ * directly, because it can't tell which instance is idle.
+ */
+export function hasCompetingConsumers({ incoming }: ResolvedDesign, { index, kind }: ResolvedNode): boolean {
+  const edges = incoming[index] ?? [];
+  return kind.category === "compute" && edges.length > 0 && edges.every(({ source }) => servesIdleConsumers(source));
+}
+
+function servesIdleConsumers({ kind, rawSettings, expectations }: ResolvedNode): boolean {
+  return expectations.assignsToIdleInstance ?? kind.messageLog(rawSettings)?.partitionShares === null;
 }

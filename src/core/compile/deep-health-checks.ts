@@ -1,5 +1,5 @@
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { groupCopies } from "./copies.ts";

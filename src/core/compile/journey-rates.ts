@@ -71,3 +71,19 @@ export function withExplicitRates(design: Design): Design {
   );
   return { ...design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) };
 }
+
+const hasTrafficCache = new WeakMap<Design, boolean>();
+
+/** Whether any journey has traffic. Without traffic, there are no metrics to report. */
+export function hasTraffic(design: Design): boolean {
+  const cached = hasTrafficCache.get(design);
+  if (cached !== undefined) return cached;
+  const result = [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey));
+  hasTrafficCache.set(design, result);
+  return result;
+}
+
+/** Whether a journey has a positive rate or a fixed number of users. */
+export function journeyHasTraffic(design: Design, journey: Journey): boolean {
+  return journey.users !== undefined || journeyRatePerSecond(design, journey) > 0;
+}

@@ -4,8 +4,8 @@ import { parseWeights } from "#src/core/design/setting-builders.ts";
 import { type HashedKeys, shardLoadFractions } from "#src/core/engine/caching/shard-load-fractions.ts";
 import { consumerFractions } from "#src/core/engine/messaging/partition-load.ts";
 import type { Dispatch, Scalability, Station } from "#src/core/engine/model/analysis-model.ts";
-import { hashRingFractions } from "./hash-ring-fractions.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";
+import { hashRingFractions } from "./routing-fractions.ts";
 
 /**
  * Builds a node's queue and server pool (station). A stream consumer uses at most one instance per partition, each with

@@ -1,6 +1,5 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
-import { hasCompetingConsumers } from "./competing-consumers.ts";
-import { partitionsByConsumer } from "./consumer-partitions.ts";
+import { hasCompetingConsumers, partitionsByConsumer } from "./consumer-partitions.ts";
 import { buildNodeStation, upstreamRouters } from "./node-station.ts";
 import type { PartitionLayout } from "./partition-layout.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolved-design.ts";

@@ -1,7 +1,7 @@
 import { missedKeyBuckets } from "#src/core/engine/caching/missed-key-buckets.ts";
 import { splitCalls } from "#src/core/engine/flow/program-flow.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/connect-timeout.ts";
+import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 
 export const emptyProgram: Program = { op: "sequence", steps: [] };
 

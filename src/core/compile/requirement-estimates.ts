@@ -1,15 +1,13 @@
 import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import {
+  averageRatePerSecond,
   bandwidthBitsPerSecond,
   bytesPerDay,
-  ratePerSecond,
-  retainedBytes,
-} from "#src/core/engine/sizing/data-volume.ts";
-import {
-  averageRatePerSecond,
   peakRatePerSecond,
   type ReadsAndWrites,
+  ratePerSecond,
+  retainedBytes,
   splitByOperation,
 } from "#src/core/engine/sizing/traffic-rates.ts";
 import type { VolumeReport } from "#src/core/results/data-report.ts";

@@ -12,7 +12,7 @@ import { journeyRatePerSecond } from "./journey-rates.ts";
 import type { Catalog } from "./resolved-design.ts";
 import { simulationBehavior } from "./simulation-behavior.ts";
 import { timelineOf, withWhatIf } from "./simulation-timeline.ts";
-import { unboundedLoopError } from "./unbounded-call-loop.ts";
+import { unboundedLoopError } from "./unbounded-loops.ts";
 
 export interface SimulationOptions {
   /** Positive multiplier for the configured rates and user counts. */

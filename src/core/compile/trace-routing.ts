@@ -10,7 +10,7 @@ import { compileDesign } from "./compile-design.ts";
 import type { Catalog } from "./resolved-design.ts";
 import { conditionReport } from "./results/edge-reports.ts";
 import { flowReport } from "./results/journey-reports.ts";
-import { unboundedLoopError } from "./unbounded-call-loop.ts";
+import { unboundedLoopError } from "./unbounded-loops.ts";
 
 type Routing = Result<RoutingReport, readonly Problem[]>;
 

@@ -1,3 +1,4 @@
+import type { Problem } from "#src/core/design/document.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
@@ -5,6 +6,7 @@ import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/vi
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
+import { nameOf } from "./display-names.ts";
 import { Loops } from "./loops.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
 
@@ -87,4 +89,16 @@ function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<n
     }
   }
   return hopsFrom;
+}
+
+/** @param loop Node IDs in call order. The last node calls the first. */
+export function unboundedLoopError(resolved: ResolvedDesign, loop: readonly string[]): Problem {
+  const nodes = loop.flatMap((id) => resolved.nodeById.get(id) ?? []);
+  const names = nodes.map(nameOf);
+  return {
+    code: "unbounded-call-loop",
+    path: `$.nodes[${nodes[0]?.index ?? 0}]`,
+    message: `The loop ${[...names, names[0]].join(" → ")} never ends, because each round makes at least as many calls as the previous one.`,
+    expected: `the "Ends a loop" setting on the connection from ${names.at(-1)} to ${names[0]}`,
+  };
 }

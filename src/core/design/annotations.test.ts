@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
-import { addAnnotation } from "./commands/add-annotation.ts";
-import { duplicateItems } from "./commands/duplicate-items.ts";
+import { addAnnotation } from "./commands/annotation-commands.ts";
+import { setParent } from "./commands/group-commands.ts";
+import { duplicateItems } from "./commands/insert-copies.ts";
 import { removeItems } from "./commands/remove-items.ts";
-import { setParent } from "./commands/set-parent.ts";
 import type { Annotation, Design } from "./document.ts";
 import { printDesignFile } from "./file/print-design-file.ts";
 import { readDesignFile } from "./file/read-design-file.ts";

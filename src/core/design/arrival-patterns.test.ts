@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
-import { addJourney } from "./commands/add-journey.ts";
-import { updateJourney } from "./commands/update-journey.ts";
+import { addJourney, updateJourney } from "./commands/journey-commands.ts";
 import type { Arrivals } from "./document.ts";
 import { printDesignFile } from "./file/print-design-file.ts";
 import { readDesignFile } from "./file/read-design-file.ts";

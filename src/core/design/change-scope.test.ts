@@ -2,15 +2,13 @@ import { expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "./change.ts";
 import { type ChangeScope, changeScopeOf } from "./change-scope.ts";
-import { addAnnotation } from "./commands/add-annotation.ts";
-import { addNode } from "./commands/add-node.ts";
+import { addAnnotation } from "./commands/annotation-commands.ts";
+import { setReason } from "./commands/decision-commands.ts";
+import { renameDesign, setRequirements } from "./commands/design-commands.ts";
+import { reorderEdge } from "./commands/edge-commands.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
-import { renameDesign } from "./commands/rename-design.ts";
-import { renameNode } from "./commands/rename-node.ts";
-import { reorderEdge } from "./commands/reorder-edge.ts";
-import { setReason } from "./commands/set-reason.ts";
-import { setRequirements } from "./commands/set-requirements.ts";
-import { setSetting } from "./commands/set-setting.ts";
+import { addNode, renameNode } from "./commands/node-commands.ts";
+import { setSetting } from "./commands/setting-commands.ts";
 import type { Command, Design } from "./document.ts";
 
 function applyCommand<Args>(start: Design, command: Command<Args>, args: Args): Design {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
-import { pasteFragment } from "./commands/paste-fragment.ts";
-import { setEdgeSetting } from "./commands/set-edge-setting.ts";
+import { pasteFragment } from "./commands/insert-copies.ts";
+import { setEdgeSetting } from "./commands/setting-commands.ts";
 import type { Design } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import { printDesignFile } from "./file/print-design-file.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { p99SloOf, withP99Slo } from "./p99-slo.ts";
+import { p99SloOf, withP99Slo } from "./slo-targets.ts";
 
 test("setting and removing the p99 SLO keeps the other percentiles", () => {
   const p50 = { percentile: 50, ms: 20 };

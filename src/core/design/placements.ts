@@ -1,10 +1,6 @@
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Annotation, Design, DesignNode, Position } from "./document.ts";
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from "./node-sizes.ts";
 
 export interface Placements {
   /** New positions by node or annotation ID, relative to each item's container. */

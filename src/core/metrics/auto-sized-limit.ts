@@ -11,8 +11,8 @@ import {
 } from "#src/core/results/analysis-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { formatLimitingResource } from "./format-limiting-resource.ts";
 import { failsBelowLimit, peakRateOf } from "./headline-metrics.ts";
+import { formatLimitingResource } from "./utilization-text.ts";
 
 /** A limit that more instances don't raise. `load` is a multiple of peak load. */
 interface FixedLimit {

@@ -4,10 +4,9 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
-import { formatLimitingResource } from "./format-limiting-resource.ts";
 import { formatLimitCause } from "./format-verdict.ts";
 import { peakRateOf } from "./headline-metrics.ts";
-import { type LoadState, loadStateOf, utilizationState } from "./utilization-text.ts";
+import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./utilization-text.ts";
 
 export interface BottleneckRow {
   /** The ID in the report, which can belong to a database's replicas. */

@@ -5,10 +5,16 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
-import { formatDurationMs, formatMoney, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import {
+  formatAvailability,
+  formatDurationMs,
+  formatMoney,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+  formatRoughDuration,
+} from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 import { hasAssumedLimit } from "./assumed-limits.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { failsBelowLimit, maxLoadOf, peakRateOf } from "./headline-metrics.ts";

@@ -5,6 +5,7 @@ import { type AnalysisReport, type JourneyReport, utilizationTarget } from "#src
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
   capitalize,
+  formatAvailability,
   formatDurationMs,
   formatMoney,
   formatMultiple,
@@ -12,7 +13,6 @@ import {
   formatPercent,
   UNIT_SPACE,
 } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { formatDowntime } from "./availability-text.ts";

@@ -1,4 +1,5 @@
-import { NO_VALUE } from "#src/core/util/format.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { formatMoney, NO_VALUE } from "#src/core/util/format.ts";
 import type { MetricReference } from "./definitions/explain-metric.ts";
 
 /** One of the four key metrics at the top of the analysis pane. */
@@ -30,4 +31,21 @@ export function emptyTile(label: string, detail: string): MetricTile {
 export function splitUnit(text: string): Pick<MetricTile, "value" | "unit"> {
   const [, value = text, unit = ""] = /^(.*\d[MG]?)\s(\D+)$/u.exec(text) ?? [];
   return { value, unit };
+}
+
+const label = "At 2× traffic";
+
+/** Returns the tile for the monthly cost at twice the report's load. */
+export function doubledCostTile({ cost: { monthlyTotal, doubledMonthlyTotal } }: AnalysisReport): MetricTile {
+  if (monthlyTotal === null || doubledMonthlyTotal === null) return emptyTile(label, "No prices yet");
+  const extra = doubledMonthlyTotal - monthlyTotal;
+  return {
+    label,
+    value: formatMoney(doubledMonthlyTotal),
+    unit: "",
+    status: "info",
+    detail: extra > 0 ? `${formatMoney(extra)} more per month` : "Same cost",
+    description:
+      "Includes the usage and the instances that twice the load needs. Components that can't scale out keep their size.",
+  };
 }

@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { capitalize } from "#src/core/util/format.ts";

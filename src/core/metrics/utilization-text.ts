@@ -1,9 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { isThrottled, type NodeLoad } from "#src/core/results/loads-report.ts";
-import type { NodeDemand } from "#src/core/results/node-demand.ts";
-import { formatUtilization } from "#src/core/util/format.ts";
+import { type NodeReport, type SaturationPointReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { isThrottled, type NodeDemand, type NodeLoad } from "#src/core/results/loads-report.ts";
+import { formatCount, formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
 
 type Demand = Pick<NodeDemand, "demandUtilization" | "blockedBy">;
 
@@ -29,4 +28,26 @@ export function loadStateOf(node: NodeLoad): LoadState {
 export function utilizationState(utilization: number): LoadState {
   if (utilization >= 1) return "over";
   return utilization > utilizationTarget ? "near" : "ok";
+}
+
+/** Names the resource that saturates first, such as "connections to Store". Returns null if it's the node's servers. */
+export function formatLimitingResource(design: Design, { resource, edge }: SaturationPointReport): string | null {
+  if (resource === "servers") return null;
+  if (resource === "rate-limit") return "rate limit";
+  const target = edge === null ? undefined : design.edges.get(edge)?.target;
+  const name = target === undefined ? "" : ` to ${nodeName(design, target)}`;
+  return `${resource}${name}`;
+}
+
+/** Describes how a node's backlog builds and drains over a peak. Returns null if peaks build none. */
+export function describePeakBacklog({ peakBacklog, backlog }: NodeReport): string | null {
+  if (peakBacklog === undefined) return null;
+  const { pattern, overloadMs, maxBacklog, maxDelayMs, drainMs } = peakBacklog;
+  const [subject, peak] = pattern === "daily" ? ["The daily peak", "peak"] : ["An average burst", "burst"];
+  const count = `${formatCount(Math.round(maxBacklog))} ${backlog === null ? "requests" : "messages"}`;
+  const ending =
+    drainMs === null
+      ? `The backlog doesn't drain before the next ${peak}, so it grows without bound.`
+      : `The backlog then drains in ${formatDurationMs(drainMs)}.`;
+  return `${subject} exceeds its capacity for ${formatDurationMs(overloadMs)} and queues ${count}, which wait up to ${formatDurationMs(maxDelayMs)}. ${ending}`;
 }

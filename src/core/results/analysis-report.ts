@@ -1,18 +1,20 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LimiterPolicy } from "#src/core/engine/model/analysis-model.ts";
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
-import type { CircuitBreakerReport } from "./circuit-breaker-report.ts";
 import type { ClosedJourneyReport } from "./closed-journey-report.ts";
 import type { CostReport } from "./cost-report.ts";
 import type { BacklogReport, DataReport } from "./data-report.ts";
 import type { Evidence, Fix, OutageImpact, Severity } from "./finding.ts";
-import type { InstanceImbalance } from "./instance-imbalance.ts";
 import type { JourneyFlowReport } from "./journey-flow-report.ts";
-import type { NodeDemand } from "./node-demand.ts";
+import type { InstanceImbalance, NodeDemand } from "./loads-report.ts";
 import type { Omission } from "./omission.ts";
 import type { DesignOutageReport, JourneyOutageReport } from "./outage-report.ts";
-import type { PeakBacklogReport } from "./peak-backlog-report.ts";
-import type { PriorityReport, QuotaReport } from "./priority-quota-reports.ts";
+import type {
+  CircuitBreakerReport,
+  PeakBacklogReport,
+  PriorityReport,
+  QuotaReport,
+} from "./traffic-control-reports.ts";
 import type { LimitBasis, LoadLimit, Verdict } from "./verdict-report.ts";
 
 /** Latencies in milliseconds. Null if latency never stabilizes. */

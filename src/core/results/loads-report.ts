@@ -1,6 +1,19 @@
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { NodeReport } from "./analysis-report.ts";
-import type { NodeDemand } from "./node-demand.ts";
+
+/** The load on a component, as every view shows it. */
+export interface NodeDemand {
+  /** Arrival rate plus the requests that an overloaded caller holds back. Excludes what an upstream rate limit rejects. */
+  readonly demandPerSecond: number;
+  /** Demand divided by capacity, at the busiest instance. At most 1 if `blockedBy` is set. */
+  readonly demandUtilization: number;
+  /** ID of the overloaded component that this one's threads or connections wait for. */
+  readonly blockedBy?: string;
+  /** Set if first attempts exceed the rate limit. Just below it, retries can raise `demandUtilization` above 1. */
+  readonly exceedsRateLimit?: true;
+  /** Set if another component is blocked by this one. */
+  readonly blocksCallers?: true;
+}
 
 /** A node's incoming request rate and utilization. */
 export type NodeLoad = Pick<
@@ -74,4 +87,13 @@ export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): re
         busier.demandUtilization > 0 ? demandPerSecond / busier.demandUtilization : row.capacityPerSecond,
     };
   });
+}
+
+/** Load per instance relative to the mean. */
+export interface InstanceImbalance {
+  readonly busiestOverMean: number;
+  /** Expected ratio of the busiest instance's load to the mean on this size of hash ring. Null without a ring. */
+  readonly expectedOverMean: number | null;
+  /** Range of load, relative to the mean, that covers 99% of instances on random hash rings of this size. */
+  readonly range99OverMean: readonly [low: number, high: number] | null;
 }

@@ -6,9 +6,9 @@ import {
   formatNumber,
   formatPercent,
   formatRate,
+  formatRoughDuration,
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 
 /** Matches the evidence keys whose values are fractions from 0 to 1. */
 const fractionKeyPattern =

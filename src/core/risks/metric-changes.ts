@@ -2,8 +2,14 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
-import { capitalize, formatCount, formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import {
+  capitalize,
+  formatAvailability,
+  formatCount,
+  formatDurationMs,
+  formatMoney,
+  formatPercent,
+} from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import type { ReportChange } from "./exceeded-limit.ts";
 import { impactMetricOf } from "./impact-metrics.ts";

@@ -116,3 +116,8 @@ function rankWithinSeverity(risk: Risk): number {
 function overloadOf({ evidence }: Risk): number {
   return Number(evidence["overloadFactor"] ?? 0);
 }
+
+/** Returns the open risks that the computed metrics confirm, excluding minor ones. */
+export function confirmedRisks(risks: readonly Risk[]): readonly Risk[] {
+  return openRisks(risks).filter((risk) => !risk.waitsForReview && !isMinorRisk(risk));
+}

@@ -7,9 +7,9 @@ import {
   formatPercent,
   formatRate,
   formatRateOf,
+  formatRoughDuration,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 import { outageOf } from "./risk-failure.ts";
 
 /** Reads a numeric evidence value, or null if the risk doesn't have it. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatAvailability, formatCompactDuration } from "./format-compact.ts";
+import { formatAvailability, formatCompactDuration } from "./format.ts";
 
 const normalizeSpaces = (text: string) => text.replaceAll("\u00a0", " ");
 

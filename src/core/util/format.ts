@@ -241,3 +241,44 @@ export function inSentence(title: string): string {
     ? title.charAt(0).toLowerCase() + title.slice(1)
     : title;
 }
+
+const minFraction = 1e-5;
+const minDurationMs = 0.001;
+const maxAvailability = 0.99999;
+
+/** Formats a duration in milliseconds for dense views. Anything below a microsecond is `< 1 µs`. */
+export function formatCompactDuration(durationMs: number | null | undefined, options: FormatOptions = {}): string {
+  if (typeof durationMs === "number" && durationMs > 0 && durationMs < minDurationMs)
+    return `<${UNIT_SPACE}1${UNIT_SPACE}µs`;
+  return formatDurationMs(durationMs, options);
+}
+
+/** Formats an availability, in every view. Failure rates aren't known well enough for more than five nines. */
+export function formatAvailability(fraction: number | null): string {
+  // The epsilon keeps an SLO of exactly five nines out of the open-ended range.
+  return fraction !== null && fraction > maxAvailability + 1e-12 && fraction < 1
+    ? "over 99.999%"
+    : formatPercent(fraction);
+}
+
+/** Formats a fraction or probability for dense views. Anything below 1 in 100,000 is `< 0.001%`. */
+export function formatCompactPercent(fraction: number | null, options: FormatOptions = {}): string {
+  if (fraction !== null && fraction > 0 && fraction < minFraction) return `<${UNIT_SPACE}0.001%`;
+  return formatPercent(fraction, options);
+}
+
+const YEAR = 365.25 * 86_400;
+const units = [
+  [YEAR, "years"],
+  [86_400, "days"],
+  [3600, "hours"],
+  [60, "min"],
+] as const;
+
+/** Formats an uncertain time: "about 4 min", "about 3 days", or "over 100 years". */
+export function formatRoughDuration(seconds: number): string {
+  if (seconds >= 100 * YEAR) return `over 100${UNIT_SPACE}years`;
+  if (seconds < 1) return `under 1${UNIT_SPACE}s`;
+  const [size, unit] = units.find(([unitSeconds]) => seconds >= 2 * unitSeconds) ?? [1, "s"];
+  return `about ${formatNumber(Math.round(seconds / size), { digits: 2 })}${UNIT_SPACE}${unit}`;
+}

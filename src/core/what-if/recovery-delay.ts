@@ -3,12 +3,12 @@ import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
-import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/connect-timeout.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
 import { computeBacklogs } from "./backlog-and-data-loss.ts";
 import type { Baseline } from "./baseline.ts";
-import { findOpenBreakers } from "./open-breakers.ts";
 import type { RecoveryDelay } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
@@ -209,4 +209,36 @@ function flowsOf(baseline: Baseline): Flows {
   };
   flowsCache.set(baseline, flows);
   return flows;
+}
+
+interface OpenBreaker {
+  readonly edge: ResolvedEdge;
+  /** The longest time that the breaker stays open after recovery, assuming that its last probe just failed. */
+  readonly openMs: number;
+}
+
+/** A breaker counts as open if it admits less than this fraction of calls. */
+const openThreshold = 0.5;
+
+/** Returns the circuit breakers that open during an outage of `forMs`. */
+function findOpenBreakers(
+  baseline: Baseline,
+  { compiled, solution }: SettledCascade,
+  forMs: number,
+): readonly OpenBreaker[] {
+  return solution.breakers.flatMap(({ edge: index, rejectedPerSecond, meanClosedMs }) => {
+    const edge = compiled.resolved.edges[index];
+    // With no traffic or a short outage, the breaker sees too few failures to open.
+    if (edge?.circuitBreaker == null || !(rejectedPerSecond > 0) || meanClosedMs > forMs) return [];
+    const baselineIndex = baseline.analysis.compiled.resolved.edges.findIndex(
+      (candidate) => candidate.edge.id === edge.edge.id,
+    );
+    return isOpen(solution, index) && !isOpen(baseline.solution, baselineIndex)
+      ? [{ edge, openMs: edge.circuitBreaker.openMs }]
+      : [];
+  });
+}
+
+function isOpen({ breakers }: Solution, edge: number): boolean {
+  return breakers.some((breaker) => breaker.edge === edge && breaker.admittedFraction < openThreshold);
 }

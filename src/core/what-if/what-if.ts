@@ -1,14 +1,12 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compile/resolved-design.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
-import { computeBaseline } from "./baseline.ts";
-import { withBusiestOfDesign } from "./busiest-node.ts";
-import { selectBusiestOutages } from "./busiest-outages.ts";
+import { type Baseline, computeBaseline, withBusiestOfDesign } from "./baseline.ts";
 import { journeysDownAtBaseline } from "./journey-impact.ts";
 import { listOutages, type Outage } from "./outage.ts";
 import { OutageCache } from "./outage-cache.ts";
@@ -142,5 +140,37 @@ export function whatIf(analysis: PreparedAnalysis, catalog: Catalog, options: Wh
   for (;;) {
     const step = run.next();
     if (step.done) return step.value;
+  }
+}
+
+/**
+ * Selects up to `limit` outages, preferring user-defined scenarios and then the highest-traffic targets. Preserves the
+ * input order.
+ */
+function selectBusiestOutages(
+  { analysis, report }: Pick<Baseline, "analysis" | "report">,
+  outages: readonly Outage[],
+  limit: number,
+): readonly Outage[] {
+  if (outages.length <= limit) return outages;
+  const rates = new Map(report.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
+  for (const { id, arrivalsPerSecond } of report.nodes) rates.set(id, arrivalsPerSecond);
+  addContainerRates(rates, analysis.compiled.resolved);
+  const rateOf = ({ scope, target }: Outage): number =>
+    scope === "scenario" ? Number.POSITIVE_INFINITY : (rates.get(target) ?? 0);
+  const chosen = new Set(
+    [...outages]
+      .sort((first, second) => (rateOf(first) === rateOf(second) ? 0 : rateOf(second) - rateOf(first)))
+      .slice(0, limit),
+  );
+  return outages.filter((outage) => chosen.has(outage));
+}
+
+/** Adds each node's traffic to the zones and regions that contain it. */
+function addContainerRates(rates: Map<string, number>, { nodes, design }: ResolvedDesign): void {
+  for (const { node, kind } of nodes) {
+    if (kind.isContainer) continue;
+    for (const { id } of containersOf(design.nodes, node))
+      rates.set(id, (rates.get(id) ?? 0) + (rates.get(node.id) ?? 0));
   }
 }

@@ -1,20 +1,26 @@
 import { type ReactNode, Suspense } from "react";
 import { useStore } from "zustand";
+import type { Design, Problem } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { type AnalysisTab, analysisTabs, tabOfPage } from "#src/editor/session/pane-pages.ts";
 import { allDetails } from "#src/editor/session/ports.ts";
+import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { useDetails } from "#src/editor/shared/use-details.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
 import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Banner } from "#src/editor/widgets/banner.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import styles from "./analysis-pane.module.css";
-import { AnalysisProblems } from "./analysis-problems.tsx";
 import { OverviewTab } from "./overview/overview-tab.tsx";
 import { type PaneSlots, PaneSlotsContext } from "./pane-slots.ts";
+import { PaneNote } from "./pane-text.tsx";
 import { RiskCountBadge } from "./risks/risk-count-badge.tsx";
 
 interface AnalysisPaneProps {
@@ -91,4 +97,52 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
 
 function ComputingIndicator() {
   return useComputing() ? <ProgressBar label="Computing" value={null} delayMs={0} /> : null;
+}
+
+const maxProblems = 5;
+
+/** Lists the errors that prevent analysis, each with a link to its settings. */
+function AnalysisProblems() {
+  const problems = useSession((state) => state.analysisProblems);
+  const design = useSession((state) => state.design);
+  if (problems.length === 0) return null;
+  return (
+    <div className={styles["problems"]}>
+      {problems.slice(0, maxProblems).map((problem) => (
+        <ProblemBanner key={`${problem.path} ${problem.message}`} design={design} problem={problem} />
+      ))}
+      {problems.length > maxProblems ? (
+        <PaneNote>More errors not shown: {problems.length - maxProblems}</PaneNote>
+      ) : null}
+    </div>
+  );
+}
+
+function ProblemBanner({ design, problem }: { readonly design: Design; readonly problem: Problem }) {
+  const session = useSessionCommands();
+  const location = locateProblem(design, problem.path);
+  return (
+    <Banner
+      tone="over"
+      title={
+        location === null ? "Can't analyze this design" : `Can't analyze ${formatProblemLocation(design, location)}`
+      }
+      actions={
+        location === null ? null : (
+          <Button size="small" onClick={() => showSettings(session, location.table, location.id)}>
+            Open settings
+          </Button>
+        )
+      }
+    >
+      {problem.message} Expected: {problem.expected}.
+    </Banner>
+  );
+}
+
+function formatProblemLocation(design: Design, { table, id }: ProblemLocation): string {
+  if (table === "journeys") return journeyName(design, id);
+  if (table === "nodes") return nodeName(design, id);
+  const edge = design.edges.get(id);
+  return edge === undefined ? id : `${nodeName(design, edge.source)} → ${nodeName(design, edge.target)}`;
 }

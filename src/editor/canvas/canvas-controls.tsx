@@ -1,6 +1,7 @@
 import { Maximize, Minus, Plus } from "lucide-react";
+import type { ReactNode } from "react";
 import { useAction } from "#src/editor/ui-store/use-session.ts";
-import { ActionButton } from "./action-button.tsx";
+import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import styles from "./canvas-controls.module.css";
 import { useZoomPercent } from "./react-flow-viewport.ts";
 
@@ -21,5 +22,29 @@ export function CanvasControls() {
       <ActionButton id="zoom-in" icon={<Plus />} />
       <ActionButton id="fit" icon={<Maximize />} className={styles["fit"]} />
     </div>
+  );
+}
+
+interface ActionButtonProps {
+  readonly id: string;
+  readonly icon: ReactNode;
+  readonly className?: string | undefined;
+}
+
+export function ActionButton({ id, icon, className }: ActionButtonProps) {
+  const found = useAction(id);
+  if (found === null) return null;
+  const { action, disabledReason } = found;
+  return (
+    <IconButton
+      className={className}
+      label={action.name}
+      icon={icon}
+      size="small"
+      shortcut={action.shortcuts[0]}
+      tooltipSide="top"
+      aria-disabled={disabledReason !== null}
+      onClick={() => disabledReason === null && action.run()}
+    />
   );
 }

@@ -2,7 +2,7 @@ import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodeP
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
-import { dropItems } from "#src/core/design/commands/drop-items.ts";
+import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";

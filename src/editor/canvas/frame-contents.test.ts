@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lockItems } from "#src/core/design/commands/lock-and-layer.ts";
+import { lockItems } from "#src/core/design/commands/style-commands.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { findDraggedFrameContents, findFrameContents } from "./frame-contents.ts";
 

@@ -2,7 +2,7 @@ import type { NodeChange } from "@xyflow/react";
 import type { Design } from "#src/core/design/document.ts";
 import { itemsInFrame } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { isLocked } from "#src/core/design/locked-items.ts";
+import { isLocked } from "#src/core/design/queries.ts";
 import { outermost } from "./containers.ts";
 import type { FlowNode } from "./react-flow-nodes.ts";
 

@@ -2,7 +2,7 @@ import { CircleAlert } from "lucide-react";
 import type { JSX } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Problem } from "#src/core/design/document.ts";
-import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-location.ts";
+import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";

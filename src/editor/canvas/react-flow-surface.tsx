@@ -8,7 +8,7 @@ import {
   useSyncExternalStore,
 } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { fitContainer } from "#src/core/design/commands/fit-container.ts";
+import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";

@@ -1,8 +1,7 @@
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { type Action, alwaysEnabled, requireAnalysis } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { describeExportError } from "./describe-export-error.ts";
 

@@ -1,12 +1,14 @@
 import { Ellipsis, TriangleAlert } from "lucide-react";
-import { useRef, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { type ShortVerdict, shortVerdict } from "#src/core/metrics/short-verdict.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, type MenuEntry } from "#src/editor/widgets/menu.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import styles from "./designs.module.css";
-import { NameField } from "./name-field.tsx";
 import { counted, formatSavedTime } from "./saved-time.ts";
 import type { Renaming } from "./start-renaming.ts";
 import { Thumbnail } from "./thumbnail.tsx";
@@ -77,5 +79,50 @@ function Verdict({ verdict }: { readonly verdict: ShortVerdict | null }) {
       {verdict === null || verdict.tone === "plain" ? null : <TriangleAlert aria-hidden="true" />}
       {verdict?.text ?? "\u00a0"}
     </p>
+  );
+}
+
+interface NameFieldProps {
+  readonly name: string;
+  readonly start: () => Renaming;
+  readonly onEnd: () => void;
+}
+
+/** Renames a design inline on its card. Blank input reverts to the previous name. */
+function NameField({ name, start, onEnd }: NameFieldProps) {
+  const [savedName, setSavedName] = useState(name);
+  const [renaming] = useState(start);
+  // Finish saving the name if the user navigates away while the field is open.
+  useEffect(() => () => void renaming.end(), [renaming]);
+  const textInput = useTextEditing({
+    label: "name of the design",
+    committedText: savedName,
+    commit(text) {
+      if (text.trim() === "") return null;
+      setSavedName(text);
+      renaming.write(text);
+      return null;
+    },
+    normalize: (text, before) => text.trim() || before,
+    // Close the field only after the save finishes, or the list might briefly show a stale name.
+    onLeave: () => void renaming.end().then(onEnd),
+  });
+  return (
+    <input
+      {...textInput.handlers}
+      className={styles["rename"]}
+      aria-label="Design name"
+      value={textInput.text}
+      maxLength={limits.labelLength}
+      // biome-ignore lint/a11y/noAutofocus: The field appears only after the user chooses Rename.
+      autoFocus
+      onFocus={(event) => {
+        textInput.handlers.onFocus();
+        event.target.select();
+      }}
+      onKeyDown={(event) => {
+        if (!isComposing(event) && (event.key === "Enter" || event.key === "Escape")) event.currentTarget.blur();
+      }}
+    />
   );
 }

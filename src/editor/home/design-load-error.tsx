@@ -1,8 +1,7 @@
 import { useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { DesignStorage, SavedVersion, StorageError } from "#src/editor/session/ports.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { ProblemList } from "#src/editor/shared/problem-list.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./designs.module.css";

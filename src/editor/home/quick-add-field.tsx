@@ -1,6 +1,6 @@
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./new-design-panel.module.css";
 
 export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => void }) {

@@ -2,8 +2,7 @@ import { type RefObject, useEffect, useMemo, useState } from "react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { DesignStorage, DesignSummary, StorageError, WriterLock } from "#src/editor/session/ports.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import { type Renaming, startRenaming } from "./start-renaming.ts";
 

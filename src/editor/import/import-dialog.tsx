@@ -2,7 +2,7 @@ import { FileCode2, FilePlus2 } from "lucide-react";
 import { useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { formatCount } from "#src/core/util/format.ts";

@@ -9,7 +9,7 @@ import {
 } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { fitViewport, panViewport, type Size, type Viewport, zoomViewport } from "./viewport.ts";
 
 export const zoomStep = 1.3;

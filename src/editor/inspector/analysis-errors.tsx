@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { locateProblem } from "#src/editor/shared/problem-location.ts";
+import { locateProblem } from "#src/editor/shared/problem-list.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 

@@ -1,9 +1,8 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { addJourneyFrom } from "#src/editor/shared/add-journey.ts";
 import { FirstRateField } from "#src/editor/shared/first-rate-field.tsx";
+import { addJourneyFrom, selectJourney } from "#src/editor/shared/journey-actions.ts";
 import { JourneyRateField } from "#src/editor/shared/journey-fields.tsx";
-import { selectJourney } from "#src/editor/shared/select-journey.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,5 +1,5 @@
 import { Fragment } from "react";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";

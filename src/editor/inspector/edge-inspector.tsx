@@ -1,11 +1,9 @@
-import { ArrowRight } from "lucide-react";
+import { ArrowDown, ArrowRight, ArrowUp } from "lucide-react";
 import type { JSX } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import { invalidCallReason } from "#src/core/design/commands/call-validation.ts";
-import { renameEdge } from "#src/core/design/commands/rename-edge.ts";
-import { setDrawnOnly } from "#src/core/design/commands/set-drawn-only.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import { setRange } from "#src/core/design/commands/set-range.ts";
+import { renameEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
+import { invalidCallReason, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
+import { setEdgeSetting, setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgeSettingFields, settingsByJourney } from "#src/core/design/edge-settings.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -19,11 +17,11 @@ import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { AnalysisErrors } from "./analysis-errors.tsx";
 import { EdgeMetricList } from "./edge-metric-list.tsx";
-import { EdgeOrder } from "./edge-order.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
@@ -211,4 +209,46 @@ function inferredSettings(
   inferred.set("condition", `${capitalize(formatEdgeCondition(design, report))} (inferred)`);
   inferred.set("networkMs", formatNumber(report.networkMs));
   return inferred;
+}
+
+interface EdgeOrderProps {
+  readonly design: Design;
+  readonly edge: DesignEdge;
+}
+
+/**
+ * Shows and changes a call's position among the caller's calls. Calls run in this order unless a setting overrides it.
+ */
+function EdgeOrder({ design, edge }: EdgeOrderProps) {
+  const session = useSessionCommands();
+  const siblings = callsFrom(design, edge.source);
+  const index = siblings.findIndex(({ id }) => id === edge.id);
+  if (siblings.length < 2 || index === -1) return null;
+  function move(to: number): void {
+    const error = session.run("Reorder calls", reorderEdge, { id: edge.id, index: to });
+    if (error !== null) session.notify("problem", error);
+  }
+  return (
+    <div className={styles["bar"]}>
+      <span>
+        Call {index + 1} of {siblings.length} from {nodeName(design, edge.source)}
+      </span>
+      <span>
+        <IconButton
+          label="Move call earlier"
+          size="small"
+          icon={<ArrowUp size={14} />}
+          disabled={index === 0}
+          onClick={() => move(index - 1)}
+        />
+        <IconButton
+          label="Move call later"
+          size="small"
+          icon={<ArrowDown size={14} />}
+          disabled={index === siblings.length - 1}
+          onClick={() => move(index + 1)}
+        />
+      </span>
+    </div>
+  );
 }

@@ -1,11 +1,15 @@
-import { Route, SlidersHorizontal } from "lucide-react";
+import { Route, SlidersHorizontal, StickyNote } from "lucide-react";
 import type { JSX } from "react";
-import type { Design } from "#src/core/design/document.ts";
+import { kindDirectory } from "#library/catalog.ts";
+import { annotationLabels } from "#src/core/design/annotations.ts";
+import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
+import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { capitalize } from "#src/core/util/format.ts";
 import { useDetails } from "#src/editor/shared/use-details.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
-import { AnnotationInspector } from "./annotation-inspector.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { DesignInspector } from "./design-inspector.tsx";
 import { EdgeInspector } from "./edge-inspector.tsx";
 import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
@@ -62,4 +66,35 @@ function ItemInspector({ design, id }: { readonly design: Design; readonly id: s
   if (annotation !== undefined) return <AnnotationInspector annotation={annotation} />;
   const edge = design.edges.get(id);
   return edge === undefined ? null : <EdgeInspector design={design} edge={edge} />;
+}
+
+const fieldLabels: { readonly [Type in Annotation["type"]]?: string } = {
+  frame: "Title",
+  image: "Alt text",
+};
+
+function AnnotationInspector({ annotation }: { readonly annotation: Annotation }) {
+  const { run } = useSessionCommands();
+  return (
+    <InspectorFrame
+      tile={
+        <PlainTile>
+          <StickyNote size={18} />
+        </PlainTile>
+      }
+      title={capitalize(annotationLabels[annotation.type])}
+      subtitle="Not included in the analysis"
+    >
+      {annotation.type === "freehand" ? null : (
+        <TextField
+          label={fieldLabels[annotation.type] ?? "Text"}
+          value={annotation.text ?? ""}
+          multiline={annotation.type !== "frame"}
+          onCommit={(text) =>
+            run("Edit text", updateAnnotation, { annotation: { ...annotation, text }, kinds: kindDirectory })
+          }
+        />
+      )}
+    </InspectorFrame>
+  );
 }

@@ -1,16 +1,17 @@
 import { Plus, Trash2 } from "lucide-react";
 import { useContext } from "react";
-import type { LatencyTarget } from "#src/core/design/document.ts";
+import type { LatencyTarget, Quota } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { capitalize, formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/field-store.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
 import { ArrivalPattern, arrivalPatternLabels } from "./arrival-pattern.tsx";
 import { InspectorGroup } from "./inspector-group.tsx";
 import styles from "./journey-inspector.module.css";
-import { QuotaFields } from "./quota-fields.tsx";
 import type { JourneyEditor } from "./use-journey-editor.ts";
 
 interface GroupProps {
@@ -156,6 +157,59 @@ function LatencySloFields({ editor: { journey, change, write } }: GroupProps) {
           Add latency SLO
         </Button>
       </div>
+    </>
+  );
+}
+
+interface QuotaFieldsProps {
+  readonly quota: Quota | undefined;
+  /** Pass undefined to remove the quota. Returns an error message, or null on success. */
+  readonly onWrite: (quota: Quota | undefined) => string | null;
+}
+
+const initialQuota: Quota = { requests: 100, windowMs: 60_000, users: 10_000 };
+const countFieldProps = { integer: true, min: 1, max: limits.quotaCount } as const;
+
+/** Edits a journey's per-user rate limit. To model user tiers, use one journey per tier. */
+function QuotaFields({ quota, onWrite }: QuotaFieldsProps) {
+  return (
+    <>
+      <SwitchField
+        label="Per-user rate limit"
+        hint={quota === undefined ? undefined : "Enforced by the first gateway or rate limiter on the path."}
+        checked={quota !== undefined}
+        onChange={(isLimited) => onWrite(isLimited ? initialQuota : undefined)}
+      />
+      {quota === undefined ? null : (
+        <div className={styles["pair"]}>
+          <NumberField
+            {...countFieldProps}
+            label="Requests per user"
+            value={quota.requests}
+            onCommit={(requests) => onWrite({ ...quota, requests })}
+          />
+          <NumberField
+            label="Window"
+            unit="s"
+            min={0}
+            value={quota.windowMs / 1000}
+            onCommit={(seconds) => onWrite({ ...quota, windowMs: seconds * 1000 })}
+          />
+          <NumberField
+            {...countFieldProps}
+            label="Number of users"
+            value={quota.users}
+            onCommit={(users) => onWrite({ ...quota, users })}
+          />
+          <NumberField
+            label="User skew"
+            hint="At 0, all users send equally. At 1, the 10th busiest user sends 10% as much as the busiest."
+            min={0}
+            value={quota.skew ?? 0}
+            onCommit={(skew) => onWrite({ ...quota, skew })}
+          />
+        </div>
+      )}
     </>
   );
 }

@@ -1,13 +1,12 @@
 import { Trash2 } from "lucide-react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { setJourneyOperation } from "#src/core/design/commands/add-similar-journey.ts";
-import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
-import { setRange } from "#src/core/design/commands/set-range.ts";
+import { removeJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
+import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { p99SloOf, withP99Slo } from "#src/core/design/p99-slo.ts";
+import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { RateLink } from "#src/editor/shared/rate-link.tsx";

@@ -2,16 +2,16 @@ import { Boxes, Copy, Trash2 } from "lucide-react";
 import type { JSX, ReactNode } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
-import type { Command, Design, DesignNode, JsonValue, ScenarioEffect } from "#src/core/design/document.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Command, Design, DesignNode, JsonValue, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
 import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { commonSettings } from "./common-settings.ts";
 import { databaseSettingNames } from "./database-settings.tsx";
 import styles from "./inspector.module.css";
 import { InspectorFrame, PlainTile } from "./inspector-frame.tsx";
@@ -168,4 +168,20 @@ function formatKindCounts(nodes: readonly DesignNode[]): string {
     counts.set(title, (counts.get(title) ?? 0) + 1);
   }
   return [...counts].map(([title, count]) => (count === 1 ? title : `${count} × ${title}`)).join(", ");
+}
+
+/** Returns the settings that are equal on all nodes, and the names of the settings that differ. */
+export function commonSettings(nodes: readonly DesignNode[]): {
+  readonly same: Settings;
+  readonly mixed: ReadonlySet<string>;
+} {
+  const same = new Map<string, JsonValue>();
+  const mixed = new Set<string>();
+  for (const name of new Set(nodes.flatMap((node) => Object.keys(node.settings ?? {})))) {
+    const values = nodes.map((node) => new Map(Object.entries(node.settings ?? {})).get(name));
+    const [first] = values;
+    if (first !== undefined && values.every((value) => sameJson(value, first))) same.set(name, first);
+    else mixed.add(name);
+  }
+  return { same: Object.fromEntries(same), mixed };
 }

@@ -1,5 +1,5 @@
 import type { JSX } from "react";
-import { setMonthlyCost } from "#src/core/design/commands/set-monthly-cost.ts";
+import { setMonthlyCost } from "#src/core/design/commands/node-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";

@@ -1,25 +1,26 @@
 import { BookOpen, MessageCircleQuestionMark, Replace, SlidersHorizontal } from "lucide-react";
 import { type JSX, useState } from "react";
-import { productsInName, productsOf, productsOfKind } from "#src/core/appearance/products-of.ts";
+import { productOfPreset, productsInName, productsOf, productsOfKind } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { setProduct } from "#src/core/design/commands/set-product.ts";
-import { setReason } from "#src/core/design/commands/set-reason.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { shardingSettings } from "#src/core/component-api/sharding.ts";
+import { setReason } from "#src/core/design/commands/decision-commands.ts";
+import { setProduct } from "#src/core/design/commands/node-commands.ts";
+import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import { defaultNodeName } from "#src/editor/shared/node-creation.ts";
-import { renameKeepingProduct } from "#src/editor/shared/product-commands.ts";
+import { applyPreset, renameKeepingProduct } from "#src/editor/shared/product-commands.ts";
 import { useKindMenu } from "#src/editor/shared/use-kind-menu.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { Menu, MenuEntries } from "#src/editor/widgets/menu.tsx";
+import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
 import { KindPageDialog } from "./kind-page-dialog.tsx";
-import { PresetNote } from "./preset-note.tsx";
-import { usePresetMenu } from "./use-preset-menu.ts";
+import { ConfidenceBadge } from "./setting-help-popover.tsx";
 
 interface NodeProps {
   readonly design: Design;
@@ -142,4 +143,48 @@ export function NodeRationale({ design, node, kind }: NodeProps): JSX.Element {
       </div>
     </InspectorGroup>
   );
+}
+
+/** Names the preset that a component's settings match, and cites the source of its values. */
+function PresetNote({ node, kind }: { readonly node: DesignNode; readonly kind: ComponentKind }) {
+  const preset = presetOf(node, kind);
+  if (preset === null) return null;
+  const { title, source } = preset;
+  return (
+    <p className={styles["quiet"]}>
+      Preset for {title}: <ConfidenceBadge source={source} /> {source.text}
+      {source.date === undefined ? null : ` (${source.date})`}
+    </p>
+  );
+}
+
+/** Returns menu entries for a component type's presets, such as products and instance sizes. */
+function usePresetMenu(node: DesignNode, kind: ComponentKind | undefined): readonly MenuEntry[] {
+  const session = useSessionCommands();
+  return (kind?.presets ?? []).map(({ title, settings }) => ({
+    id: title,
+    label: title,
+    onSelect: () => {
+      const error = session.run(`Use ${title} for ${node.name ?? node.id}`, applyPreset, {
+        id: node.id,
+        settings: { ...topologySettingsOf(node), ...plainSettings(settings) },
+        product: kind && productOfPreset(title, kind),
+      });
+      if (error !== null) session.notify("problem", error);
+    },
+  }));
+}
+
+/** A preset replaces the other settings, but choosing a machine size must not undo the sharding. */
+function topologySettingsOf({ settings = {} }: DesignNode): Settings {
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => Object.hasOwn(shardingSettings, name)));
+}
+
+/** Keeps only primitive values. The command validates them like any other settings. */
+function plainSettings(settings: Readonly<Record<string, unknown>>): Settings {
+  const plain = Object.entries(settings).filter(
+    (entry): entry is [string, JsonValue & (string | number | boolean | null)] =>
+      entry[1] === null || ["string", "number", "boolean"].includes(typeof entry[1]),
+  );
+  return Object.fromEntries(plain);
 }

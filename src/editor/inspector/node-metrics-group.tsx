@@ -1,7 +1,8 @@
 import type { JSX } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { availableCacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
@@ -9,11 +10,12 @@ import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { capitalize, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { ShardMetrics } from "#src/editor/shared/shard-metrics.tsx";
+import { ShardMetrics } from "#src/editor/shared/metric-cells.tsx";
+import { MetricEntry } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { CacheMetricsSection } from "./cache-metrics-section.tsx";
+import styles from "./inspector.module.css";
 import { InspectorGroup } from "./inspector-group.tsx";
 import { NodeMetrics } from "./node-metrics.tsx";
 
@@ -60,4 +62,26 @@ function ShardTable({ design, node }: NodeMetricsGroupProps): JSX.Element | null
     state.report?.data.sharding.find(({ perShard }) => perShard.every((shard) => shard.node === node.id)),
   );
   return sharding === undefined ? null : <ShardMetrics design={design} sharding={sharding} />;
+}
+
+function CacheMetricsSection({ node }: { readonly node: DesignNode }) {
+  const { id, name = id } = node;
+  const cache = useSession((state) => state.report?.nodes.find((report) => report.id === id)?.cache);
+  if (cache === undefined) return null;
+  return (
+    <section className={styles["section"]}>
+      <h4>Cached content</h4>
+      <dl className={styles["metrics"]}>
+        {availableCacheMetrics(cache).map(([key, metric]) => (
+          <MetricEntry
+            key={key}
+            reference={{ of: "cache", id, figure: key }}
+            definition={metric}
+            row={cache}
+            subject={name}
+          />
+        ))}
+      </dl>
+    </section>
+  );
 }

@@ -1,4 +1,4 @@
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
+import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

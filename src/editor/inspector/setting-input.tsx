@@ -10,7 +10,7 @@ import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { closeSettings, settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { useIsDisabled } from "#src/editor/widgets/fields-locked.ts";
+import { useIsDisabled } from "#src/editor/widgets/field-store.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";

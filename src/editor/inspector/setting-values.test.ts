@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { formatInLargerUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
-import { commonSettings } from "./common-settings.ts";
+import { commonSettings } from "./multi-selection-inspector.tsx";
 
 test("ratios are displayed as percentages and convert back without loss", () => {
   expect(toDisplayUnit(0.07, "ratio")).toBe(7);

@@ -1,7 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { setRange } from "#src/core/design/commands/set-range.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setRange, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode, Guesses, JsonValue, Ranges, SettingRange, Settings } from "#src/core/design/document.ts";
 import { type CalibrationStatus, calibrationStatusOf } from "#src/core/design/measurements.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";

@@ -1,4 +1,4 @@
-import { updateJourney } from "#src/core/design/commands/update-journey.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useRejectedEdit } from "./use-rejected-edit.ts";

@@ -4,8 +4,8 @@ import { type ComponentEntry, searchComponents } from "#src/core/component-api/c
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
 import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./component-list.module.css";
 import { paletteGroups } from "./palette-groups.ts";
 import { useAddAtCenter, useComponentButton } from "./use-component-button.ts";

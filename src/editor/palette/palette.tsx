@@ -1,16 +1,28 @@
 import { LayoutGrid } from "lucide-react";
-import { type ReactElement, type RefObject, useEffect, useMemo, useRef, useState } from "react";
+import {
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactElement,
+  type RefObject,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { catalog } from "#library/catalog.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { pendingComponent } from "#src/editor/shared/node-creation.ts";
-import { changePaneLayout, smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
-import { paneToggleAction } from "#src/editor/shared/pane-toggle-action.ts";
+import {
+  changePaneLayout,
+  paneToggleAction,
+  smallTouchScreenQuery,
+  usePaneLayout,
+} from "#src/editor/shared/pane-layout.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { ComponentList } from "./component-list.tsx";
 import styles from "./palette.module.css";
 import { useComponentButton } from "./use-component-button.ts";
-import { VerticalToolbar } from "./vertical-toolbar.tsx";
 
 /** The most common component types with short labels, in the order that a request passes through them. */
 const commonKinds: readonly (readonly [kind: string, label: string])[] = [
@@ -136,4 +148,30 @@ function useDismissList(
       unsubscribe();
     };
   }, [isOpen, setOpen, palette, store]);
+}
+
+/**
+ * A column of buttons that the arrow keys, Home, and End move between. The caller sets their `tabIndex`. Radix's toolbar
+ * renders eight components for each button and then renders them again, which delays opening a design.
+ */
+function VerticalToolbar(props: ComponentProps<"div">): ReactElement {
+  return <div {...props} role="toolbar" aria-orientation="vertical" onKeyDown={moveFocus} />;
+}
+
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  if (event.metaKey || event.ctrlKey || event.altKey || event.shiftKey) return;
+  const buttons = [...event.currentTarget.querySelectorAll("button")];
+  const index = buttons.findIndex((button) => button.matches(":focus"));
+  const indexByKey: Readonly<Record<string, number>> = {
+    ArrowUp: index - 1,
+    ArrowDown: (index + 1) % buttons.length,
+    Home: 0,
+    PageUp: 0,
+    End: -1,
+    PageDown: -1,
+  };
+  const nextIndex = indexByKey[event.key];
+  if (nextIndex === undefined) return;
+  event.preventDefault();
+  buttons.at(nextIndex)?.focus();
 }

@@ -2,22 +2,28 @@ import { type KeyboardEvent, useCallback, useEffect, useLayoutEffect, useMemo, u
 import { flushSync } from "react-dom";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
+import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useIsReadOnly,
+  useRegisteredActions,
+  useSession,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
-import { useDraftText } from "#src/editor/widgets/use-draft-text.ts";
+import { useDraftText } from "#src/editor/widgets/field-store.ts";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
-import { charLeftEdge } from "./char-left-edge.ts";
 import styles from "./quick-add.module.css";
 import { QuickAddFooter } from "./quick-add-footer.tsx";
 import { previewQuickAdd } from "./quick-add-preview.ts";
-import { SuggestionList } from "./suggestion-list.tsx";
-import { suggestionsAt } from "./suggestions.ts";
+import { quotedIfNeeded, type Suggestions, suggestionsAt } from "./suggestions.ts";
 import { splitHighlights } from "./text-highlights.ts";
-import { useQuickAddActions } from "./use-quick-add-actions.ts";
 import { useQuickAddHistory } from "./use-quick-add-history.ts";
 import { useTextParser } from "./use-text-parser.ts";
 
@@ -223,4 +229,94 @@ function QuickAddInput() {
       </fieldset>
     </div>
   );
+}
+
+/** Returns the left edge of a character in an element's text, in client pixels. */
+function charLeftEdge(element: HTMLElement, charIndex: number): number {
+  const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+  let offset = 0;
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
+    const { length } = text.textContent ?? "";
+    if (charIndex <= offset + length) {
+      const range = document.createRange();
+      range.setStart(text, charIndex - offset);
+      return range.getBoundingClientRect().left;
+    }
+    offset += length;
+  }
+  return element.getBoundingClientRect().left;
+}
+
+interface SuggestionListProps {
+  readonly choices: Suggestions["choices"];
+  readonly onSelect: (choice: Suggestions["choices"][number]) => void;
+}
+
+/**
+ * Lists completions above the quick add field. Tab accepts the first one, and a click accepts any. Focus stays in the
+ * field.
+ */
+function SuggestionList({ choices, onSelect }: SuggestionListProps) {
+  return (
+    <ul className={styles["suggestions"]} aria-label="Suggestions">
+      {choices.map((choice, index) => (
+        <li key={choice.key}>
+          <button
+            type="button"
+            className={styles["suggestion"]}
+            tabIndex={-1}
+            onPointerDown={(event) => event.preventDefault()}
+            onClick={() => onSelect(choice)}
+          >
+            <ComponentTile kind={choice.kind} size={20} variant="soft" />
+            <span className={styles["title"]}>{isolateRtl(choice.title)}</span>
+            <span className={styles["hint"]}>{isolateRtl(choice.hint)}</span>
+            {index === 0 ? <Kbd keys="Tab" /> : null}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/**
+ * Registers the actions that open quick add, either with the saved draft or with the selected components as callers.
+ */
+function useQuickAddActions(open: (text: string | null) => void): void {
+  const { store } = useSessionCommands();
+  const latest = useRef(open);
+  latest.current = open;
+  const actions = useMemo(
+    (): readonly Action[] => [
+      {
+        id: "quick-line",
+        name: "Quick add",
+        group: "tools",
+        shortcuts: ["/"],
+        browserShortcuts: ["two letters"],
+        keywords: ["quick line", "write", "sketch", "text"],
+        disabledReason: alwaysEnabled,
+        run: () => latest.current(null),
+      },
+      {
+        id: "quick-line-from-selection",
+        name: "Quick add from selection",
+        group: "tools",
+        shortcuts: ["-"],
+        keywords: ["connect", "quick line", "arrow"],
+        disabledReason: ({ design, selectedNodes }) =>
+          [...selectedNodes].some((id) => design.nodes.has(id)) ? null : "Select a component first.",
+        run: () => {
+          const { design, selectedNodes } = store.getState();
+          const names = [...selectedNodes].flatMap((id) => {
+            const node = design.nodes.get(id);
+            return node === undefined ? [] : [quotedIfNeeded(node.name ?? id)];
+          });
+          latest.current(`${names.join(", ")} -> `);
+        },
+      },
+    ],
+    [store],
+  );
+  useRegisteredActions(actions);
 }

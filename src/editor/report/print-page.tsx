@@ -1,15 +1,27 @@
 import { ArrowLeft, Printer } from "lucide-react";
-import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import {
+  type CSSProperties,
+  createElement,
+  Fragment,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
 import { createPortal } from "react-dom";
 import { useStore } from "zustand";
 import { closePrintPage, type PrintPreviewState } from "#src/editor/shared/print-preview.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
+import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { blockStyle, pageStyle } from "#src/io/report/report-style.ts";
+import type { Blocks, ReportImage } from "#src/io/report/document.ts";
+import { type HtmlNode, toHtmlNodes } from "#src/io/report/html-nodes.ts";
+import { toPrintSvg } from "#src/io/report/report-diagram.ts";
+import { blockStyle, pageStyle, points } from "#src/io/report/report-style.ts";
 import { colorProperties } from "#src/io/svg/palette.ts";
 import styles from "./print-page.module.css";
-import { PrintView } from "./report-view.tsx";
 
 /** Builds a constructed style sheet, because the Content Security Policy blocks `<style>` elements. */
 function createStyleSheet(rules: string): CSSStyleSheet {
@@ -92,5 +104,36 @@ export function PrintPage({ document: { title, blocks }, isLoading, rebuild }: P
         )}
     </dialog>,
     document.body,
+  );
+}
+
+/** Shows the same elements as the HTML report, so that both share one style sheet. */
+function PrintView({ blocks }: { readonly blocks: Blocks }) {
+  return createElement(Fragment, null, ...toHtmlNodes(blocks, "paper").map(renderNode));
+}
+
+function renderNode(node: HtmlNode): ReactNode {
+  if (typeof node === "string") return node;
+  if ("image" in node) return <PrintedImage image={node.image} />;
+  if ("diagrams" in node) {
+    return node.diagrams.map((diagram) => (
+      <div key={diagram.name} className="plate">
+        {node.diagrams.length > 1 && <h3>{diagram.name}</h3>}
+        <PrintedImage image={diagram} />
+      </div>
+    ));
+  }
+  const { class: className, ...attributes } = node.attributes;
+  return createElement(node.tag, { ...attributes, className, style: node.style }, ...node.children.map(renderNode));
+}
+
+function PrintedImage({ image }: { readonly image: ReportImage }) {
+  const url = useSvgUrl(toPrintSvg(image));
+  const size =
+    image.width === undefined ? {} : { className: "sized", style: { "--width": points(image.width) } as CSSProperties };
+  return (
+    <figure {...size}>
+      <img src={url} alt={image.alt} />
+    </figure>
   );
 }

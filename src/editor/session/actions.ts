@@ -3,8 +3,8 @@ import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allo
 import { failsBelowLimit } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
+import { metricsHiddenMessage } from "./metrics-visibility.ts";
 import { type PanePage, pageTitle } from "./pane-pages.ts";
-import { metricsHiddenMessage } from "./redact-metrics.ts";
 import type { Session, SessionState } from "./session.ts";
 
 export type ActionGroup = "design" | "edit" | "view" | "arrange" | "tools" | "panes" | "help";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 import type { BackgroundAnalysisQuery } from "./ports.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";

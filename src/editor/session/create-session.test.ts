@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { addNode } from "#src/core/design/commands/add-node.ts";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";

@@ -21,10 +21,10 @@ import {
 import { collectStepImages, parseEditingState, serializeEditingState } from "./editing-state.ts";
 import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
+import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
 import { createNodeMetricsMerger } from "./node-metrics-merger.ts";
 import type { AnalysisResponse } from "./ports.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
-import { metricsHiddenMessage, redactMetrics } from "./redact-metrics.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController, initialSimulationState } from "./simulation-controller.ts";

@@ -1,11 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { addAnnotation } from "#src/core/design/commands/add-annotation.ts";
+import { addAnnotation, updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
-import { updateAnnotation } from "#src/core/design/commands/update-annotation.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 

@@ -1,9 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, node, openSession } from "#tests/support/editor/session.ts";

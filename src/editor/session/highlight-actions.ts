@@ -1,4 +1,4 @@
-import { setHighlight } from "#src/core/design/commands/set-highlight.ts";
+import { setHighlight } from "#src/core/design/commands/style-commands.ts";
 import { type Color, colors } from "#src/core/design/document.ts";
 import type { Action } from "./actions.ts";
 import type { Session, SessionState } from "./session.ts";

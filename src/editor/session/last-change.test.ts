@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, node, openSession } from "#tests/support/editor/session.ts";
 

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { addJourney } from "#src/core/design/commands/add-journey.ts";
-import { setRate } from "#src/core/design/commands/set-rate.ts";
+import { addJourney, setRate } from "#src/core/design/commands/journey-commands.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 import { shouldShowMetrics } from "./metrics-visibility.ts";
 

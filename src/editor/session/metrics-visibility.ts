@@ -1,5 +1,6 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
+import type { SessionState } from "./session.ts";
 
 /** The user's choice to show or hide metrics on a design's canvas. "auto" means that the user hasn't chosen. */
 export type MetricsVisibility = "auto" | "shown" | "hidden";
@@ -11,4 +12,25 @@ export function shouldShowMetrics(state: {
   readonly redaction?: readonly string[] | null;
 }): boolean {
   return !state.redaction && state.metricsVisibility !== "hidden" && hasTraffic(state.design);
+}
+
+export const metricsHiddenMessage = "Metrics are hidden during practice. Press Shift+R to show them.";
+
+/** Returns a state update that removes all metrics except those of the listed nodes, so that no view can leak them. */
+export function redactMetrics(
+  visibleNodeIds: readonly string[],
+  nodeMetrics: SessionState["nodeMetrics"],
+): Partial<SessionState> {
+  return {
+    report: null,
+    curve: null,
+    explainedMetric: null,
+    pendingRiskChecks: 0,
+    nodeMetrics: new Map(
+      [...nodeMetrics]
+        .filter(([id]) => visibleNodeIds.includes(id))
+        // The candidate estimates the auto-sized counts, so they stay hidden even where other metrics show.
+        .map(([id, metrics]) => [id, metrics.autoSized ? { ...metrics, instances: null } : metrics]),
+    ),
+  };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { diffDesigns } from "#src/core/design/change.ts";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { designWith, followSession } from "#tests/support/editor/session.ts";
 import { sessionActions } from "./actions.ts";
 

@@ -4,7 +4,7 @@ import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
 import { writeCompose } from "#src/io/formats/compose/write.ts";
 import { writeStructurizr } from "#src/io/formats/structurizr/write.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { redactMetrics } from "./redact-metrics.ts";
+import { redactMetrics } from "./metrics-visibility.ts";
 
 // The API is auto-sized to 16 instances.
 const design = sketchFrom("users reads 20k/s -> api -> billing service x37");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 import { matchesWhatIf, type SimulationConfig } from "./simulation-controller.ts";

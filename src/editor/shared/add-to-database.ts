@@ -1,5 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { setSettings } from "#src/core/design/commands/set-settings.ts";
+import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { findClient, promptForRateSlice } from "./request-traffic.ts";
+import { findClient, promptForRateSlice } from "./journey-actions.ts";
 
 /** The next step for a design without traffic. It adds a client if there is none, and prompts for the request rate. */
 export function AddTrafficButton(): ReactNode {

@@ -1,4 +1,4 @@
-import { setRate } from "#src/core/design/commands/set-rate.ts";
+import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { findSingleRates } from "#src/core/inference/rules/read-write-split.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

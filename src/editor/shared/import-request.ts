@@ -1,3 +1,7 @@
+import type { Position } from "#src/core/design/document.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+
 export const mainImportFormats = "Docker Compose, Kubernetes, Terraform, traces, draw.io, Mermaid";
 
 /** The `window` event that asks the application to import the text in its `detail`. */
@@ -9,7 +13,7 @@ export const importTextEvent = "plimsoll:import-text";
  */
 export async function previewIfImportable(text: string): Promise<boolean> {
   // Without the detectors, the text can still be pasted as a note.
-  const detectors = await import("#src/io/import/detect-format.ts").catch(() => null);
+  const detectors = await import("#src/io/import/identify-file.ts").catch(() => null);
   const format = detectors?.detectFormat(text.replace(/\r\n?/g, "\n")) ?? null;
   if (format === null ? !(await isPastedLoadTest(text)) : format.folder === "mermaid") return false;
   dispatchEvent(new CustomEvent(importTextEvent, { detail: text }));
@@ -19,4 +23,19 @@ export async function previewIfImportable(text: string): Promise<boolean> {
 async function isPastedLoadTest(text: string): Promise<boolean> {
   const detector = await import("#src/io/load-tests/detect-load-test.ts").catch(() => null);
   return detector?.isLoadTest(text) === true;
+}
+
+/** Adds images to the canvas. `position` is in client pixels. */
+type ImageDropHandler = (files: readonly File[], position: Position) => void;
+
+/** Handles images dropped on the window. Null if the session has no editable canvas. */
+export const imageDropSlice = defineSlice<ImageDropHandler | null>(() => null);
+
+export function imageDropHandlerOf(session: Session | null): ImageDropHandler | null {
+  return session === null ? null : uiStore(session).get(imageDropSlice);
+}
+
+/** Checks the MIME type, and the file extension in case the system doesn't recognize the type. */
+export function isImageFile({ type, name }: Pick<File, "type" | "name">): boolean {
+  return type.startsWith("image/") || /\.(?:avif|bmp|gif|hei[cf]|jpe?g|jxl|png|svg|webp)$/i.test(name);
 }

@@ -1,9 +1,9 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { updateJourney } from "#src/core/design/commands/update-journey.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { p99SloOf, withP99Slo } from "#src/core/design/p99-slo.ts";
+import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";

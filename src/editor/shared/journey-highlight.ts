@@ -7,7 +7,7 @@ import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
-import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 
 export interface JourneyHighlight {
   readonly journeyId: string;
@@ -73,4 +73,24 @@ function highlightOf(session: Session): JourneyHighlight | null {
   const flow = routingOf(state)?.journeys.find(({ id }) => id === journeyId)?.flow;
   const isWrite = state.design.journeys.get(journeyId)?.operation === "write";
   return { journeyId, isWrite, path: flow === undefined ? null : journeySteps(flow) };
+}
+
+/** Returns whether the highlighted journey uses a component, or null if no journey is highlighted. */
+export function useJourneyRole(nodeId: string): "on-path" | "off-path" | null {
+  return useUi(journeyHighlightSlice, (highlight) => {
+    if (highlight === null || highlight.path === null) return null;
+    return highlight.path.nodeIds.has(nodeId) ? "on-path" : "off-path";
+  });
+}
+
+/** True if the canvas compares two versions and the item is the same in both. */
+export function useIsUnchanged(id: string): boolean {
+  return useUi(comparisonSlice, (comparison) => comparison !== null && !comparison.markers.has(id));
+}
+
+/** True if the item is dimmed because it's unchanged in a comparison or isn't on the current slide. */
+export function useIsDimmed(id: string): boolean {
+  const isUnchanged = useIsUnchanged(id);
+  const isOffSlide = useUi(presentationSlice, (presentation) => presentation?.visibleIds?.has(id) === false);
+  return isUnchanged || isOffSlide;
 }

@@ -1,4 +1,5 @@
-import type { ReactNode } from "react";
+import type { JSX, ReactNode } from "react";
+import type { Design } from "#src/core/design/document.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import {
   type DisplayMetric,
@@ -6,8 +7,11 @@ import {
   metricHeading,
   metricTitle,
 } from "#src/core/metrics/definitions/metric-definition.ts";
-import type { Column } from "../widgets/table.tsx";
-import { MetricLink } from "./metric-link.tsx";
+import { shardMetrics } from "#src/core/metrics/definitions/shard-metrics.ts";
+import { formatMissingMetric, formatShardNumbers, shardTable } from "#src/core/metrics/shard-table.ts";
+import type { ShardingReport, ShardReport } from "#src/core/results/data-store-report.ts";
+import { type Column, Table } from "../widgets/table.tsx";
+import { MetricLink } from "./metric-entry.tsx";
 
 interface MetricCells<Row, Id extends string> {
   /** Renders one clickable metric. If given, `text` replaces the number, for example with "never". */
@@ -40,4 +44,26 @@ export function createMetricCells<Row, Id extends string>(
     ...overrides,
   });
   return { cell, column };
+}
+
+interface ShardMetricsProps {
+  readonly design: Design;
+  readonly sharding: ShardingReport;
+}
+
+export function ShardMetrics({ design, sharding }: ShardMetricsProps): JSX.Element | null {
+  const table = shardTable(design, sharding);
+  if (table === null) return null;
+  const { cell, column } = createMetricCells(
+    shardMetrics,
+    ({ node, index }: ShardReport, metric) => ({ of: "shard", id: node, index, figure: metric }),
+    ({ index }) => `shard ${index + 1}`,
+  );
+  const columns: readonly Column<ShardReport>[] = [
+    { id: "shard", header: "Shard", cell: formatShardNumbers },
+    ...table.metrics.map((metric) =>
+      column(metric, { cell: (row) => formatMissingMetric(row, metric) ?? cell(row, metric) }),
+    ),
+  ];
+  return <Table caption={table.caption} columns={columns} rows={table.rows} rowKey={({ index }) => String(index)} />;
 }

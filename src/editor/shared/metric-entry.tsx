@@ -1,10 +1,12 @@
+import type { ReactNode } from "react";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import {
   type DisplayMetric,
   formatMetricCompact,
   metricHeading,
 } from "#src/core/metrics/definitions/metric-definition.ts";
-import { MetricLink } from "./metric-link.tsx";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 
 interface MetricEntryProps<Row> {
   readonly reference: MetricReference;
@@ -28,5 +30,23 @@ export function MetricEntry<Row>({ reference, definition, row, subject, text }: 
         </MetricLink>
       </dd>
     </div>
+  );
+}
+
+interface MetricLinkProps {
+  readonly metric: MetricReference;
+  /** The metric's name for screen readers, such as "utilization of Link store". */
+  readonly label: string;
+  readonly strong?: boolean;
+  readonly children: ReactNode;
+}
+
+/** A metric value that opens its explanation when clicked. */
+export function MetricLink({ metric, label, strong = false, children }: MetricLinkProps) {
+  const session = useSessionCommands();
+  return (
+    <MetricValue explainLabel={label} strong={strong} onExplain={() => session.explain(metric)}>
+      {children}
+    </MetricValue>
   );
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { addConnectedNode, createNode, parseDragData, serializeDragData } from "./node-creation.ts";
 

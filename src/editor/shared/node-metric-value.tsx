@@ -1,4 +1,4 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
@@ -7,7 +7,7 @@ import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { useSession } from "../ui-store/use-session.ts";
-import { MetricLink } from "./metric-link.tsx";
+import { MetricLink } from "./metric-entry.tsx";
 import styles from "./node-metric-value.module.css";
 
 /** The metrics in a component's summary, each with its label. */

@@ -1,7 +1,7 @@
 import { Command } from "cmdk";
 import { Ellipsis } from "lucide-react";
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from "react";
-import { isComposing } from "../widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { isolateRtl } from "../widgets/isolate-rtl.tsx";
 import { kindIcons } from "./kind-assets.ts";
 import styles from "./node-suggestion-list.module.css";

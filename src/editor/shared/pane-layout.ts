@@ -2,6 +2,7 @@ import { useEffect } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 /** Sizes in CSS pixels. */
@@ -120,4 +121,23 @@ export function useRevealRequestedPage(): void {
       }),
     [session],
   );
+}
+
+/** Returns the action that shows or hides a pane. */
+export function paneToggleAction(
+  id: string,
+  name: string,
+  isOn: boolean,
+  setShown: (isShown: boolean) => void,
+): Action {
+  return {
+    id,
+    name,
+    group: "panes",
+    shortcuts: [],
+    keywords: ["show", "hide", "fold", "sidebar"],
+    disabledReason: alwaysEnabled,
+    isOn: () => isOn,
+    run: () => setShown(!isOn),
+  };
 }

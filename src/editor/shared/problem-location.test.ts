@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
-import { locateProblem } from "./problem-location.ts";
+import { locateProblem } from "./problem-list.tsx";
 
 const { design } = analyzeFile(clientApiStore(400, 100));
 

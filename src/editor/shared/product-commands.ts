@@ -1,8 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsInName } from "#src/core/appearance/products-of.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
-import { setProduct } from "#src/core/design/commands/set-product.ts";
-import { setSettings } from "#src/core/design/commands/set-settings.ts";
+import { renameNode, setProduct } from "#src/core/design/commands/node-commands.ts";
+import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Settings } from "#src/core/design/document.ts";
 
 interface RenameArgs {

@@ -1,6 +1,6 @@
 import { Link2 } from "lucide-react";
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { updateJourney } from "#src/core/design/commands/update-journey.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

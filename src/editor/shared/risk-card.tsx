@@ -1,14 +1,21 @@
-import { ChevronUp } from "lucide-react";
-import { useRef, useState } from "react";
+import { ChevronUp, MessageCircleQuestionMark, MousePointer2 } from "lucide-react";
+import { Fragment, useEffect, useRef, useState } from "react";
+import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
+import { limits } from "#src/core/design/limits.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/risks/format-evidence.ts";
+import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
-import { showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { showDrill, showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { useDraftText } from "#src/editor/widgets/field-store.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
-import { RiskAcceptForm } from "./risk-accept-form.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { GuideLinks } from "./guide-links.tsx";
 import styles from "./risk-card.module.css";
-import { RiskDetails } from "./risk-details.tsx";
+import { RiskDisclosure } from "./risk-disclosure.tsx";
 import { RiskAdvice, RiskFix } from "./risk-fix.tsx";
 import { RiskImpact, useSimulationOf } from "./risk-impact.tsx";
 import { RiskMissingSettings } from "./risk-missing-settings.tsx";
@@ -90,5 +97,112 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
         </>
       )}
     </article>
+  );
+}
+
+interface RiskAcceptFormProps {
+  readonly risk: Risk;
+  readonly onAccepted: () => void;
+  readonly onCancel: () => void;
+}
+
+function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
+  const session = useSessionCommands();
+  const [reason, setReason] = useDraftText(`accept ${risk.rule} ${risk.at.join(" ")}`);
+  const formRef = useRef<HTMLFormElement>(null);
+  useEffect(() => formRef.current?.querySelector("textarea")?.focus(), []);
+  const isBlank = reason.trim() === "";
+  function accept(): void {
+    const finding = { rule: risk.rule, at: risk.at };
+    if (!session.runOrNotify("Accept risk", acceptFinding, { finding, title: risk.title, reason })) return;
+    setReason(null);
+    onAccepted();
+  }
+  return (
+    <form
+      ref={formRef}
+      className={styles["form"]}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isBlank) accept();
+      }}
+    >
+      <TextField
+        label="Reason for accepting this risk"
+        hint="Saved with the design and shown in reports."
+        value={reason}
+        multiline
+        maxLength={limits.textFieldLength}
+        onCommit={setReason}
+      />
+      <div className={styles["actions"]}>
+        <Button variant="primary" size="small" type="submit" disabled={isBlank}>
+          Accept
+        </Button>
+        <Button size="small" onClick={onCancel}>
+          Cancel
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+/** A risk's evidence, runbook advice, and source. They start collapsed. */
+function RiskDetails({ risk }: { readonly risk: Risk }) {
+  return (
+    <RiskDisclosure title="Evidence and response">
+      <Content risk={risk} />
+    </RiskDisclosure>
+  );
+}
+
+function Content({ risk }: { readonly risk: Risk }) {
+  const session = useSessionCommands();
+  const design = useSession((state) => state.design);
+  const node = design.nodes.get(risk.nodes[0] ?? "");
+  const paragraphs: readonly (readonly [label: string, text: string])[] = [
+    ["Impact", `${failureOf(risk) === null ? "" : `${risk.impact} `}${formatBudgetUse(risk, design)}.`],
+    ["Detection", risk.detection],
+    ["Response", risk.response],
+    ["Prevention", risk.fix === null ? "" : risk.prevention],
+    ["Source", risk.source],
+  ];
+  return (
+    <div className={styles["details"]}>
+      <dl className={styles["evidence"]}>
+        {Object.entries(risk.evidence).map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>{formatEvidenceLabel(name)}</dt>
+            <dd>{formatEvidenceValue(name, value)}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      {paragraphs.map(([label, text]) =>
+        text === "" ? null : (
+          <p key={label} className={styles["note"]}>
+            <b>{label}.</b> {isolateRtl(text)}
+          </p>
+        ),
+      )}
+      {node === undefined ? null : (
+        <>
+          <div className={styles["actions"]}>
+            <Button size="small" icon={<MousePointer2 />} onClick={() => session.select(risk.nodes, risk.edges)}>
+              Select on canvas
+            </Button>
+            {failureOf(risk)?.type === "down" ? (
+              <Button
+                size="small"
+                icon={<MessageCircleQuestionMark />}
+                onClick={() => showDrill(session, { page: "answers", node: node.id, extent: null })}
+              >
+                Start failure drill
+              </Button>
+            ) : null}
+          </div>
+          <GuideLinks pick={({ pagesAbout }) => pagesAbout(node.kind).slice(0, 3)} />
+        </>
+      )}
+    </div>
   );
 }

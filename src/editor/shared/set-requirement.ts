@@ -1,4 +1,4 @@
-import { setRequirements } from "#src/core/design/commands/set-requirements.ts";
+import { setRequirements } from "#src/core/design/commands/design-commands.ts";
 import { type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";

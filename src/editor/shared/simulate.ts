@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover.ts";
 import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
@@ -12,7 +12,7 @@ import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.t
 import { simulationBlockerSlice, simulationSetupSlice } from "../ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";
 import { useSession } from "../ui-store/use-session.ts";
-import { requestTraffic } from "./request-traffic.ts";
+import { requestTraffic } from "./journey-actions.ts";
 
 export interface SimulateOptions {
   /** A copy of the design with a fix applied. It runs in place of the design, which doesn't change. */

@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { useSession, useSessionCommands } from "../ui-store/use-session.ts";
 

@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
-import { changeKind } from "#src/core/design/commands/change-kind.ts";
+import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 import type { MenuEntry } from "../widgets/menu.tsx";

@@ -1,4 +1,4 @@
-import { addScenario } from "#src/core/design/commands/add-scenario.ts";
+import { addScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { formatEffectLabel } from "#src/core/what-if/format-effect.ts";

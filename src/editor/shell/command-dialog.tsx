@@ -1,6 +1,7 @@
 import { BookOpen } from "lucide-react";
-import { useCallback, useMemo } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
@@ -17,8 +18,8 @@ import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { commandGroups } from "./command-groups.ts";
-import { findKindsWithSetting } from "./find-kinds-with-setting.ts";
-import { preloadSynonyms, useSynonyms } from "./use-synonyms.ts";
+import type { SynonymTables } from "./match-actions.ts";
+import { cachedSearchPhrase, containsPhrase, isSamePhrase, toSearchPhrase } from "./search-phrase.ts";
 
 interface CommandDialogProps {
   readonly open: boolean;
@@ -129,4 +130,44 @@ function commandOf(action: Action, state: SessionState) {
     disabledReason: action.disabledReason(state) ?? undefined,
     onRun: action.run,
   };
+}
+
+interface SettingMatch {
+  readonly kind: ComponentKind;
+  readonly setting: string;
+}
+
+/**
+ * Returns the component types that have a setting named in the query. A one-word query must match the setting's whole
+ * title.
+ */
+export function findKindsWithSetting(kinds: Iterable<ComponentKind>, text: string): readonly SettingMatch[] {
+  const query = toSearchPhrase(text);
+  const isMatch = query.words.length > 1 ? containsPhrase : isSamePhrase;
+  return [...kinds].flatMap((kind) => {
+    const field = kind.form.find(({ title }) => isMatch(cachedSearchPhrase(title), query));
+    return field === undefined ? [] : [{ kind, setting: field.title }];
+  });
+}
+
+let tables: SynonymTables = { formerLabels: {}, terms: {} };
+
+/** Never rejects. If the download fails, the search uses only labels and keywords. */
+async function loadSynonyms(): Promise<SynonymTables> {
+  tables = await import("./synonym-tables.ts").then(
+    ({ synonymTables }) => synonymTables,
+    () => tables,
+  );
+  return tables;
+}
+
+function preloadSynonyms(): void {
+  void loadSynonyms();
+}
+
+/** Returns empty tables until the synonyms have loaded. */
+function useSynonyms(): SynonymTables {
+  const [loaded, setLoaded] = useState(tables);
+  useEffect(() => void loadSynonyms().then(setLoaded), []);
+  return loaded;
 }

@@ -1,10 +1,14 @@
+import { X, Zap } from "lucide-react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { describeEffect } from "#src/core/what-if/format-effect.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { WhatIfStatus } from "./what-if-status.tsx";
+import { IconButton } from "#src/editor/widgets/icon-button.tsx";
+import styles from "./what-if-status.module.css";
 
 /** Shows banners for save, lock, and analysis problems, with actions that resolve them. */
 export function SessionBanners() {
@@ -67,5 +71,22 @@ export function SessionBanners() {
         </Banner>
       )}
     </>
+  );
+}
+
+/** Names the failures that an interview, goal, or exercise applies to all metrics. The player names them itself. */
+function WhatIfStatus() {
+  const session = useSessionCommands();
+  const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
+  const description = useSession(({ design, whatIfEffects, redaction }) =>
+    redaction === null ? whatIfEffects.map((effect) => describeEffect(design, effect)).join(", ") : "",
+  );
+  if (description === "" || isPlayerShown) return null;
+  return (
+    <div className={styles["status"]} role="status">
+      <Zap size={14} aria-hidden="true" />
+      <span>What if: {description}</span>
+      <IconButton label="Clear what-if" size="small" icon={<X />} onClick={() => session.setWhatIfEffects([])} />
+    </div>
   );
 }

@@ -3,11 +3,10 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { type OwnerFit, serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { paneToggleAction } from "#src/editor/shared/pane-toggle-action.ts";
+import { paneToggleAction } from "#src/editor/shared/pane-layout.ts";
 import { showDesignSettings, showSettings } from "#src/editor/shared/show-settings.ts";
 import { chooseTheme } from "#src/editor/shared/theme-choice.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { focusNextRegion } from "./focus-regions.ts";
 
 export type ShellDialog = "search" | "find" | "help";
 
@@ -120,4 +119,42 @@ function showRecords(session: Session, setting: "entities" | "endpoints", fitOf:
   const node = selectedNodes.size === 1 ? design.nodes.get(id) : undefined;
   if (node !== undefined && fitOf(node) === "usual") showSettings(session, "nodes", id, setting);
   else showDesignSettings(session, setting);
+}
+
+/** The `data-region` values, in the order that F6 cycles through them. */
+const regions: readonly string[] = ["palette", "canvas", "dial", "pane", "inspector"];
+
+/** Focus targets by priority: the region's selected item, and then its first focusable control. */
+const focusSelectors = [
+  '[role="tab"][aria-selected="true"]',
+  ".react-flow__node.selected",
+  '[role="slider"]',
+  'input:is(:checked, :not([type="radio"]))',
+  "input",
+  ".react-flow__node-component",
+  'button[tabindex="0"]',
+  "button",
+] as const;
+
+/** Moves focus to the next (1) or previous (-1) region, skipping collapsed and empty ones. */
+function focusNextRegion(step: 1 | -1): void {
+  const currentRegion = document.activeElement?.closest("[data-region]")?.getAttribute("data-region");
+  const index = regions.indexOf(currentRegion ?? "");
+  const from = index === -1 && step === -1 ? regions.length : index;
+  for (let moved = 1; moved <= regions.length; moved += 1) {
+    const region = regions[(from + step * moved + 2 * regions.length) % regions.length];
+    const target = focusTargetIn(document.querySelector(`[data-region="${region}"]`));
+    if (target === null) continue;
+    target.focus();
+    return;
+  }
+}
+
+function focusTargetIn(region: Element | null): HTMLElement | null {
+  for (const selector of focusSelectors) {
+    for (const element of region?.querySelectorAll<HTMLElement>(selector) ?? []) {
+      if (element.checkVisibility({ visibilityProperty: true })) return element;
+    }
+  }
+  return null;
 }

@@ -1,15 +1,32 @@
 import { X } from "lucide-react";
-import { type ReactElement, type ReactNode, useCallback, useLayoutEffect, useState } from "react";
+import {
+  type ReactElement,
+  type ReactNode,
+  type RefCallback,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useState,
+} from "react";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
+import { isPaneClosedIn, setPaneClosedIn } from "#src/editor/shared/closed-panes.ts";
 import {
   bottomPaneBounds,
   changePaneLayout,
   choosePaneOpen,
+  loadLayout,
+  onPaneToggle,
   rightPaneBounds,
+  sideBySideQuery,
   smallTouchScreenQuery,
   usePaneLayout,
   useRevealRequestedPage,
 } from "#src/editor/shared/pane-layout.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -23,10 +40,7 @@ import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
 import { ShortcutsDialog } from "./shortcuts-dialog.tsx";
 import { TopBar } from "./top-bar.tsx";
-import { useAutoOpenPane } from "./use-auto-open-pane.ts";
 import { useNotices } from "./use-notices.ts";
-import { usePaneOverlay } from "./use-pane-overlay.ts";
-import { useRefitForPlayer } from "./use-refit-for-player.ts";
 import { useShortcuts } from "./use-shortcuts.ts";
 
 interface ShellProps {
@@ -175,5 +189,93 @@ function useRetryOnChange(): (retry: () => void) => () => void {
         if (now.design !== before.design || now.report !== before.report) retry();
       }),
     [store],
+  );
+}
+
+/**
+ * Opens the analysis pane if the design has traffic or gets its first rate, unless the user closed the pane in this
+ * design. Whenever the pane opens or closes, the diagram is fitted to the remaining area.
+ */
+function useAutoOpenPane(isEnabled: boolean): void {
+  const session = useSessionCommands();
+  // Run before the canvas first fits the diagram, so that it measures its final width.
+  useLayoutEffect(() => {
+    if (!isEnabled) return;
+    const { store } = session;
+    const initial = store.getState();
+    const isOpen = canOpen(initial) && (shouldShowMetrics(initial) || !loadLayout().isRightFolded);
+    changePaneLayout({ isRightFolded: !isOpen });
+    const stopWatchingPane = onPaneToggle((isNowOpen) => {
+      // A pane that overlays the canvas leaves no area to fit, and closing it is only the way back to the diagram.
+      if (!matchMedia(sideBySideQuery).matches) return;
+      refitDiagram(session);
+      if (isStoredHere(store.getState())) setPaneClosedIn(store.getState().designId, !isNowOpen);
+    });
+    const stopWatchingTraffic = store.subscribe((now, before) => {
+      const isFirstRate = now.design !== before.design && !hasTraffic(before.design) && shouldShowMetrics(now);
+      if (isFirstRate && canOpen(now)) changePaneLayout({ isRightFolded: false });
+    });
+    return () => {
+      stopWatchingPane();
+      stopWatchingTraffic();
+    };
+  }, [session, isEnabled]);
+}
+
+function canOpen({ designId }: SessionState): boolean {
+  return matchMedia(sideBySideQuery).matches && !isPaneClosedIn(designId);
+}
+
+/** Share links and rooms have placeholder design IDs, so a choice stored for one would apply to all of them. */
+function isStoredHere({ saveState }: SessionState): boolean {
+  return saveState.state !== "lent" && !(saveState.state === "read-only" && saveState.isFollowing === true);
+}
+
+/**
+ * Returns true if the window is so narrow that the side pane overlays the canvas. Escape then closes the pane before
+ * doing anything else, and so does starting a simulation, whose player the pane would cover.
+ */
+function usePaneOverlay(isShown: boolean): boolean {
+  const isOverlay = !useMedia(sideBySideQuery);
+  const session = useSessionCommands();
+  useEffect(() => {
+    if (!isOverlay) return;
+    return uiStore(session).subscribe(playbackSlice, ({ run }, before) => {
+      if (run !== null && run !== before.run) changePaneLayout({ isRightFolded: true });
+    });
+  }, [isOverlay, session]);
+  useEffect(() => {
+    if (!isOverlay || !isShown) return;
+    const onKeyDown = (event: KeyboardEvent) => {
+      const isPopupOpen =
+        document.querySelector("dialog[open], [role=menu], [data-radix-popper-content-wrapper]") !== null;
+      if (event.key !== "Escape" || event.defaultPrevented || isPopupOpen) return;
+      event.preventDefault();
+      event.stopPropagation();
+      changePaneLayout({ isRightFolded: true });
+    };
+    // Use the capture phase to run before the canvas, where Escape clears the selection.
+    document.addEventListener("keydown", onKeyDown, { capture: true });
+    return () => document.removeEventListener("keydown", onKeyDown, { capture: true });
+  }, [isOverlay, isShown]);
+  return isOverlay;
+}
+
+/** Returns a ref for the simulation player's slot. The diagram is refitted when the player appears or disappears. */
+function useRefitForPlayer(): RefCallback<HTMLElement> {
+  const session = useSessionCommands();
+  return useCallback(
+    (slot) => {
+      if (slot === null) return;
+      let playerHeight = 0;
+      const observer = new ResizeObserver(() => {
+        const height = slot.querySelector("[data-player]")?.clientHeight ?? 0;
+        if (height !== playerHeight) refitDiagram(session);
+        playerHeight = height;
+      });
+      observer.observe(slot);
+      return () => observer.disconnect();
+    },
+    [session],
   );
 }

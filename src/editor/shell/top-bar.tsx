@@ -1,13 +1,16 @@
 import { ChevronDown, PanelRight, Presentation, Redo2, Undo2 } from "lucide-react";
 import type { ReactElement, ReactNode } from "react";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
-import { useAction, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
-import { DesignName } from "./design-name.tsx";
+import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { MainMenu } from "./main-menu.tsx";
 import { SaveIndicator } from "./save-indicator.tsx";
 import styles from "./top-bar.module.css";
@@ -149,5 +152,33 @@ function UndoRedoButtons() {
         onClick={() => redo?.action.run()}
       />
     </span>
+  );
+}
+
+/** Edits the design's name inline. Blank input reverts to the previous name. */
+function DesignName() {
+  const name = useSession((state) => state.design.name);
+  const isReadOnly = useIsReadOnly();
+  const { run } = useSessionCommands();
+  const textInput = useTextEditing({
+    label: "name of the design",
+    committedText: name,
+    commit: (text) => (text.trim() === "" ? null : run("Rename design", renameDesign, { name: text })),
+    normalize: (text, before) => text.trim() || before,
+  });
+  return (
+    <input
+      {...textInput.handlers}
+      className={styles["name"]}
+      aria-label="Design name"
+      value={textInput.text}
+      readOnly={isReadOnly}
+      maxLength={limits.labelLength}
+      size={Math.min(40, Math.max(8, textInput.text.length))}
+      spellCheck={false}
+      onKeyDown={(event) => {
+        if (!isComposing(event) && (event.key === "Enter" || event.key === "Escape")) event.currentTarget.blur();
+      }}
+    />
   );
 }

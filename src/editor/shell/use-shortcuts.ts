@@ -2,8 +2,7 @@ import { useLayoutEffect } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { useActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
-import { type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
+import { isComposing, type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
 
 /** These shortcuts also work while a text field has focus. */
 const globalShortcuts: ReadonlySet<string> = new Set([

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { isActiveAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
-import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import type { InjectedFailure } from "#src/editor/session/simulation-ports.ts";
 import { injectFailure, recover, shownRun, simulate, simulateFailure } from "#src/editor/shared/simulate.ts";

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useRef } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { isDetailsOpenSlice, showSimulationDetails } from "#src/editor/ui-store/simulation-setup.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,3 +1,4 @@
+import * as v from "valibot";
 import type { Design } from "#src/core/design/document.ts";
 import { type ImageDataByRef, resolveImageRefs, resolveImageRefsInText } from "#src/core/design/file/image-refs.ts";
 import { readStoredDesign } from "#src/core/design/file/read-design-file.ts";
@@ -8,10 +9,9 @@ import type { DesignStorage, LoadedDesign, SaveExtras, StorageError } from "#src
 import type { RecoveredEdits, UnsavedDesign } from "#src/editor/session/storage-health.ts";
 import { designMetadata, serializeForStorage } from "./design-records.ts";
 import { collectImages, StoredImageSet } from "./image-records.ts";
-import type { WebStore } from "./json-item.ts";
+import { jsonItem, type WebStore } from "./json-item.ts";
 import { isSameNote, noteSlots, type RecoveryNote } from "./recovery-note-slots.ts";
 import { storageFullError } from "./storage-errors.ts";
-import { unsavedDesigns } from "./unsaved-designs.ts";
 
 export interface RecoveryNotesOptions {
   readonly store: WebStore | null;
@@ -243,4 +243,25 @@ function includesRecord({ base, revision }: RecoveryNote, { design, summary }: L
   if (base === undefined) return revision === summary.revision + 1;
   if (summary.revision <= base.revision) return true;
   return summary.revision < revision && base.pending.includes(checksum(serializeForStorage(design)));
+}
+
+const listSchema = v.array(v.object({ id: v.string(), name: v.string() }));
+
+/** Lists the designs that exist only as a recovery note, so that the home page can offer them. */
+export function unsavedDesigns(store: WebStore, onChange: (designs: readonly UnsavedDesign[]) => void) {
+  const item = jsonItem(() => store, "plimsoll.unsaved");
+
+  function read(): readonly UnsavedDesign[] {
+    const designs = item.read();
+    return v.is(listSchema, designs) ? designs : [];
+  }
+
+  function replace(id: string, added: readonly UnsavedDesign[]): void {
+    const designs = [...read().filter((design) => design.id !== id), ...added];
+    item.write(designs.length === 0 ? null : designs);
+    onChange(designs);
+  }
+
+  onChange(read());
+  return { add: (design: UnsavedDesign) => replace(design.id, [design]), remove: (id: string) => replace(id, []) };
 }

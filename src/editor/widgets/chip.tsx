@@ -2,7 +2,7 @@ import { Check, CircleHelp, CircleSlash, TriangleAlert, X } from "lucide-react";
 import type { ComponentType, ReactNode } from "react";
 import styles from "./chip.module.css";
 import { classNames } from "./class-names.ts";
-import type { GaugeState } from "./gauge-state.ts";
+import type { GaugeState } from "./gauge.tsx";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 
 interface ChipProps {

@@ -1,4 +1,4 @@
-import { createContext } from "react";
+import { createContext, useContext, useEffect, useEffectEvent, useSyncExternalStore } from "react";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 
 /** Tracks which field is being edited, and stores drafts: typed text that hasn't been accepted. */
@@ -47,3 +47,29 @@ export const FieldStoreContext = createContext<FieldStore>(pageFieldStore);
  * its label.
  */
 export const FieldScope = createContext("");
+
+/** Stores uncommitted text as a draft, so that it survives unmounting. Pass null to discard it. */
+export function useDraftText(key: string): readonly [text: string, setText: (text: string | null) => void] {
+  const fieldStore = useContext(FieldStoreContext);
+  const text = useSyncExternalStore(fieldStore.subscribe, () => fieldStore.getDraft(key)?.text ?? "");
+  return [text, (next) => fieldStore.setDraft(key, next === null ? null : { text: next, over: "", reason: "" })];
+}
+
+/** Calls `retry` whenever the design changes while a value is rejected, because a change elsewhere can make the value valid. */
+export function useRevalidation(isRejected: boolean, retry: () => void): void {
+  const fieldStore = useContext(FieldStoreContext);
+  const version = useSyncExternalStore(fieldStore.subscribe, () => (isRejected ? fieldStore.version() : null));
+  const onVersion = useEffectEvent(retry);
+  useEffect(() => {
+    // If another field changed the design since this render, skip revalidation. This field renders again and
+    // revalidates with fresh props.
+    if (version !== null && version === fieldStore.version()) onVersion();
+  }, [fieldStore, version]);
+}
+
+/** True in read-only areas, where selects and switches appear disabled. */
+export const FieldsLocked = createContext(false);
+
+export function useIsDisabled(isDisabled = false): boolean {
+  return useContext(FieldsLocked) || isDisabled;
+}

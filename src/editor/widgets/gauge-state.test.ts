@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gaugeState } from "./gauge-state.ts";
+import { gaugeState } from "./gauge.tsx";
 
 test.each([
   [0, "ok"],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isComposing } from "./is-composing.ts";
+import { isComposing } from "./shortcuts.ts";
 
 /** Fakes only the fields that isComposing reads, because unit tests have no DOM. */
 function key(fields: Pick<KeyboardEvent, "isComposing" | "keyCode">): KeyboardEvent {

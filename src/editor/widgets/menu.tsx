@@ -10,11 +10,11 @@ import {
   useState,
 } from "react";
 import { classNames } from "./class-names.ts";
-import { isComposing } from "./is-composing.ts";
 import { isolateRtl } from "./isolate-rtl.tsx";
 import { formatShortcut } from "./kbd.tsx";
 import styles from "./menu.module.css";
 import { usePortalContainer } from "./portal-container.tsx";
+import { isComposing } from "./shortcuts.ts";
 
 interface MenuAction {
   readonly kind?: "action";

@@ -3,12 +3,11 @@ import { type JSX, type KeyboardEvent, useRef, useState } from "react";
 import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
-import { AmbiguousNumberPicker, formatWithUnit } from "./ambiguous-number-picker.tsx";
 import { classNames } from "./class-names.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
-import { useIsDisabled } from "./fields-locked.ts";
-import { isComposing } from "./is-composing.ts";
+import { useIsDisabled } from "./field-store.ts";
+import { isComposing } from "./shortcuts.ts";
 import { type CommitHandler, useTextEditing } from "./use-text-editing.ts";
 
 interface NumberFieldProps extends Omit<FieldProps, "label"> {
@@ -173,5 +172,43 @@ export function NumberField({
         </span>
       )}
     </Field>
+  );
+}
+
+/** Formats a number with its field's unit, such as "120 ms" or "120/s". */
+function formatWithUnit(value: number, unit: string | undefined): string {
+  if (unit === undefined) return formatFieldAmount(value);
+  return unit === "$"
+    ? `$${formatFieldAmount(value)}`
+    : `${formatFieldAmount(value)}${/^[/×]/.test(unit) ? "" : "\u00a0"}${unit}`;
+}
+
+interface AmbiguousNumberPickerProps {
+  readonly values: readonly number[];
+  readonly unit: string | undefined;
+  readonly onChoose: (value: number) => void;
+}
+
+/**
+ * Prompts the user to pick one interpretation of an ambiguous number. Clicking an option doesn't move focus from the
+ * field.
+ */
+function AmbiguousNumberPicker({ values, unit, onChoose }: AmbiguousNumberPickerProps) {
+  return (
+    <span className={styles["readings"]}>
+      <span>Did you mean:</span>
+      {values.map((value) => (
+        <button
+          key={value}
+          type="button"
+          className={styles["reading"]}
+          onPointerDown={(event) => event.preventDefault()}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => onChoose(value)}
+        >
+          {formatWithUnit(value, unit)}
+        </button>
+      ))}
+    </span>
   );
 }

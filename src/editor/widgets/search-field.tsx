@@ -1,10 +1,9 @@
 import { Search, X } from "lucide-react";
 import { type ComponentPropsWithRef, useLayoutEffect, useRef } from "react";
 import styles from "./field.module.css";
-import { isComposing } from "./is-composing.ts";
 import { Kbd } from "./kbd.tsx";
 import searchStyles from "./search-field.module.css";
-import { matchShortcut } from "./shortcuts.ts";
+import { isComposing, matchShortcut } from "./shortcuts.ts";
 
 interface SearchFieldProps {
   readonly label: string;

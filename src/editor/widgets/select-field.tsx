@@ -2,7 +2,7 @@ import { ChevronDown } from "lucide-react";
 import { classNames } from "./class-names.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
-import { useIsDisabled } from "./fields-locked.ts";
+import { useIsDisabled } from "./field-store.ts";
 
 interface Option<Value extends string> {
   readonly value: Value;

@@ -1,3 +1,5 @@
+import type { KeyboardEvent as ReactKeyboardEvent } from "react";
+
 /** The keyboard event fields that shortcut matching needs. */
 export interface Keystroke {
   readonly key: string;
@@ -91,4 +93,13 @@ function usLayoutKey({ key, code, altKey }: Keystroke): string | null {
 export function typesCharacter(text: string): boolean {
   const { command, alt, key } = parseShortcut(text);
   return !command && !alt && key.length === 1;
+}
+
+/**
+ * True if a key event is part of input method (IME) composition, so it must not commit a field or run a command. Safari
+ * ends the composition before it sends the confirming Enter, so that event is detected by key code 229.
+ */
+export function isComposing(event: KeyboardEvent | ReactKeyboardEvent): boolean {
+  const key = "nativeEvent" in event ? event.nativeEvent : event;
+  return key.isComposing || key.keyCode === 229;
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from "react";
-import { useIsDisabled } from "./fields-locked.ts";
+import { useIsDisabled } from "./field-store.ts";
 import styles from "./switch-field.module.css";
 
 interface SwitchFieldProps {

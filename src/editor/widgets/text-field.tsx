@@ -2,7 +2,7 @@ import type { KeyboardEvent } from "react";
 import { classNames } from "./class-names.ts";
 import styles from "./field.module.css";
 import { Field, type FieldProps } from "./field.tsx";
-import { isComposing } from "./is-composing.ts";
+import { isComposing } from "./shortcuts.ts";
 import { type CommitHandler, useTextEditing } from "./use-text-editing.ts";
 
 interface TextFieldProps extends Omit<FieldProps, "label"> {

@@ -9,8 +9,7 @@ import {
   useState,
   useSyncExternalStore,
 } from "react";
-import { FieldScope, FieldStoreContext } from "./field-store.ts";
-import { useRevalidation } from "./use-revalidation.ts";
+import { FieldScope, FieldStoreContext, useRevalidation } from "./field-store.ts";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 

@@ -1,5 +1,5 @@
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatCompactDuration } from "#src/core/util/format.ts";
 import { classNames } from "./class-names.ts";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 import styles from "./waterfall.module.css";

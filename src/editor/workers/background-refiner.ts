@@ -1,6 +1,5 @@
 import { type PreparedAnalysis, reportInSteps } from "#src/core/compile/analyze.ts";
-import { markEstimates } from "#src/core/compile/refinement/mark-estimates.ts";
-import type { ModelGap } from "#src/core/compile/refinement/model-gap.ts";
+import { type ModelGap, markEstimates } from "#src/core/compile/refinement/model-gap.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { PreparedDesign, ReportRefiner } from "./analysis-jobs.ts";

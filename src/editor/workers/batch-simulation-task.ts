@@ -7,8 +7,7 @@ import { type DesignRun, planDesignRun, reportDesignRun } from "#src/core/metric
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { SimulationMessage, SimulationWorkerMessage } from "./simulation-protocol.ts";
-import type { SimulationTask } from "./simulation-task.ts";
-import { SliceSize } from "./slice-size.ts";
+import { type SimulationTask, SliceSize } from "./simulation-task.ts";
 
 const progressIntervalMs = 200;
 

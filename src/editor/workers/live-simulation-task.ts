@@ -10,8 +10,7 @@ import { type Result, succeed } from "#src/core/util/result.ts";
 import type { InjectedFailure, SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
 import { EventRate } from "./event-rate.ts";
 import type { SimulationMessage, SimulationWorkerMessage } from "./simulation-protocol.ts";
-import type { SimulationTask } from "./simulation-task.ts";
-import { SliceSize } from "./slice-size.ts";
+import { type SimulationTask, SliceSize } from "./simulation-task.ts";
 
 const progressIntervalMs = 150;
 /** The polling interval while simulated time is ahead of the wall clock. */

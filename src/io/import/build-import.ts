@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { collapseLargeDesign } from "#src/core/design/collapse/collapse-large-design.ts";
+import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";

@@ -6,17 +6,16 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
-import type { ReadableFormat } from "../formats/formats.ts";
+import { type ReadableFormat, readableFormats } from "../formats/formats.ts";
 import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
-import { checkFileSize } from "./check-file-size.ts";
-import { detectFormat } from "./detect-format.ts";
 import { explainUnsupported, findNearMiss } from "./explain-unsupported.ts";
 import type { SourceFile } from "./graph-reader.ts";
 import { baseName } from "./paths.ts";
+import { checkFileSize } from "./size-limits.ts";
 
 export interface InputFile {
   /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */
@@ -150,4 +149,25 @@ function openUnknown(
 
 export function reject(code: Problem["code"], message: string, expected: string): DesignReadResult {
   return fail([{ code, path: "$", message, expected }]);
+}
+
+const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/detect.ts", {
+  eager: true,
+  import: "detect",
+});
+
+/**
+ * Returns the format of another tool's text, or null if it's a design or has no known format. It loads no reader.
+ * @param fileName identifies a D2 file that has only plain arrows, which the text syntax has too
+ */
+export function detectFormat(text: string, fileName = ""): ReadableFormat | null {
+  if (isDesignText(text)) return null;
+  const matches = ({ folder }: ReadableFormat) =>
+    detectors[`../formats/${folder}/detect.ts`]?.(text) || (folder === "d2" && /\.d2$/i.test(fileName));
+  return readableFormats.find(matches) ?? null;
+}
+
+/** A design's notes can quote any other format. An Excalidraw export isn't a design file, although it embeds one. */
+function isDesignText(text: string): boolean {
+  return /^\s*\{/.test(text) && /"format"\s*:\s*"plimsoll"/.test(text) && !/"type"\s*:\s*"excalidraw/.test(text);
 }

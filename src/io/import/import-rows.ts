@@ -1,7 +1,6 @@
 import { formatCount } from "#src/core/util/format.ts";
-import { addWarning } from "./add-warning.ts";
 import type { ChangeRow, ChoiceRow, ImportChoices, ToggleRow } from "./import-preview.ts";
-import type { ImportWarning } from "./imported-graph.ts";
+import { addWarning, type ImportWarning } from "./imported-graph.ts";
 
 /** Collects the preview's rows while a design is built, and returns the user's answer to each. */
 export class ImportRows {

@@ -1,5 +1,7 @@
 import type { Journey, Settings } from "#src/core/design/document.ts";
+import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { limits } from "#src/core/design/limits.ts";
 
 /** A range of lines in a source file. Lines start at 1. */
 export interface SourceLocation {
@@ -125,4 +127,10 @@ export interface ImportedGraph {
 /** Returns true if the graph comes from traces. They're only a sample, so an item that they lack may still exist. */
 export function isMeasuredGraph({ journeys, connections }: ImportedGraph): boolean {
   return journeys !== undefined || connections.some(({ isMeasured }) => isMeasured === true);
+}
+
+/** Adds a warning unless it's a repeat. The first one beyond the limit becomes a notice that the list is incomplete. */
+export function addWarning(warnings: ImportWarning[], warning: ImportWarning): void {
+  if (warnings.length > limits.problems || warnings.some(({ message }) => message === warning.message)) return;
+  warnings.push(warnings.length < limits.problems ? warning : { message: moreWarningsMessage });
 }

@@ -1,4 +1,4 @@
-import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
+import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";

@@ -21,7 +21,9 @@ import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/desi
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { formatStepLatency, type JourneyStep } from "#src/core/metrics/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { embedInSvg } from "../embedded-design.ts";
@@ -31,8 +33,6 @@ import { drawCard, drawRiskIcon } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
 import { drawEdgeLabels } from "./draw-edge-labels.ts";
-import { drawHighlight } from "./draw-highlight.ts";
-import { drawStepBadge } from "./draw-step-badge.ts";
 import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -40,7 +40,27 @@ import type { ImageBackground } from "./image-options.ts";
 import { legendEntries } from "./legend-entries.ts";
 import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
 import { svgRoot } from "./svg-root.ts";
-import { escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
+
+const size = 12.5;
+const height = 20;
+
+/** Draws a journey step's number and latency on the top edge of its card, as `step-badge.module.css` does. */
+function drawStepBadge(card: Position, step: JourneyStep, palette: DiagramPalette): string {
+  const latency = formatStepLatency(step);
+  const isParallel = step.hiddenMs !== null;
+  const [fill, ink] = isParallel ? [palette.panel, palette.brand] : [palette.brand, palette.onBrand];
+  const [x, y] = [card.x + 6, card.y + 3 - height];
+  const number = { x: x + 2, y: y + 2, width: Math.max(16, textWidth(step.label, size, 600) + 5), height: height - 4 };
+  const width = number.width + 4 + (latency === "" ? 0 : textWidth(latency, size, 600) + 7);
+  const baseline = baselineAt(y + height / 2, size);
+  return [
+    svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${isParallel ? ` stroke="${ink}"` : ""}`),
+    svgRect(number, number.height / 2, `fill="${ink}"`),
+    svgText(number.x + number.width / 2, baseline, step.label, { size, ink: fill, isStrong: true, align: "middle" }),
+    svgText(number.x + number.width + 3, baseline, latency, { size, ink, isStrong: !isParallel }),
+  ].join("");
+}
 
 export type { DiagramMetrics };
 
@@ -250,4 +270,16 @@ function drawContainer(container: DrawnContainer, palette: DiagramPalette): stri
 function cardDecorations(card: CardAppearance, hasStep: boolean, level: "small" | "whole"): CardDecorations {
   const sheets = card.state === "down" ? 0 : sheetCount(card.machineCount);
   return { sheets, hasStep, hasTag: tagOf(card) !== null, ...(level === "small" && { compactFontSize: 22 }) };
+}
+
+/** Draws the highlight around a node. */
+function drawHighlight(
+  { x, y, width, height }: Box,
+  { wash, ink }: { readonly wash: string; readonly ink: string },
+): string {
+  return svgRect(
+    { x: x - 5.5, y: y - 5.5, width: width + 11, height: height + 11 },
+    15,
+    `fill="${wash}" stroke="${ink}"`,
+  );
 }

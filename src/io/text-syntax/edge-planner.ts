@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { configureReplica } from "#src/core/design/commands/connect-nodes.ts";
+import { configureReplica } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { renameEdge } from "#src/core/design/commands/rename-edge.ts";
+import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type Guessable, userSettings } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";

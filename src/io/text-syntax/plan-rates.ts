@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { withTotalRate } from "#src/core/design/commands/set-rate.ts";
+import { withTotalRate } from "#src/core/design/commands/journey-commands.ts";
 import type { DesignNode, Journey } from "#src/core/design/document.ts";
 import { confirmGuesses, singleRateRule } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";

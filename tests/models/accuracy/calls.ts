@@ -1,8 +1,10 @@
 import { circuitBreakerCycle } from "#src/core/engine/rate-limiting/circuit-breaker.ts";
-import { fixedWindowRejectionRate } from "#src/core/engine/rate-limiting/fixed-window.ts";
-import { slidingCounterRejectionRate } from "#src/core/engine/rate-limiting/sliding-counter.ts";
-import { slidingLogRejectionRate } from "#src/core/engine/rate-limiting/sliding-log.ts";
-import { tokenBucketRejectionRate } from "#src/core/engine/rate-limiting/token-bucket.ts";
+import {
+  fixedWindowRejectionRate,
+  slidingCounterRejectionRate,
+  slidingLogRejectionRate,
+  tokenBucketRejectionRate,
+} from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { searchRetryStability } from "#src/core/engine/solve/retry-stability.ts";
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";

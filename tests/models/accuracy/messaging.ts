@@ -1,4 +1,4 @@
-import { exponentialDistribution } from "#src/core/engine/latency/exponential-distribution.ts";
+import { exponentialDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { solveBatchStation } from "#src/core/engine/messaging/batch-station.ts";
 import { solveBulkServiceChain } from "#src/core/engine/messaging/bulk-service-chain.ts";

@@ -1,5 +1,5 @@
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { erlangB } from "#src/core/engine/queueing/erlang-b.ts";
+import { erlangB } from "#src/core/engine/queueing/erlang-formulas.ts";
 import type { StationLoad, StationSolution } from "#src/core/engine/queueing/solve-station.ts";
 import { meanWaitOf, solveUnitStation } from "../station-helpers.ts";
 import erlangBTable from "../tables/erlang-b.json" with { type: "json" };

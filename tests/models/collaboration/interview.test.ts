@@ -7,8 +7,7 @@ import { createTicket } from "#src/features/collaboration/transport/room-ticket.
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { readRecording } from "#src/features/interview/model/recording/read-recording.ts";
-import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
-import { removePrivateEvents } from "#src/features/interview/model/recording/remove-private-events.ts";
+import { candidate, type Recording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import { readMessage } from "#src/features/interview/model/room/messages.ts";
 import type { InterviewEvent } from "#src/features/interview/model/round/events.ts";

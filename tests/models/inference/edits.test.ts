@@ -1,15 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { kindDirectory as kinds } from "#library/catalog.ts";
-import { addJourney } from "#src/core/design/commands/add-journey.ts";
-import { changeKind } from "#src/core/design/commands/change-kind.ts";
+import { addJourney, removeJourney, setRate } from "#src/core/design/commands/journey-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { changeKind, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { removeJourney } from "#src/core/design/commands/remove-journey.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
-import { setDrawnOnly } from "#src/core/design/commands/set-drawn-only.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import { setRate } from "#src/core/design/commands/set-rate.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
+import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { sketchFrom } from "../../support/sketches.ts";
 

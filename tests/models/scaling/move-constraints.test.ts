@@ -4,10 +4,10 @@ import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts
 import type { Design } from "#src/core/design/document.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { connectionUsage } from "#src/core/planning/scaling/moves/connection-limits.ts";
-import { describeMove } from "#src/core/planning/scaling/moves/describe-move.ts";
 import { explainLimit, isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
 import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
+import { describeMove } from "#src/core/planning/scaling/moves/propose-move.ts";
 import { machineSettingsFor } from "#src/core/sizing/machine-size.ts";
 import type { MoveType } from "#src/core/sizing/move.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

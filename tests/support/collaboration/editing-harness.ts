@@ -1,11 +1,9 @@
 import type { Change } from "#src/core/design/change.ts";
-import { addEdge } from "#src/core/design/commands/add-edge.ts";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addEdge, reorderEdge } from "#src/core/design/commands/edge-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
-import { reorderEdge } from "#src/core/design/commands/reorder-edge.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";

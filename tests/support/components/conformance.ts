@@ -81,7 +81,7 @@ export const conformanceRules: readonly ConformanceRule[] = [
 
   rule("gives a dated source for every default and preset", ({ kind }) => [
     ...kind.form.flatMap((field) => [
-      ...checkSource(field.name, "settings.ts", field.source),
+      ...checkSource(field.name, "the settings", field.source),
       ...checkDefaultIsExplained(field),
     ]),
     ...kind.presets.flatMap(({ title, source }) => checkSource(`the preset "${title}"`, "definition.ts", source)),

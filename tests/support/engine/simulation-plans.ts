@@ -16,7 +16,7 @@ import type {
   TimedEffect,
 } from "#src/core/engine/simulation/plan.ts";
 import { Replication } from "#src/core/engine/simulation/replication.ts";
-import { assertConserved } from "#src/core/engine/simulation/results/conservation.ts";
+import { assertConserved } from "#src/core/engine/simulation/results/run-result.ts";
 
 /** A partial simulation plan for tests. Omitted fields get defaults. */
 export interface PartialPlan {

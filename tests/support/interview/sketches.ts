@@ -4,8 +4,8 @@ import { nodeName } from "#src/core/design/names.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { type EvaluatedCondition, evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
-import { describeReading } from "#src/features/interview/model/evaluation/describe-reading.ts";
 import { adoptJourneys } from "#src/features/interview/model/evaluation/sketch/adopt-journeys.ts";
+import { describeReading } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import { openText } from "#src/io/text-syntax/open-text.ts";
 

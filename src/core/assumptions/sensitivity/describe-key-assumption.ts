@@ -4,8 +4,13 @@ import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
-import { formatDurationMs, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import {
+  formatAvailability,
+  formatDurationMs,
+  formatNumber,
+  formatPercent,
+  inSentence,
+} from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import type { AssumedValue } from "./assumption-candidates.ts";

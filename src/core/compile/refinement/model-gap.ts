@@ -1,5 +1,7 @@
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { PreparedAnalysis } from "../analyze.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
 /** A design and its converged analytic solution at one load. */
@@ -25,3 +27,23 @@ export interface ModelGap {
 
 /** Finds one class of gaps. It must be cheap, and must not solve the model again. */
 export type GapCheck = (context: GapContext) => readonly ModelGap[];
+
+/** Gives a `reason` to each journey that has a gap but no simulated result, so that it's shown as an estimate. */
+export function markEstimates(
+  { loadIndependent }: PreparedAnalysis,
+  report: AnalysisReport,
+  gaps: readonly ModelGap[],
+): AnalysisReport {
+  const journeys = report.journeys.map((journey, index): JourneyReport => {
+    const gap = gaps.find(({ node }) => loadIndependent.nodesOfJourney[index]?.includes(node));
+    if (gap === undefined || journey.exactness.kind === "simulated" || journey.offeredPerSecond === 0) return journey;
+    // An overload is in doubt only if the formulas leave a behavior out.
+    if (journey.saturated && gap.error < 1) return journey;
+    const { reason } = gap;
+    return {
+      ...journey,
+      exactness: { ...journey.exactness, kind: "approximation", typicalErrorPercent: null, reason },
+    };
+  });
+  return journeys.every((journey, index) => journey === report.journeys[index]) ? report : { ...report, journeys };
+}

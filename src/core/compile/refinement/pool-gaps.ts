@@ -1,4 +1,4 @@
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import { layeredAccuracy } from "#src/core/engine/solve/pool-limited-delays.ts";
 import { throttledAccuracy } from "#src/core/engine/solve/throttled-station.ts";
 import { nameOf } from "../display-names.ts";

@@ -1,7 +1,6 @@
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
-import type { Upstream, UpstreamTarget } from "#src/core/engine/model/upstream.ts";
-import { groupCallsByUpstream } from "#src/core/engine/model/upstream-calls.ts";
+import { groupCallsByUpstream, type Upstream, type UpstreamTarget } from "#src/core/engine/model/upstream.ts";
 import { unqueuedTimeoutRatio } from "../connection-limits.ts";
 import { unhealthyFractionAt } from "../deep-health-checks.ts";
 import type { GapCheck, GapContext, ModelGap } from "./model-gap.ts";

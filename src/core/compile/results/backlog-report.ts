@@ -1,4 +1,4 @@
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import {
   backlogAfterOutage,
   backlogDelayMs,
@@ -11,7 +11,7 @@ import {
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type { BacklogReport } from "#src/core/results/data-report.ts";
-import type { PeakBacklogReport } from "#src/core/results/peak-backlog-report.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolved-design.ts";
 

@@ -1,9 +1,9 @@
 import type { MonthlyUsage, ResourceUse } from "#src/core/component-api/cost.ts";
-import { meanPrice } from "#src/core/component-api/prices/price.ts";
-import type { Prices } from "#src/core/design/prices.ts";
+import { meanPrice, type Price } from "#src/core/component-api/prices/price.ts";
+import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
+import { defaultPriceList, type PricedResource, type Prices } from "#src/core/design/prices.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
-import { priceOf } from "./resource-price.ts";
 
 /** Returns a node's monthly cost items at the design's prices. A user-entered cost replaces all of them. */
 export function nodeCostItems(
@@ -61,4 +61,19 @@ export function sumCosts(items: readonly CostLine[]): number | null {
 
 export function sumCostsOrZero(items: readonly CostLine[]): number | null {
   return items.length === 0 ? 0 : sumCosts(items);
+}
+
+/** Returns the design's custom price for a resource, or else the price from its price list. */
+export function priceOf(prices: Prices | undefined, resource: PricedResource): Price & { readonly isOwn: boolean } {
+  const listed = priceLists[prices?.list ?? defaultPriceList].prices[resource];
+  const customPrice = prices?.own?.[resource];
+  if (customPrice === undefined) return { ...listed, isOwn: false };
+  return {
+    value: customPrice,
+    region: "any",
+    date: "",
+    source: "Set in this design.",
+    confidence: "published",
+    isOwn: true,
+  };
 }

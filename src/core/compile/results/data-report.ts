@@ -1,4 +1,4 @@
-import { constantDistribution } from "#src/core/engine/latency/constant-distribution.ts";
+import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";

@@ -4,7 +4,7 @@ import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { quorumsOverlap } from "#src/core/engine/replication/quorum-overlap.ts";
 import { replicationLagDistribution } from "#src/core/engine/replication/replication-lag.ts";
-import { majority } from "#src/core/engine/sizing/fault-tolerance.ts";
+import { majority } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { FailureOutcomeReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { isSyncReplication } from "../batches.ts";

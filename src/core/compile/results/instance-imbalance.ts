@@ -1,6 +1,6 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { hashRingImbalance } from "#src/core/engine/queueing/hash-ring-imbalance.ts";
-import type { InstanceImbalance } from "#src/core/results/instance-imbalance.ts";
+import type { InstanceImbalance } from "#src/core/results/loads-report.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
 
 /**

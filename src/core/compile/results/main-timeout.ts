@@ -1,4 +1,4 @@
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 

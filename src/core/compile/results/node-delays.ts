@@ -1,4 +1,4 @@
-import { constantDistribution } from "#src/core/engine/latency/constant-distribution.ts";
+import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { type MixtureMember, mixture } from "#src/core/engine/latency/mixture.ts";
 import { scaleDistribution } from "#src/core/engine/latency/scale-distribution.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";

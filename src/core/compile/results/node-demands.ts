@@ -6,7 +6,7 @@ import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-mod
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import type { NodeDemand } from "#src/core/results/node-demand.ts";
+import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { type LoadIndependent, stationResultOf } from "./solved-design.ts";
 

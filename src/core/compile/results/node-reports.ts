@@ -5,8 +5,8 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import type { RetryStability } from "#src/core/engine/solve/retry-stability.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
-import type { NodeDemand } from "#src/core/results/node-demand.ts";
-import type { PeakBacklogReport } from "#src/core/results/peak-backlog-report.ts";
+import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { once } from "#src/core/util/once.ts";
 import { isAutoSized } from "../auto-size.ts";
 import { upstreamRouters } from "../node-station.ts";
@@ -27,7 +27,7 @@ import { priorityReports } from "./priority-quota-reports.ts";
 import { replicasNeeded } from "./replicas-needed.ts";
 import type { ReportBudget } from "./report-budget.ts";
 import { residenceDistribution } from "./residence-distribution.ts";
-import { retryZone } from "./retry-storm-risk.ts";
+import { retryZone } from "./retry-collapse.ts";
 import { type LoadIndependent, type SolvedDesign, stationResultOf } from "./solved-design.ts";
 
 const doesNotFail: NodeOutages = {

@@ -1,5 +1,5 @@
 import type { ProbabilityRange } from "#src/core/engine/reliability/availability-bounds.ts";
-import { noImpactStructure } from "#src/core/engine/reliability/no-impact-structure.ts";
+import { noImpactStructure } from "#src/core/engine/reliability/dependency.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import type { DesignOutageReport, JourneyOutageReport } from "#src/core/results/outage-report.ts";
 import { once } from "#src/core/util/once.ts";

@@ -1,10 +1,9 @@
 import type { Journey } from "#src/core/design/document.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import { type FluidBacklog, fluidBacklog, type LoadPhase } from "#src/core/engine/queueing/fluid-backlog.ts";
-import { journeyLoadFractions } from "#src/core/engine/solve/journey-load-fractions.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { findStationBursts, type StationBursts } from "#src/core/engine/solve/station-bursts.ts";
-import type { PeakBacklogReport } from "#src/core/results/peak-backlog-report.ts";
+import { findStationBursts, journeyLoadFractions, type StationBursts } from "#src/core/engine/solve/station-bursts.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";

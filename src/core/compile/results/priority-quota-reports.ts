@@ -1,6 +1,6 @@
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { RankResult, Solution } from "#src/core/engine/model/solution.ts";
-import type { PriorityReport, QuotaReport } from "#src/core/results/priority-quota-reports.ts";
+import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { prioritiesIn } from "../priorities.ts";
 

@@ -1,7 +1,12 @@
+import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { mixture } from "#src/core/engine/latency/mixture.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { sequence } from "#src/core/engine/latency/sequence.ts";
+import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import type { Routine, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { replicationLagDistribution, staleProbability } from "#src/core/engine/replication/replication-lag.ts";
@@ -9,8 +14,7 @@ import type { Percentiles } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { isSyncReplication } from "../batches.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedEdge } from "../resolved-design.ts";
-import { applyTimeAtInstance } from "./replica-apply-time.ts";
+import type { ResolvedEdge, ResolvedNode } from "../resolved-design.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 /** Times after a write at which staleness is reported. */
@@ -149,3 +153,24 @@ const syncExactness: Accuracy = {
   source: "Definition",
   typicalErrorPercent: null,
 };
+
+/**
+ * Returns the time for one replica instance to apply a write. This determines staleness, because a read uses one
+ * instance. The write's own latency depends on the slowest instance instead.
+ *
+ * @param queueDelay Null if the instance is overloaded.
+ */
+export function applyTimeAtInstance(
+  { serving }: ResolvedNode,
+  write: Routine | undefined,
+  queueDelay: LatencyDistribution | null,
+): LatencyDistribution | null {
+  if (serving === null || queueDelay === null) return null;
+  let demand: TimeDistribution = { ...serving, meanMs: serviceTimeMs(serving) };
+  if (write !== undefined)
+    forEachStep(write.program, (step) => {
+      if (step.op === "work") demand = step.demand;
+    });
+  const delayMs = Math.max(0, serving.latencyMs - serviceTimeMs(serving));
+  return sequence([queueDelay, distributionOfTime(demand), constantDistribution(delayMs)]);
+}

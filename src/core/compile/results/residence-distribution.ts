@@ -1,4 +1,4 @@
-import { constantDistribution } from "#src/core/engine/latency/constant-distribution.ts";
+import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";

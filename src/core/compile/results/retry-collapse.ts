@@ -1,10 +1,12 @@
 import { collapseTimes } from "#src/core/engine/solve/collapse-times.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import type { RetryStability } from "#src/core/engine/solve/retry-stability.ts";
 import type { SaturationLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import type { SolvedDesign } from "./solved-design.ts";
 
 /** Estimates how soon random bursts start a retry storm. */
 export interface RetryCollapse {
@@ -71,4 +73,28 @@ export function retryCollapse(
     return limit;
   };
   return { secondsAt, limitBelow };
+}
+
+type RetryZone = Pick<NodeReport, "retryZone" | "retrySafeUpToLoad" | "retryStableUpToLoad">;
+
+/**
+ * Classifies a node's retry storm risk at this load as safe, vulnerable, or unstable, with the loads where that
+ * changes. All fields are null if retries don't amplify its traffic.
+ */
+export function retryZone(
+  { loadIndependent, solution: { load } }: SolvedDesign,
+  stability: RetryStability | null,
+  node: number,
+  saturatedBy: NodeReport["saturatedBy"],
+): RetryZone {
+  const safe = loadIndependent.retrySafeLoads.get(node);
+  if (safe === undefined) return { retryZone: null, retrySafeUpToLoad: null, retryStableUpToLoad: null };
+  const isOverloadedFirst = stability?.nodes.includes(node) === true;
+  const stable = isOverloadedFirst ? stability.load : null;
+  const isUnstable = saturatedBy?.resource === "servers" || (stable !== null && load >= stable);
+  return {
+    retryZone: isUnstable ? "unstable" : load >= safe ? "vulnerable" : "safe",
+    retrySafeUpToLoad: safe,
+    retryStableUpToLoad: stable,
+  };
 }

@@ -10,7 +10,7 @@ import { normalize } from "../partitions.ts";
 import { replicasOf } from "../replica-reads.ts";
 import { isShardReplica } from "../replica-sets.ts";
 import type { ResolvedNode } from "../resolved-design.ts";
-import { applyTimeAtInstance } from "./replica-apply-time.ts";
+import { applyTimeAtInstance } from "./replication-lag.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 export interface ShardContext {

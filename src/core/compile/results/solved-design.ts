@@ -1,6 +1,6 @@
 import type { ClosedBounds } from "#src/core/engine/closed-network/throughput-bounds.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
-import type { PeakBacklogReport } from "#src/core/results/peak-backlog-report.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { UnmodeledSettings } from "../unmodeled-settings.ts";
 import { busiestOverMean } from "./instance-imbalance.ts";

@@ -3,7 +3,7 @@ import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import type { GrowthLimitReport, StoreGrowthReport, StoreReport } from "#src/core/results/data-store-report.ts";
-import type { NodeDemand } from "#src/core/results/node-demand.ts";
+import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { Role } from "../visit-context.ts";
 
 /** The design and its metrics at the current load, as input to risk rules. Values match the analysis report. */

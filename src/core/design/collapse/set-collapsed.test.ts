@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "../change.ts";
 import { changeScopeOf } from "../change-scope.ts";
-import { dropItems } from "../commands/drop-items.ts";
+import { dropItems } from "../commands/group-commands.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
 import { itemBoxesOf } from "../frame-contents.ts";

@@ -4,8 +4,7 @@ import { applyChange, diffDesigns, invertChange } from "../change.ts";
 import type { Command, Design, FindingRef } from "../document.ts";
 import { printDesignFile } from "../file/print-design-file.ts";
 import { readDesignFile } from "../file/read-design-file.ts";
-import { acceptFinding } from "./accept-finding.ts";
-import { removeDecisions } from "./remove-decisions.ts";
+import { acceptFinding, removeDecisions } from "./decision-commands.ts";
 
 const before = design("client 100/s -> cache(hitRatio 0.9) -> db");
 const cacheDown: FindingRef = { rule: "cache.down", at: ["cache"] };

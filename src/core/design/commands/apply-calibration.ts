@@ -20,7 +20,7 @@ import {
   recordPath,
   rejectUnknownId,
 } from "./command-result.ts";
-import { setSettings } from "./set-settings.ts";
+import { setSettings } from "./setting-commands.ts";
 
 export interface FittedSetting {
   readonly node: string;

@@ -3,12 +3,11 @@ import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
-import { addEdge } from "./add-edge.ts";
-import { addNode } from "./add-node.ts";
 import type { CommandResult } from "./command-result.ts";
-import { reconnectEdge } from "./reconnect-edge.ts";
-import { setEdgeSetting } from "./set-edge-setting.ts";
-import { setSettings } from "./set-settings.ts";
+import { addEdge } from "./edge-commands.ts";
+import { addNode } from "./node-commands.ts";
+import { reconnectEdge } from "./rewire-commands.ts";
+import { setEdgeSetting, setSetting, setSettings } from "./setting-commands.ts";
 
 /** Applies an edit atomically. If any step is rejected, the design is unchanged. */
 export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: KindDirectory }> = (
@@ -42,6 +41,22 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
   let changed = design;
   for (const step of steps) {
     const outcome = step(changed);
+    if (!outcome.ok) return outcome;
+    changed = outcome.value;
+  }
+  return succeed(changed);
+};
+
+export interface ApplyInstancePlanArgs {
+  readonly counts: readonly { readonly id: string; readonly instances: number }[];
+  readonly kinds: KindDirectory;
+}
+
+/** Sets the instance count of several nodes atomically. */
+export const applyInstancePlan: Command<ApplyInstancePlanArgs> = (design, { counts, kinds }) => {
+  let changed = design;
+  for (const { id, instances } of counts) {
+    const outcome = setSetting(changed, { id, key: "instances", value: instances, kinds });
     if (!outcome.ok) return outcome;
     changed = outcome.value;
   }

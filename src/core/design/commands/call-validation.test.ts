@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Design } from "../document.ts";
-import { invalidCallReason } from "./call-validation.ts";
+import { invalidCallReason } from "./rewire-commands.ts";
 
 const base = design("client -> api -> service2 -> db", "cache", "zone: cache");
 const withSettings = (id: string, settings: Record<string, string | number>): Design => {

@@ -1,6 +1,7 @@
 import type { GenericSchema } from "valibot";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Design, Problem, Table, TableName } from "../document.ts";
+import { checkId } from "../file/check-id.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { checkValueLimits } from "../file/read-design-file.ts";
 import {
@@ -11,6 +12,7 @@ import {
   type ValidationErrorList,
 } from "../file/validation-error.ts";
 import { isOnCanvas } from "../ids.ts";
+import type { KindDirectory } from "../kind-directory.ts";
 
 export type CommandResult = Result<Design, Problem>;
 
@@ -109,4 +111,23 @@ export function without<Item>(table: Table<Item>, ids: ReadonlySet<string>): Tab
 export function omit<Item extends object, Key extends keyof Item>(item: Item, key: Key): Omit<Item, Key> {
   const { [key]: _omitted, ...rest } = item;
   return rest;
+}
+
+export function checkContainer(
+  design: Design,
+  parent: string | null | undefined,
+  kinds: KindDirectory,
+  path: Path,
+  errors: ValidationErrorList,
+): void {
+  if (parent === null || parent === undefined) return;
+  checkId(parent, path, design.nodes, "node", errors);
+  const parentNode = design.nodes.get(parent);
+  if (parentNode === undefined || kinds.isContainer(parentNode.kind)) return;
+  errors.add({
+    code: "not-allowed",
+    path,
+    message: `${quote(parent)} has type ${quote(parentNode.kind)}, which can't contain other components.`,
+    expected: "a group ID",
+  });
 }

@@ -3,24 +3,17 @@ import { design, testKinds as kinds } from "#tests/support/design/sample-designs
 import type { Command, Design } from "../document.ts";
 import { nextId } from "../ids.ts";
 import { absolutePosition } from "../queries.ts";
-import { addAnnotation } from "./add-annotation.ts";
-import { addJourney } from "./add-journey.ts";
-import { addScenario } from "./add-scenario.ts";
-import { changeKind } from "./change-kind.ts";
-import { duplicateItems } from "./duplicate-items.ts";
+import { addAnnotation, updateAnnotation } from "./annotation-commands.ts";
+import { reorderEdge } from "./edge-commands.ts";
+import { setParent } from "./group-commands.ts";
+import { duplicateItems } from "./insert-copies.ts";
+import { addJourney, removeJourney, updateJourney } from "./journey-commands.ts";
 import { moveNodes } from "./move-nodes.ts";
+import { changeKind, renameNode } from "./node-commands.ts";
 import { removeItems } from "./remove-items.ts";
-import { removeJourney } from "./remove-journey.ts";
-import { removeScenario } from "./remove-scenario.ts";
-import { renameNode } from "./rename-node.ts";
-import { reorderEdge } from "./reorder-edge.ts";
 import { resizeContainer } from "./resize-container.ts";
-import { setEdgeSetting } from "./set-edge-setting.ts";
-import { setParent } from "./set-parent.ts";
-import { setSetting } from "./set-setting.ts";
-import { updateAnnotation } from "./update-annotation.ts";
-import { updateJourney } from "./update-journey.ts";
-import { updateScenario } from "./update-scenario.ts";
+import { addScenario, removeScenario, updateScenario } from "./scenario-commands.ts";
+import { setEdgeSetting, setSetting } from "./setting-commands.ts";
 
 /** Returns the design after the command. Throws if the command is rejected. */
 function applyCommand<Args>(before: Design, command: Command<Args>, args: Args): Design {

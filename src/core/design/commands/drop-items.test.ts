@@ -3,7 +3,7 @@ import { testKinds } from "#tests/support/design/sample-designs.ts";
 import type { Design, Position } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
 import { absolutePosition } from "../queries.ts";
-import { dropItems } from "./drop-items.ts";
+import { dropItems } from "./group-commands.ts";
 
 const container = testKinds.allKinds().find((kind) => testKinds.isContainer(kind)) ?? "";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { design, testKinds } from "#tests/support/design/sample-designs.ts";
 import { sceneOf } from "../geometry/scene.ts";
-import { fitContainer } from "./fit-container.ts";
+import { fitContainer } from "./group-commands.ts";
 import { resizeContainer } from "./resize-container.ts";
 
 const isContainer = (kind: string) => testKinds.isContainer(kind);

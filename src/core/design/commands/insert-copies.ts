@@ -1,15 +1,16 @@
-import type { Annotation, Design, DesignNode, Journey, JsonValue, Position } from "../document.ts";
+import type { Annotation, Command, Design, DesignNode, Journey, JsonValue, Position } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
-import type { ValidationErrorList } from "../file/validation-error.ts";
-import type { Fragment } from "../fragment.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import { edgesAmong, expandSelection, type Fragment, recordsOwnedBy } from "../fragment.ts";
 import { isOnCanvas, isValidId } from "../ids.ts";
 import { mergeImages } from "../images.ts";
 import { isPlainRecord } from "../json-value.ts";
+import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
+import { numberDuplicateNames } from "../names.ts";
 import { anchorIdOf } from "../queries.ts";
-import { omit } from "./command-result.ts";
-import { pasteEntitiesAndEndpoints } from "./paste-entities-and-endpoints.ts";
-import { withJourneySettings, withScenarios } from "./paste-journey-settings-and-scenarios.ts";
+import { applyIfValid, checkContainer, omit, rejectUnknownId } from "./command-result.ts";
+import { pasteEntitiesAndEndpoints, withJourneySettings, withScenarios } from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
 export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
@@ -123,3 +124,44 @@ export function insertCopies(
   const pasted = { ...design, journeys, nodes, edges, annotations, scenarios, images: mergedImages.images };
   return pasteEntitiesAndEndpoints(pasted, source, { nodes: newIds, journeys: newJourneyIds, reserveId }, errors);
 }
+
+export interface PasteFragmentArgs {
+  readonly fragment: Fragment;
+  readonly newId: IdGenerator;
+  /** Offset for the outermost items, whose positions are absolute. */
+  readonly offset: Position;
+  /** The container to paste into. Positions are then relative to it. Defaults to the top level. */
+  readonly parent?: string;
+  readonly kinds: KindDirectory;
+}
+
+export const pasteFragment: Command<PasteFragmentArgs> = (design, { fragment, newId, offset, parent, kinds }) => {
+  const errors = new ValidationErrorList();
+  checkContainer(design, parent, kinds, ["nodes"], errors);
+  const pasted = insertCopies(design, fragment, newId, offset, parent ?? null, errors);
+  return applyIfValid(errors, () => pasted);
+};
+
+export interface DuplicateItemsArgs {
+  /** IDs of nodes and annotations. Container contents and edges between the copied nodes are included. */
+  readonly ids: readonly string[];
+  readonly newId: IdGenerator;
+  /** Distance from each original to its duplicate, in the same container. Nested items move with their parent. */
+  readonly offset: Position;
+}
+
+export const duplicateItems: Command<DuplicateItemsArgs> = (design, { ids, newId, offset }) => {
+  const exists = (id: string) => design.nodes.has(id) || design.annotations.has(id) || design.edges.has(id);
+  const unknown = ids.find((id) => !exists(id));
+  if (unknown !== undefined) return rejectUnknownId("nodes", unknown);
+  const selected = expandSelection(design, ids);
+  const errors = new ValidationErrorList();
+  const source = {
+    nodes: [...design.nodes.values()].filter((node) => selected.has(node.id)),
+    edges: edgesAmong(design, selected),
+    annotations: [...design.annotations.values()].filter((item) => selected.has(item.id)),
+    ...recordsOwnedBy(design, selected),
+  };
+  const copied = insertCopies(design, source, newId, offset, undefined, errors);
+  return applyIfValid(errors, () => numberDuplicateNames(design, copied));
+};

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Design } from "../document.ts";
-import { insertInEdge } from "./insert-in-edge.ts";
+import { insertInEdge } from "./rewire-commands.ts";
 
 function inserted(start: Design, id: string, node: string): Design {
   const outcome = insertInEdge(start, { id, node, secondId: "second", kinds });

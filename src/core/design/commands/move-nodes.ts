@@ -1,8 +1,12 @@
 import { positionSchema, sizeSchema } from "../design-schema.ts";
-import type { Command } from "../document.ts";
+import type { Command, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
+import type { Box } from "../geometry/box.ts";
+import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";
+import { ancestorsOf } from "../queries.ts";
 import { applyIfValid, recordPath, rejectUnknownId } from "./command-result.ts";
 
 /** Moves and resizes nodes and annotations in one step. */
@@ -20,3 +24,96 @@ export const moveNodes: Command<Placements> = (design, { positions, sizes = new 
   }
   return applyIfValid(errors, () => withPlacements(design, { positions, sizes }));
 };
+
+export type Alignment = "left" | "centre" | "right" | "top" | "middle" | "bottom";
+
+interface AlignArgs {
+  /** IDs of nodes, containers, and annotations. Children move with their container. */
+  readonly ids: readonly string[];
+  readonly kinds: KindDirectory;
+}
+
+/** Aligns items with one side or the center of their bounding box. Locked items don't move but count toward the box. */
+export const alignItems: Command<AlignArgs & { readonly side: Alignment }> = (design, { ids, side, kinds }) => {
+  const items = outermostBoxes(design, ids, kinds);
+  const bounds = boundingBoxOf(items.map(({ box }) => box));
+  const shiftOf = ({ x, y, width, height }: Box): Position => {
+    switch (side) {
+      case "left":
+        return { x: bounds.x - x, y: 0 };
+      case "centre":
+        return { x: bounds.x + bounds.width / 2 - x - width / 2, y: 0 };
+      case "right":
+        return { x: bounds.x + bounds.width - x - width, y: 0 };
+      case "top":
+        return { x: 0, y: bounds.y - y };
+      case "middle":
+        return { x: 0, y: bounds.y + bounds.height / 2 - y - height / 2 };
+      case "bottom":
+        return { x: 0, y: bounds.y + bounds.height - y - height };
+    }
+  };
+  return moveNodes(design, { positions: shiftedPositions(design, items, ({ box }) => shiftOf(box)) });
+};
+
+/** Spaces items evenly. The first and last items don't move. */
+export const distributeItems: Command<AlignArgs & { readonly axis: "x" | "y" }> = (design, { ids, axis, kinds }) => {
+  const length = axis === "x" ? "width" : "height";
+  const items = [...outermostBoxes(design, ids, kinds)].sort(
+    (one, other) => one.box[axis] + one.box[length] / 2 - other.box[axis] - other.box[length] / 2,
+  );
+  const bounds = boundingBoxOf(items.map(({ box }) => box));
+  const totalLength = items.reduce((sum, { box }) => sum + box[length], 0);
+  const gap = (bounds[length] - totalLength) / Math.max(1, items.length - 1);
+  const offsets = new Map<string, number>();
+  let at = bounds[axis];
+  for (const { id, box } of items) {
+    offsets.set(id, at - box[axis]);
+    at += box[length] + gap;
+  }
+  const shift = ({ id }: Item): Position => {
+    const delta = offsets.get(id) ?? 0;
+    return axis === "x" ? { x: delta, y: 0 } : { x: 0, y: delta };
+  };
+  return moveNodes(design, { positions: shiftedPositions(design, items, shift) });
+};
+
+interface Item {
+  readonly id: string;
+  readonly box: Box;
+}
+
+type DesignOf = Parameters<typeof alignItems>[0];
+
+function outermostBoxes(design: DesignOf, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
+  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
+  const selected = new Set(ids);
+  const boxes = new Map([
+    ...nodeBoxes,
+    ...containers.map(({ id, box }) => [id, box] as const),
+    ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
+  ]);
+  return [...selected].flatMap((id) => {
+    const box = boxes.get(id);
+    const isInside = ancestorsOf(design, id).some((ancestor) => selected.has(ancestor));
+    return box === undefined || isInside ? [] : [{ id, box }];
+  });
+}
+
+function shiftedPositions(
+  design: DesignOf,
+  items: readonly Item[],
+  shiftOf: (item: Item) => Position,
+): ReadonlyMap<string, Position> {
+  const positions = new Map<string, Position>();
+  for (const item of items) {
+    const record = design.nodes.get(item.id) ?? design.annotations.get(item.id);
+    const delta = shiftOf(item);
+    if (record?.position === undefined || record.locked === true || (delta.x === 0 && delta.y === 0)) continue;
+    positions.set(item.id, {
+      x: Math.round(record.position.x + delta.x),
+      y: Math.round(record.position.y + delta.y),
+    });
+  }
+  return positions;
+}

@@ -5,10 +5,10 @@ import type { Command, Design, Position } from "../document.ts";
 import { emptyDesign } from "../empty-design.ts";
 import { sceneOf } from "../geometry/scene.ts";
 import { absolutePosition } from "../queries.ts";
-import { alignItems, distributeItems } from "./align-items.ts";
-import { groupItems } from "./group-items.ts";
-import { lockItems, reorderItems } from "./lock-and-layer.ts";
+import { groupItems } from "./group-commands.ts";
+import { alignItems, distributeItems } from "./move-nodes.ts";
 import { removeItems } from "./remove-items.ts";
+import { lockItems, reorderItems } from "./style-commands.ts";
 import { updateContainment } from "./update-containment.ts";
 
 function applyCommand<Args>(design: Design, command: Command<Args>, args: Args): Design {

@@ -2,7 +2,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge } from "../document.ts";
 import { callsFrom } from "../queries.ts";
 import { recordPath, reject, rejectUnknownId } from "./command-result.ts";
-import { setEdgeSetting } from "./set-edge-setting.ts";
+import { setEdgeSetting } from "./setting-commands.ts";
 
 /**
  * Returns a call's `order`, which defaults to its index among the source's calls. Calls with the same order run in

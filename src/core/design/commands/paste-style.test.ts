@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { design, testKinds } from "#tests/support/design/sample-designs.ts";
-import { pasteStyle } from "./paste-style.ts";
+import { pasteStyle } from "./style-commands.ts";
 
 test("pasteStyle applies the color to all items, and the settings only to components of the same type", () => {
   const start = design("cache(hitRatio 0.9) -> db", "api -> cache2(hitRatio 0.2)");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { diffDesigns } from "../change.ts";
 import { changeScopeOf } from "../change-scope.ts";
-import { pinSegments } from "./pin-segments.ts";
+import { pinSegments } from "./edge-commands.ts";
 
 test("pinning and unpinning segments affects only the diagram", () => {
   const start = design("api -> db");

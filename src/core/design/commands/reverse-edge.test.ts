@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
 import type { Design, DesignEdge } from "../document.ts";
-import { buildReversedEdge, reverseEdge } from "./reverse-edge.ts";
+import { buildReversedEdge, reverseEdge } from "./rewire-commands.ts";
 
 function withEdge(before: Design, id: string, change: Partial<DesignEdge>): Design {
   const edge = before.edges.get(id);

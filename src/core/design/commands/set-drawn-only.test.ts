@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { design, testKinds as kinds } from "#tests/support/design/sample-designs.ts";
-import { setDrawnOnly } from "./set-drawn-only.ts";
+import { setDrawnOnly } from "./rewire-commands.ts";
 
 test("setDrawnOnly toggles an edge between diagram-only and a call without losing its settings", () => {
   const start = design("client -> api -> db");

@@ -5,7 +5,7 @@ import type { Design } from "../document.ts";
 import { printDesignFile } from "../file/print-design-file.ts";
 import { readDesignFile } from "../file/read-design-file.ts";
 import { limits } from "../limits.ts";
-import { type SetFailureAnswerArgs, setFailureAnswer } from "./set-failure-answer.ts";
+import { type SetFailureAnswerArgs, setFailureAnswer } from "./decision-commands.ts";
 
 const shop = design("client 100/s -> api -> db");
 

@@ -4,8 +4,8 @@ import { applyChange, diffDesigns, invertChange } from "../change.ts";
 import type { Design } from "../document.ts";
 import { printDesignFile } from "../file/print-design-file.ts";
 import { readDesignFile } from "../file/read-design-file.ts";
-import { setMonthlyCost } from "./set-monthly-cost.ts";
-import { setPrices } from "./set-prices.ts";
+import { setPrices } from "./design-commands.ts";
+import { setMonthlyCost } from "./node-commands.ts";
 
 const shop = design("client 100/s -> api -> db");
 

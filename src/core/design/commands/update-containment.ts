@@ -5,8 +5,8 @@ import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { containerPadding } from "../node-sizes.ts";
 import { absolutePosition, ancestorsOf, childrenOf, descendantsOf } from "../queries.ts";
-import { addNode } from "./add-node.ts";
 import { put } from "./command-result.ts";
+import { addNode } from "./node-commands.ts";
 import { reparentItem } from "./reparent-item.ts";
 import { resizeContainer } from "./resize-container.ts";
 

@@ -7,8 +7,7 @@ import { checkArrivals, checkEdgeSettings, checkKind } from "../file/check-refer
 import { type RawRecord, ValidationErrorList } from "../file/validation-error.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { limits } from "../limits.ts";
-import { checkContainer } from "./check-container.ts";
-import { applyIfValid, checkRecord } from "./command-result.ts";
+import { applyIfValid, checkContainer, checkRecord } from "./command-result.ts";
 
 /** Complete records. Each is added, or replaces the existing record with the same ID. */
 export interface RecordBatch {

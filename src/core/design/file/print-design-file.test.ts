@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { design, testKinds } from "#tests/support/design/sample-designs.ts";
-import { renameNode } from "../commands/rename-node.ts";
+import { renameNode } from "../commands/node-commands.ts";
 import type { Design } from "../document.ts";
 import { printDesignFile } from "./print-design-file.ts";
 import { readDesignFile } from "./read-design-file.ts";

@@ -1,5 +1,50 @@
-import { findDesignSpan } from "./find-design-span.ts";
-import { RewrittenText } from "./rewritten-text.ts";
+/** Builds a string from pieces of a source string and maps output offsets back to source offsets. */
+class RewrittenText {
+  readonly #source: string;
+  readonly #pieces: string[] = [];
+  /** Output and source offsets of each piece that isn't contiguous with the previous piece in the source. */
+  readonly #jumps: { readonly at: number; readonly source: number }[] = [];
+  #length = 0;
+  #next = -1;
+
+  constructor(source: string) {
+    this.#source = source;
+  }
+
+  copy(from: number, to: number): void {
+    this.#add(this.#source.slice(from, to), from);
+    this.#next = to;
+  }
+
+  /** Appends `text` as the replacement for the source text at offset `from`. */
+  replace(from: number, text: string): void {
+    this.#add(text, from);
+    this.#next = -1;
+  }
+
+  #add(text: string, source: number): void {
+    if (text === "") return;
+    if (source !== this.#next) this.#jumps.push({ at: this.#length, source });
+    this.#pieces.push(text);
+    this.#length += text.length;
+  }
+
+  toString(): string {
+    return this.#pieces.join("");
+  }
+
+  sourceOffset(offset: number): number {
+    let low = 0;
+    let high = this.#jumps.length;
+    while (high - low > 1) {
+      const middle = (low + high) >> 1;
+      if ((this.#jumps[middle]?.at ?? 0) <= offset) low = middle;
+      else high = middle;
+    }
+    const jump = this.#jumps[low];
+    return jump === undefined ? offset : Math.min(this.#source.length, jump.source + offset - jump.at);
+  }
+}
 
 /** Nonstandard JSON syntax that the parser accepts. The values appear verbatim in the warning. */
 type JsonExtension =
@@ -209,4 +254,50 @@ class JsonRepairer {
     this.extensions.add("surrounding text");
     return this.#source.length;
   }
+}
+
+/** The location of the design JSON within surrounding text, such as a chatbot response. */
+export interface DesignSpan {
+  readonly start: number;
+  readonly end: number;
+  readonly isFenced: boolean;
+}
+
+const fence = /```+|~~~+/g;
+
+/**
+ * Finds the single fenced JSON block, or else the text from the first brace onward. Returns the whole text if it starts
+ * like JSON.
+ */
+function findDesignSpan(source: string): DesignSpan {
+  const whole = { start: 0, end: source.length, isFenced: false };
+  if (/^[\s\p{Cf}]*(?:[{[｛"'“]|\/[/*]|$)/u.test(source)) return whole;
+  const blocks = fencedBlocks(source);
+  const designs = blocks.length > 1 ? blocks.filter(({ start, end }) => hasFormat(source.slice(start, end))) : blocks;
+  const [only, other] = designs;
+  if (only !== undefined) return other === undefined ? only : whole;
+  const brace = source.search(/[{｛]/);
+  // Keys before the first brace indicate truncated JSON rather than surrounding prose.
+  return brace === -1 || /["'”’]\s*:/.test(source.slice(0, brace)) ? whole : { ...whole, start: brace };
+}
+
+function fencedBlocks(source: string): readonly DesignSpan[] {
+  const fences = [...source.matchAll(fence)];
+  const blocks: DesignSpan[] = [];
+  for (let index = 0; index < fences.length; index += 2) {
+    const opening = fences[index];
+    if (opening === undefined) break;
+    const contentStart = opening.index + opening[0].length;
+    // An unclosed block runs to the end of the text.
+    const end = fences[index + 1]?.index ?? source.length;
+    const languageTagLength =
+      /^[ \t]*[\w.+-]*\s*/.exec(source.slice(contentStart, Math.min(end, contentStart + 100)))?.[0].length ?? 0;
+    const start = contentStart + languageTagLength;
+    if (/[{[｛]/.test(source.charAt(start))) blocks.push({ start, end, isFenced: true });
+  }
+  return blocks;
+}
+
+function hasFormat(text: string): boolean {
+  return /plimsoll/i.test(text);
 }

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { design } from "#tests/support/design/sample-designs.ts";
-import { collapseLargeDesign } from "../collapse/collapse-large-design.ts";
-import { setCollapsed } from "../collapse/set-collapsed.ts";
+import { collapseLargeDesign, setCollapsed } from "../collapse/set-collapsed.ts";
 import type { Annotation, Design } from "../document.ts";
 import { collapsedViewOf } from "./collapsed-view.ts";
 

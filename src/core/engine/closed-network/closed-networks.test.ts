@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { exponentialDistribution } from "../latency/exponential-distribution.ts";
+import { exponentialDistribution } from "../latency/basic-distributions.ts";
 import { quantiles } from "../latency/quantile.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import { waitDistributionFromTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
 import { meanWaitFromQueueLength, tailFromMeanWait, tailFromQueueLength } from "./finite-source-wait.ts";
 import { solveLinearizer } from "./linearizer.ts";

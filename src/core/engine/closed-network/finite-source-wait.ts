@@ -1,6 +1,6 @@
 import { spend } from "#src/core/util/work-budget.ts";
 import { type ArrivalTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
-import { erlangC } from "../queueing/erlang-c.ts";
+import { erlangC } from "../queueing/erlang-formulas.ts";
 
 /** Above this many users, the mean delay is approximated by a queue with unlimited users and the same mean length. */
 const MAX_SOURCES = 5000;

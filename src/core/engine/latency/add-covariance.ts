@@ -1,6 +1,6 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { gammaDistribution } from "./basic-distributions.ts";
 import { atomPiece, distributionFromPieces, endOfSmooth, type WeightedPiece } from "./distribution-pieces.ts";
-import { gammaDistribution } from "./gamma-distribution.ts";
 
 /**
  * If the variance grows by at least this fraction, a gamma distribution replaces the sum. Below it, the two are mixed,

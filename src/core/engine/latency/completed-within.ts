@@ -1,9 +1,8 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
+import { constantDistribution } from "./basic-distributions.ts";
 import { composeDistribution } from "./distribution-cache.ts";
 import { distributionFromTail } from "./distribution-from-tail.ts";
-import { tailProbability } from "./tail-probability.ts";
-import { type LimitSide, samplerOf } from "./tail-sampler.ts";
+import { type LimitSide, samplerOf, tailProbability } from "./tail-sampler.ts";
 
 export interface Completion {
   /** P(latency ≤ timeout). */

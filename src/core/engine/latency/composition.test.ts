@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { constantDistribution } from "./basic-distributions.ts";
 import { completedWithin } from "./completed-within.ts";
-import { constantDistribution } from "./constant-distribution.ts";
 import { MAX_PIECES } from "./distribution-pieces.ts";
 import { kthFastest } from "./kth-fastest.ts";
 import { mixture } from "./mixture.ts";
@@ -11,7 +11,7 @@ import { repeat } from "./repeat.ts";
 import { sequence } from "./sequence.ts";
 import { serviceTimeDistribution } from "./service-time-distribution.ts";
 import { slowestOf } from "./slowest-of.ts";
-import { tailProbability } from "./tail-probability.ts";
+import { tailProbability } from "./tail-sampler.ts";
 import { uniformDistribution } from "./uniform-distribution.ts";
 
 /** Generates mean latencies from 1 µs to 1 hour. */

@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "./basic-distributions.ts";
 import { composeDistribution } from "./distribution-cache.ts";
-import { exponentialDistribution } from "./exponential-distribution.ts";
 import { sequence } from "./sequence.ts";
 
 test("composeDistribution builds lazily, only once, and returns the same object for the same inputs", () => {

@@ -1,12 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "./basic-distributions.ts";
 import { MAX_PIECES } from "./distribution-pieces.ts";
-import { exponentialDistribution } from "./exponential-distribution.ts";
 import { mixture } from "./mixture.ts";
 import { quantile } from "./quantile.ts";
 import { sequence } from "./sequence.ts";
-import { tailProbability } from "./tail-probability.ts";
+import { tailProbability } from "./tail-sampler.ts";
 
 function twoPointMixture(probability: number, ms: number, otherMs: number): LatencyDistribution {
   return mixture([

@@ -1,15 +1,14 @@
 import { describe, expect, test } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "./basic-distributions.ts";
 import { completedWithin } from "./completed-within.ts";
-import { constantDistribution } from "./constant-distribution.ts";
-import { exponentialDistribution } from "./exponential-distribution.ts";
 import { kthFastest } from "./kth-fastest.ts";
 import { mixture } from "./mixture.ts";
 import { quantile, quantiles } from "./quantile.ts";
 import { repeat } from "./repeat.ts";
 import { sequence } from "./sequence.ts";
 import { slowestOf } from "./slowest-of.ts";
-import { tailProbability } from "./tail-probability.ts";
+import { tailProbability } from "./tail-sampler.ts";
 
 const PERCENTILES = [0.5, 0.9, 0.99, 0.999];
 

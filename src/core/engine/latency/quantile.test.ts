@@ -1,14 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { constantDistribution } from "./constant-distribution.ts";
-import { exponentialDistribution } from "./exponential-distribution.ts";
-import { gammaDistribution } from "./gamma-distribution.ts";
-import { hyperexponentialDistribution } from "./hyperexponential-distribution.ts";
+import { constantDistribution, exponentialDistribution, gammaDistribution } from "./basic-distributions.ts";
 import { memoizeTransform } from "./laplace-transform.ts";
 import { mixture } from "./mixture.ts";
 import { quantile, quantiles } from "./quantile.ts";
 import { sequence } from "./sequence.ts";
+import { hyperexponentialDistribution } from "./service-time-distribution.ts";
 import { smoothDistribution } from "./smooth-distribution.ts";
-import { tailProbability } from "./tail-probability.ts";
+import { tailProbability } from "./tail-sampler.ts";
 
 const PERCENTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 

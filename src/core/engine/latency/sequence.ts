@@ -1,5 +1,5 @@
 import type { DistributionPiece, LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
+import { constantDistribution } from "./basic-distributions.ts";
 import { composeDistribution } from "./distribution-cache.ts";
 import {
   affectsSharpness,

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { exponentialDistribution } from "./exponential-distribution.ts";
+import { exponentialDistribution } from "./basic-distributions.ts";
 import { quantile } from "./quantile.ts";
 import { slowestQuantile } from "./slowest-quantile.ts";
 

@@ -1,6 +1,6 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { quantile } from "./quantile.ts";
-import { tailProbability } from "./tail-probability.ts";
+import { tailProbability } from "./tail-sampler.ts";
 
 const steps = 50;
 

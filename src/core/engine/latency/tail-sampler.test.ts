@@ -1,11 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
-import { exponentialDistribution } from "./exponential-distribution.ts";
-import { gammaDistribution } from "./gamma-distribution.ts";
-import { hyperexponentialDistribution } from "./hyperexponential-distribution.ts";
+import { constantDistribution, exponentialDistribution, gammaDistribution } from "./basic-distributions.ts";
 import { mixture } from "./mixture.ts";
 import { sequence } from "./sequence.ts";
+import { hyperexponentialDistribution } from "./service-time-distribution.ts";
 import { TailSampler } from "./tail-sampler.ts";
 
 /** Removes the closed forms of P(T > t), so that it must be computed by inverting the Laplace transform. */

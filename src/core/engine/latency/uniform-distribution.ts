@@ -1,5 +1,5 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { constantDistribution } from "./constant-distribution.ts";
+import { constantDistribution } from "./basic-distributions.ts";
 import { cachedDistribution } from "./distribution-cache.ts";
 import { memoizeTransform } from "./laplace-transform.ts";
 import { smoothDistribution } from "./smooth-distribution.ts";

@@ -1,4 +1,4 @@
-import { erlangB } from "../queueing/erlang-b.ts";
+import { erlangB } from "../queueing/erlang-formulas.ts";
 import {
   addMetrics,
   buildFlowEquivalent,

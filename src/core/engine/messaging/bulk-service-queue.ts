@@ -1,4 +1,4 @@
-import { erlangB } from "../queueing/erlang-b.ts";
+import { erlangB } from "../queueing/erlang-formulas.ts";
 
 /**
  * One queue with servers that each process up to `batchSize` items at a time. Times are in ms, and rates are per ms.

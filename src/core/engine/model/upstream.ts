@@ -1,4 +1,4 @@
-import type { TimeDistribution } from "./analysis-model.ts";
+import type { AnalysisModel, CallSite, TimeDistribution } from "./analysis-model.ts";
 
 /**
  * The failures that a proxy retries. Each value includes the previous one: connections that can't be opened, then
@@ -91,3 +91,27 @@ export function canEjectAll({ ejection, targets, failOpenThreshold }: Upstream):
   const instances = targets.reduce((sum, target) => sum + target.instances, 0);
   return ejection !== null && failOpenThreshold === null && maxEjected(ejection, instances) >= instances;
 }
+
+export interface UpstreamCalls {
+  readonly upstream: Upstream;
+  readonly calls: { readonly index: number; readonly site: CallSite; readonly proxy: ProxyCall }[];
+}
+
+export function groupCallsByUpstream({ calls }: AnalysisModel): readonly UpstreamCalls[] {
+  const groups = new Map<number, UpstreamCalls>();
+  calls.forEach((site, index) => {
+    const { proxy } = site;
+    if (proxy === undefined) return;
+    const group = groups.get(proxy.upstream.id) ?? { upstream: proxy.upstream, calls: [] };
+    group.calls.push({ index, site, proxy });
+    groups.set(proxy.upstream.id, group);
+  });
+  return [...groups.values()];
+}
+
+/**
+ * During a network partition, a call gets no response and ends at the caller's timeout. A call without a timeout
+ * resumes when the partition heals or fails after this TCP connect timeout: six SYN retries with backoff of 1, 2, 4, …
+ * s (Linux `tcp_syn_retries`; RFC 6298 for the initial 1 s).
+ */
+export const TCP_CONNECT_TIMEOUT_MS = 127_000;

@@ -1,4 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import { waitDistributionFromTail, waitMomentsFromTail } from "./arrival-tail.ts";

@@ -2,8 +2,8 @@ import { describe, expect, it, test } from "vitest";
 import { waitMomentsFromTail } from "./arrival-tail.ts";
 import { applyBatchArrivals } from "./batch-arrival-station.ts";
 import { batchSizesPerQueue, solveBatchArrivalQueue } from "./batch-arrivals.ts";
-import { erlangArrivalsBlocking } from "./erlang-arrivals-blocking.ts";
-import { erlangB } from "./erlang-b.ts";
+import { erlangArrivalsBlocking } from "./erlang-arrivals.ts";
+import { erlangB } from "./erlang-formulas.ts";
 import { solveMMcK } from "./mmck.ts";
 import { solveStation } from "./solve-station.ts";
 

@@ -1,4 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { distributionFromTail } from "../latency/distribution-from-tail.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { LatencyDistribution, Transform } from "../model/latency-distribution.ts";

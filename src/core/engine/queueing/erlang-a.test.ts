@@ -1,10 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { quantiles } from "../latency/quantile.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import { solveErlangA } from "./erlang-a.ts";
 import { erlangAWaitDistributions } from "./erlang-a-wait-distributions.ts";
-import { erlangB } from "./erlang-b.ts";
-import { erlangC, meanWaitMMc } from "./erlang-c.ts";
+import { erlangB, erlangC, meanWaitMMc } from "./erlang-formulas.ts";
 import { solveMMcK } from "./mmck.ts";
 
 /**

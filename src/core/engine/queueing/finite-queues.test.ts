@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { quantiles } from "../latency/quantile.ts";
-import { erlangB } from "./erlang-b.ts";
+import { erlangB } from "./erlang-formulas.ts";
 import { solveMG1K } from "./mg1k.ts";
 import { solveMMcK } from "./mmck.ts";
 import { waitDistributionMMcK } from "./mmck-wait-distribution.ts";

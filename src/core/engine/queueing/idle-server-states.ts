@@ -1,5 +1,5 @@
 import type { Scalability } from "../model/analysis-model.ts";
-import { erlangB } from "./erlang-b.ts";
+import { erlangB } from "./erlang-formulas.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 
 /** Relative probabilities (weights) of the states in which no request is queued. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { erlangC } from "./erlang-c.ts";
+import { erlangC } from "./erlang-formulas.ts";
 import { type LimitedConcurrency, solveLimitedConcurrency } from "./limited-concurrency.ts";
 
 const totalWaitMs = (steady: LimitedConcurrency | null): number =>

@@ -1,7 +1,7 @@
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import type { WaitStats } from "./erlang-a.ts";
-import { meanWaitMMc } from "./erlang-c.ts";
+import { meanWaitMMc } from "./erlang-formulas.ts";
 import { conditionalWaitJoinShortestQueue, waitRatioJoinShortestQueue } from "./join-shortest-queue.ts";
 import { conditionalWaitScv } from "./mg1.ts";
 import { conditionalScvTwoChoices, meanWaitTwoChoices, waitProbabilityTwoChoices } from "./power-of-two-choices.ts";

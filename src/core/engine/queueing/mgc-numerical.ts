@@ -1,6 +1,6 @@
 import type { Accuracy } from "../model/accuracy.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { erlangC, meanWaitMMc } from "./erlang-c.ts";
+import { erlangC, meanWaitMMc } from "./erlang-formulas.ts";
 import { solveMDc } from "./m-d-c.ts";
 import { waitDistributionMDc } from "./m-d-c-wait-distribution.ts";
 import { solveMPHc } from "./m-ph-c.ts";

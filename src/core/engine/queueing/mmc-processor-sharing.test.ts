@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { meanWaitMMc } from "./erlang-c.ts";
+import { meanWaitMMc } from "./erlang-formulas.ts";
 import {
   type ExponentialMixture,
   type ProcessorSharingQueue,

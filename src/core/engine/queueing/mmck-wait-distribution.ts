@@ -1,7 +1,7 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
-import { poissonProbability } from "./erlang-b.ts";
+import { poissonProbability } from "./erlang-formulas.ts";
 import type { FiniteQueue } from "./mmck.ts";
 import { scaledGeometricSum } from "./truncated-geometric.ts";
 

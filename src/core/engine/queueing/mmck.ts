@@ -1,4 +1,4 @@
-import { erlangB } from "./erlang-b.ts";
+import { erlangB } from "./erlang-formulas.ts";
 import { scaledGeometricSum, truncatedGeometricMean, truncatedGeometricVariance } from "./truncated-geometric.ts";
 
 /** Steady-state metrics of a bounded queue. Times are in units of the mean service time. */

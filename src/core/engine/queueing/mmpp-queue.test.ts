@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { tailProbability } from "../latency/tail-probability.ts";
-import { erlangC, meanWaitMMc } from "./erlang-c.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
+import { erlangC, meanWaitMMc } from "./erlang-formulas.ts";
 import { solveMMcK } from "./mmck.ts";
 import { type MmppQueue, solveMmppQueue } from "./mmpp-queue.ts";
 

@@ -1,5 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
-import { exponentialDistribution } from "../latency/exponential-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { waitDistributionFromTail } from "./arrival-tail.ts";

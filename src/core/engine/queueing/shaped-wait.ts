@@ -1,12 +1,12 @@
 import { spend } from "#src/core/util/work-budget.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { composeDistribution } from "../latency/distribution-cache.ts";
 import { memoizeTransform, retainResults } from "../latency/laplace-transform.ts";
 import { mixture } from "../latency/mixture.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 
 /** Grid of remaining service times, in mean service times: 0, then geometric from `FIRST_TIME`. */

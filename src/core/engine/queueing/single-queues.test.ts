@@ -2,13 +2,11 @@ import { describe, expect, test } from "vitest";
 import { quantiles } from "../latency/quantile.ts";
 import { balancedHyperexponential, serviceMoments } from "../latency/service-moments.ts";
 import { waitProbabilityErlangM1 } from "./erlang-arrivals.ts";
-import { erlangB, poissonProbability } from "./erlang-b.ts";
-import { erlangC } from "./erlang-c.ts";
-import { waitRatioGG1 } from "./gg1-kraemer-langenbach-belz.ts";
-import { waitTailMD1 } from "./md1-waiting-tail.ts";
+import { erlangB, erlangC, poissonProbability } from "./erlang-formulas.ts";
 import { conditionalWaitScv, meanWaitMG1, secondMomentOfWaitMG1 } from "./mg1.ts";
-import { waitDistributionMG1 } from "./mg1-wait-distribution.ts";
+import { waitDistributionMG1, waitTailMD1 } from "./mg1-wait-distribution.ts";
 import { meanFieldWaitTwoChoices } from "./power-of-two-choices.ts";
+import { waitRatioGG1 } from "./wait-approximations.ts";
 import { exponentialSojournDistribution } from "./wait-distribution.ts";
 
 test("erlangB matches the recursive formula for large server counts", () => {

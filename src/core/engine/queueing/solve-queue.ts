@@ -2,18 +2,15 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { type Abandonment, solveAbandonmentQueue } from "./abandonment-queue.ts";
 import { solveContendedQueue } from "./contended-queue.ts";
-import { waitProbabilityErlangM1, waitProbabilityErlangMMc } from "./erlang-arrivals.ts";
-import { erlangArrivalsBlocking } from "./erlang-arrivals-blocking.ts";
-import { erlangC, meanWaitMMc } from "./erlang-c.ts";
-import { waitProbabilityGG1, waitRatioGG1 } from "./gg1-kraemer-langenbach-belz.ts";
-import { waitRatioGGc } from "./ggc-whitt.ts";
+import { erlangArrivalsBlocking, waitProbabilityErlangM1, waitProbabilityErlangMMc } from "./erlang-arrivals.ts";
+import { erlangC, meanWaitMMc } from "./erlang-formulas.ts";
 import { conditionalWaitScv, meanWaitMG1 } from "./mg1.ts";
 import { departureWeights, solveMG1K } from "./mg1k.ts";
-import { waitRatioMGc } from "./mgc-kimura.ts";
 import { conditionalScvOf, type NumericalMGc, solveMGcNumerically } from "./mgc-numerical.ts";
 import { solveWithEffectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
+import { waitProbabilityGG1, waitRatioGG1, waitRatioGGc, waitRatioMGc } from "./wait-approximations.ts";
 
 export interface QueueSpec {
   readonly servers: number;

@@ -2,7 +2,7 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import { blendQueues } from "./connection-limit.ts";
 import { withReplacement } from "./draws-with-replacement.ts";
-import { meanWaitMMc } from "./erlang-c.ts";
+import { meanWaitMMc } from "./erlang-formulas.ts";
 import { groupQueuesByLoad, type QueueLoadGroup } from "./group-queues-by-load.ts";
 import { type BalancedQueues, solveJoinShortestQueue, solvePowerOfTwoChoices } from "./load-balanced-queues.ts";
 import { processorSharingDistributions } from "./processor-sharing-distributions.ts";
@@ -10,7 +10,6 @@ import { fitQueueDistributions, type QueueDistributions, queueDistributions } fr
 import { type QueueSolution, type QueueSpec, solveQueue } from "./solve-queue.ts";
 import type { StationLoad } from "./solve-station.ts";
 import { sustainedServers, usableServers } from "./universal-scalability.ts";
-import { roundRobinArrivals } from "./weighted-round-robin.ts";
 
 /** A group of identically loaded queues that share one solution. */
 export interface SolvedQueues {
@@ -256,3 +255,25 @@ const IDLE: QueueSolution = {
   conditionalScv: 1,
   exactness: NO_QUEUEING,
 };
+
+/**
+ * Interarrival statistics of a queue that receives a fraction of the traffic by round robin.
+ *
+ * A fraction of 1/N gives it every N-th request, so Poisson traffic has exactly Erlang-N interarrival times. Smooth
+ * weighted round robin gives gaps of ⌊m⌋ or ⌊m⌋ + 1 requests, where m = 1/loadFraction. Assuming independent gaps, the
+ * squared coefficient of variation is (c²m + f(1 − f))/m², where f = m − ⌊m⌋.
+ * @param loadFraction above 0 and at most 1
+ * @param arrivalScv squared coefficient of variation c² of the interarrival time before the split
+ */
+function roundRobinArrivals(
+  loadFraction: number,
+  arrivalScv: number,
+): { readonly arrivalScv: number; readonly arrivalPhases: number | null } {
+  const mean = 1 / loadFraction;
+  const whole = Math.round(mean);
+  if (Math.abs(mean - whole) < 1e-9 * mean) {
+    return { arrivalScv: arrivalScv / whole, arrivalPhases: arrivalScv === 1 ? whole : null };
+  }
+  const fraction = mean - Math.floor(mean);
+  return { arrivalScv: (arrivalScv * mean + fraction * (1 - fraction)) / (mean * mean), arrivalPhases: null };
+}

@@ -1,5 +1,5 @@
 import { once } from "#src/core/util/once.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { mixture } from "../latency/mixture.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { meanWaitMMc } from "./erlang-c.ts";
+import { meanWaitMMc } from "./erlang-formulas.ts";
 import { solveStation } from "./solve-station.ts";
 import { optimalConcurrency, relativeCapacity, sustainedServers } from "./universal-scalability.ts";
 

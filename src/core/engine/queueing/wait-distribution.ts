@@ -1,9 +1,7 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
-import { exponentialDistribution } from "../latency/exponential-distribution.ts";
-import { gammaDistribution } from "../latency/gamma-distribution.ts";
-import { hyperexponentialDistribution } from "../latency/hyperexponential-distribution.ts";
+import { constantDistribution, exponentialDistribution, gammaDistribution } from "../latency/basic-distributions.ts";
 import { memoizeTransform } from "../latency/laplace-transform.ts";
 import { mixture } from "../latency/mixture.ts";
+import { hyperexponentialDistribution } from "../latency/service-time-distribution.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 

@@ -1,5 +1,5 @@
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { completedWithin } from "../latency/completed-within.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
 import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";

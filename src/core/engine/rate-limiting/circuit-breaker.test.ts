@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { normalLevel } from "../latency/standard-normal.ts";
-import { circuitBreakerCycle } from "./circuit-breaker.ts";
-import { meanPassageTime } from "./ornstein-uhlenbeck-passage.ts";
+import { circuitBreakerCycle, meanPassageTime } from "./circuit-breaker.ts";
 
 const typical = { instances: 1, failureRatio: 0.5, minimumCalls: 20, windowMs: 10_000, openMs: 5000, halfOpenCalls: 1 };
 const strict = { instances: 1, failureRatio: 0.2, minimumCalls: 50, windowMs: 1000, openMs: 1000, halfOpenCalls: 5 };

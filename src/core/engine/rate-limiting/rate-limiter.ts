@@ -1,10 +1,9 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Limiter } from "../model/analysis-model.ts";
-import { fixedWindowRejectionRate } from "./fixed-window.ts";
-import { slidingCounterRejectionRate } from "./sliding-counter.ts";
-import { slidingLogRejectionRate } from "./sliding-log.ts";
-import { tokenBucketRejectionRate } from "./token-bucket.ts";
+import { erlangB, poissonProbability } from "../queueing/erlang-formulas.ts";
+import { solveMG1K } from "../queueing/mg1k.ts";
 
 /** Requests allowed per window, as an integer of at least 1. */
 export function windowLimit({ ratePerSecond, windowMs }: Limiter): number {
@@ -76,4 +75,95 @@ export function limiterExactness({ policy }: Limiter): Accuracy {
 
 function exact(model: string, source: string): Accuracy {
   return { kind: "exact", model, source, typicalErrorPercent: null };
+}
+
+/** Above this many mean arrivals per window, direct summation costs more than its extra precision is worth. */
+const MAX_DIRECT_SUM_MEAN = 1e4;
+
+/**
+ * Rejection rate of a fixed-window rate limiter, which admits the first N arrivals in each window. It equals E[(A −
+ * N)⁺]/a for Poisson A with mean a (the inventory-theory loss function; Hadley and Whitin 1963, appendix 3). Up to 2N
+ * requests can pass within one window length across a boundary.
+ * @param meanArrivals a = λW, the mean arrivals per window, 0 or more
+ * @param limit N, an integer of 1 or more
+ * @returns a probability, exact for Poisson arrivals (absolute error of about 1e-12 for a mean above 10,000)
+ */
+export function fixedWindowRejectionRate(meanArrivals: number, limit: number): number {
+  if (meanArrivals === 0) return 0;
+  if (limit > meanArrivals && meanArrivals < MAX_DIRECT_SUM_MEAN) {
+    // Sum the requests over the limit, weighted by probability. All terms are positive.
+    let weight = poissonProbability(limit, meanArrivals);
+    let sum = 0;
+    for (let excess = 1; ; excess++) {
+      weight *= meanArrivals / (limit + excess);
+      const next = sum + excess * weight;
+      if (next === sum) break;
+      sum = next;
+    }
+    return Math.min(1, sum / meanArrivals);
+  }
+  // Mean rejections for A arrivals with mean a and limit N: a·P(A = N) + (a − N)·P(A > N).
+  const tailProbability = 1 - upperIncompleteGammaRatio(limit + 1, meanArrivals);
+  const rejected = meanArrivals * poissonProbability(limit, meanArrivals) + (meanArrivals - limit) * tailProbability;
+  return Math.min(1, Math.max(0, rejected / meanArrivals));
+}
+
+/**
+ * Variance-to-mean ratio of the limiter's estimate of the requests in the sliding window. Without rejections, it's (1 −
+ * u)² + u at fraction u of the window, or 5/6 on average. Rejections reduce it to about this value.
+ */
+const PEAKEDNESS = 0.75;
+/**
+ * The estimated request count is rounded up to an integer, which lowers the effective limit by this much on average.
+ */
+const ROUNDING_OFFSET = 0.5;
+
+/**
+ * Rejection rate of a sliding-window counter under Poisson arrivals. A request is admitted if it fits within `limit`
+ * after counting the current window plus the previous window weighted by its overlap.
+ *
+ * Uses Hayward's approximation: Erlang B with N/z servers and a/z erlangs (Fredericks 1980, "Congestion in blocking
+ * systems"), with z fitted to simulation. Against simulation, the relative error near and above the limit is within
+ * 5% for limits of 10 or more. It's within 12% for smaller limits.
+ * @param meanArrivals a = λW, 0 or more
+ * @param limit N, an integer of 1 or more
+ * @returns a probability
+ */
+export function slidingCounterRejectionRate(meanArrivals: number, limit: number): number {
+  if (meanArrivals === 0) return 0;
+  const servers = (limit - ROUNDING_OFFSET) / PEAKEDNESS;
+  const load = meanArrivals / PEAKEDNESS;
+  const wholeServers = Math.floor(servers);
+  const fraction = servers - wholeServers;
+  const low = erlangB(wholeServers, load);
+  const high = erlangB(wholeServers + 1, load);
+  // Interpolate geometrically between integer server counts.
+  return low === 0 || high === 0 ? high : low ** (1 - fraction) * high ** fraction;
+}
+
+/**
+ * Rejection rate of a sliding-window log, which admits a request if fewer than N were admitted in the last window. Each
+ * admitted request occupies one of N slots for exactly one window, so this is M/D/N/N. Erlang B at a = λW erlangs
+ * applies to any holding time distribution (Erlang 1917; Sevastyanov 1957).
+ * @param meanArrivals a = λW, 0 or more
+ * @param limit N, an integer of 1 or more
+ * @returns a probability, exact for Poisson arrivals
+ */
+export function slidingLogRejectionRate(meanArrivals: number, limit: number): number {
+  return erlangB(limit, meanArrivals);
+}
+
+/**
+ * Rejection rate of a token bucket with refill rate R and depth b, which immediately rejects requests that find no
+ * token. It equals the blocking probability of M/D/1/b: 1 − V(b − 1)/(1 + ϱV(b − 1)), where V(x) = Σ_{j ≤ x} (−ϱ(x −
+ * j))^j / j! · e^{ϱ(x − j)} (Berger and Whitt 1992, "The impact of a job buffer in a token-bank rate-control
+ * throttle").
+ * @param utilization ϱ = λ/R, 0 or more
+ * @param burst b, an integer of 1 or more
+ * @returns a probability, exact for Poisson arrivals
+ */
+export function tokenBucketRejectionRate(utilization: number, burst: number): number {
+  if (utilization === 0) return 0;
+  const solved = solveMG1K(utilization, 0, burst - 1);
+  return solved === null ? 1 - 1 / utilization : solved.rejectedFraction;
 }

@@ -1,10 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "#src/core/util/random.ts";
 import type { Limiter } from "../model/analysis-model.ts";
-import { fixedWindowRejectionRate } from "./fixed-window.ts";
-import { limiterRejectionRate, maxAdmittedPerWindow, windowLimit } from "./rate-limiter.ts";
-import { slidingLogRejectionRate } from "./sliding-log.ts";
-import { tokenBucketRejectionRate } from "./token-bucket.ts";
+import {
+  fixedWindowRejectionRate,
+  limiterRejectionRate,
+  maxAdmittedPerWindow,
+  slidingLogRejectionRate,
+  tokenBucketRejectionRate,
+  windowLimit,
+} from "./rate-limiter.ts";
 
 function* arrivals(rate: number, count: number, seed: number): Generator<number> {
   const random = seededRandom(seed);

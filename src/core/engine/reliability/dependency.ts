@@ -1,3 +1,5 @@
+import type { StructureFunction } from "../model/reliability.ts";
+
 /**
  * The components that a request needs. Given which components are up, a dependency has a probability of failing the
  * request. Each use of a dependency makes its own random choices, but all uses see the same component states.
@@ -163,4 +165,23 @@ export function requiredTermsOf(root: Dependency): readonly Dependency[] {
   const found = new Set([root]);
   for (const term of found) if (term.op === "all") for (const operand of term.of) found.add(operand);
   return [...found];
+}
+
+/**
+ * Returns the condition under which no request fails. A structure function can't improve with a failure, so a copy's
+ * own dependencies count even while the copy is out of rotation. That overstates the impact only if both are down.
+ */
+export function noImpactStructure(root: Dependency): StructureFunction {
+  const structures = new Map<Dependency, StructureFunction>();
+  // A dependency without random choices contains only the operations of a structure function.
+  const structureOf = (term: Dependency): StructureFunction => structures.get(term) ?? (term as StructureFunction);
+  for (const term of termsOf(root, ({ isPartial }) => isPartial)) {
+    const of = term.of.map(structureOf);
+    if (term.op === "at-least") structures.set(term, { op: "at-least", needed: term.needed, of });
+    else if (term.op === "balance") {
+      const healthy = of.splice(term.weights.length, term.weights.length);
+      structures.set(term, { op: "all", of: [{ op: "any", of }, ...healthy] });
+    } else structures.set(term, { op: term.op === "any" ? "any" : "all", of });
+  }
+  return structureOf(root);
 }

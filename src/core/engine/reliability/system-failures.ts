@@ -4,13 +4,38 @@ import type { StructureFunction } from "../model/reliability.ts";
 import { type ProbabilityRange, probabilityBounds } from "./availability-bounds.ts";
 import { DecisionDiagram } from "./decision-diagram.ts";
 import { falseNode, trueNode } from "./decision-node-table.ts";
-import { dualOf } from "./dual-structure-function.ts";
 import { birnbaumImportances, nodeProbabilities, probabilitiesByLevel } from "./failure-probability.ts";
 import { type ImportanceMeasures, importanceMeasures, importanceOfCause } from "./importance-measures.ts";
 import { type CutSets, countSets, minimalCutSets, singletonCutSets } from "./minimal-cut-sets.ts";
 import { mostProbableFirst } from "./most-probable-cut-sets.ts";
 import type { FailureMetrics } from "./repairable-units.ts";
-import { orderDepthFirst, orderSharedLast } from "./variable-order.ts";
+import { structurePostOrder } from "./structure-post-order.ts";
+
+/**
+ * Returns the dual of a structure function, which converts between a success tree and a fault tree. AND and OR swap,
+ * and k-of-n becomes (n − k + 1)-of-n (Barlow and Proschan 1975, ch. 1). Shared subfunctions stay shared. Components
+ * that can't fail become constant false.
+ */
+export function dualOf(
+  structure: StructureFunction,
+  canFail: (component: number) => boolean = () => true,
+): StructureFunction {
+  const duals = new Map<StructureFunction, StructureFunction>();
+  const lookupDual = (term: StructureFunction): StructureFunction => {
+    const dual = duals.get(term);
+    if (dual === undefined) throw new Error("A subfunction must be visited before its parent");
+    return dual;
+  };
+  for (const term of structurePostOrder(structure)) {
+    if (term.op === "component") duals.set(term, canFail(term.component) ? term : neverDown);
+    else if (term.op === "all") duals.set(term, { op: "any", of: term.of.map(lookupDual) });
+    else if (term.op === "any") duals.set(term, { op: "all", of: term.of.map(lookupDual) });
+    else duals.set(term, { op: "at-least", needed: term.of.length - term.needed + 1, of: term.of.map(lookupDual) });
+  }
+  return lookupDual(structure);
+}
+
+const neverDown: StructureFunction = { op: "any", of: [] };
 
 /**
  * Maximum nodes in each decision diagram (system failure and cut sets). Larger systems get only bounds on their
@@ -196,4 +221,47 @@ export class SystemFailures {
     this.cutSets ??= { sets: minimalCutSets(this.diagram.table, this.root, this.maxNodes) };
     return this.cutSets.sets;
   }
+}
+
+/**
+ * Orders components depth-first, which keeps related ones adjacent and the decision diagram small (Malik et al. 1988).
+ * Series-parallel systems then need one diagram node per component.
+ */
+function orderDepthFirst(structure: StructureFunction): readonly number[] {
+  const order = new Set<number>();
+  for (const term of structurePostOrder(structure)) if (term.op === "component") order.add(term.component);
+  return [...order];
+}
+
+/**
+ * Orders components depth-first, but defers each shared subexpression until its last parent. A shared dependency then
+ * sorts below all its dependents, so the decision diagram doesn't have to track which of them was up.
+ */
+function orderSharedLast(structure: StructureFunction): readonly number[] {
+  const parentCounts = new Map<StructureFunction, number>();
+  for (const term of structurePostOrder(structure)) {
+    if (term.op === "component") continue;
+    for (const inner of term.of)
+      if (inner.op !== "component") parentCounts.set(inner, (parentCounts.get(inner) ?? 0) + 1);
+  }
+  const order = new Set<number>();
+  const stack = [structure];
+  for (let term = stack.pop(); term !== undefined; term = stack.pop()) {
+    if (term.op === "component") {
+      order.add(term.component);
+      continue;
+    }
+    const ready: StructureFunction[] = [];
+    for (const inner of term.of) {
+      if (inner.op === "component") {
+        ready.push(inner);
+        continue;
+      }
+      const remaining = (parentCounts.get(inner) ?? 0) - 1;
+      parentCounts.set(inner, remaining);
+      if (remaining === 0) ready.push(inner);
+    }
+    for (const inner of ready.reverse()) stack.push(inner);
+  }
+  return [...order];
 }

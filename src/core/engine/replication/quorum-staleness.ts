@@ -1,4 +1,4 @@
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { type Quorum, quorumsOverlap } from "./quorum-overlap.ts";
 

@@ -1,6 +1,6 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { sequence } from "../latency/sequence.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 
 /**

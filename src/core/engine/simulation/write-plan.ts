@@ -1,9 +1,10 @@
-import { TCP_CONNECT_TIMEOUT_MS } from "../model/connect-timeout.ts";
+import { forEachStep } from "../flow/program-walk.ts";
+import type { AnalysisModel, CallSite } from "../model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "../model/min-cycle-time.ts";
+import { groupCallsByUpstream, maxEjected, TCP_CONNECT_TIMEOUT_MS, type Upstream } from "../model/upstream.ts";
 import { assemble } from "./bytecode/assemble.ts";
 import type { Code } from "./bytecode/instructions.ts";
-import { deadLetterCalls } from "./dead-letters.ts";
-import { hasResiliencePolicy } from "./has-resilience-policy.ts";
+import * as code from "./kernel/upstream-codes.ts";
 import { effectCodes, policyCodes } from "./kernel-codes.ts";
 import type { CacheBehavior, NodeBehavior, SimulationPlan, TimedEffect } from "./plan.ts";
 import { PlanWriter } from "./plan-writer.ts";
@@ -15,7 +16,6 @@ import {
   writeTimeDistribution,
 } from "./write-kernel-settings.ts";
 import { assertWeights, writeStations } from "./write-stations.ts";
-import { writeUpstreams } from "./write-upstreams.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -205,5 +205,71 @@ function writeJourneys(tape: PlanWriter, { model, behavior }: SimulationPlan, co
     if (closed !== null) return;
     tape.putStream(id, "arrivals");
     writeArrivals(tape, journey?.arrivals ?? { type: "poisson" }, ratePerSecond);
+  });
+}
+
+/** Maps the call that delivers a message to the call that sends it to the dead-letter queue. */
+function deadLetterCalls(model: AnalysisModel): ReadonlyMap<number, number> {
+  const calls = new Map<number, number>();
+  for (const { program } of model.routines) {
+    forEachStep(program, (step) => {
+      if (step.op === "send" && step.deadLetters !== undefined) calls.set(step.call, step.deadLetters);
+    });
+  }
+  return calls;
+}
+
+function hasResiliencePolicy({ timeoutMs, retries, hedgeAfterMs, circuitBreaker, proxy }: CallSite): boolean {
+  return timeoutMs !== null || retries > 0 || hedgeAfterMs !== null || circuitBreaker !== null || proxy !== undefined;
+}
+
+/** Faster health checks would add events without changing the results much. */
+const MIN_CHECK_INTERVAL_MS = 50;
+
+const triggerCodes = { connect: code.connectFailure, timeout: code.noResponse, any: code.errorResponse };
+const targetCodes = {
+  any: code.anyInstance,
+  same: code.sameInstance,
+  other: code.otherInstance,
+  untried: code.untriedInstance,
+};
+
+/** Serializes each proxy's targets, followed by the calls to them. */
+function writeUpstreams(tape: PlanWriter, plan: SimulationPlan): void {
+  const { model } = plan;
+  tape.putEach(groupCallsByUpstream(model), ({ upstream, calls }) => {
+    writeUpstream(tape, plan, upstream);
+    tape.put(upstream.drawsWithReplacement);
+    const callsByRequest = new Map<string, Map<number, number>>();
+    for (const { index, site } of calls) {
+      const byEdge = callsByRequest.get(requestKey(model, site)) ?? new Map<number, number>();
+      callsByRequest.set(requestKey(model, site), byEdge.set(site.edge, index));
+    }
+    tape.putEach(calls, ({ index, site, proxy }) => {
+      tape.put(index, proxy.retries, triggerCodes[proxy.retryOn], targetCodes[proxy.retryTarget]);
+      tape.putList([...(callsByRequest.get(requestKey(model, site))?.values() ?? [])]);
+    });
+  });
+}
+
+function requestKey({ routines }: AnalysisModel, site: CallSite): string {
+  return `${routines[site.routine]?.journey} ${routines[site.routine]?.operation}`;
+}
+
+function writeUpstream(tape: PlanWriter, { model }: SimulationPlan, upstream: Upstream): void {
+  const { ejection, healthCheck, targets } = upstream;
+  const instances = targets.reduce((sum, target) => sum + target.instances, 0);
+  tape.put(upstream.maxConnections ?? NEVER, upstream.queueLimit ?? NEVER, upstream.queueTimeoutMs ?? NEVER);
+  tape.put(ejection?.failures ?? 0, ejection?.durationMs ?? 0, ejection?.trigger === "consecutive");
+  tape.put(ejection === null ? 0 : maxEjected(ejection, instances));
+  const isInstant = healthCheck?.intervalMs === 0 && !healthCheck.includesDependencies;
+  tape.put(isInstant, isInstant ? NEVER : Math.max(MIN_CHECK_INTERVAL_MS, healthCheck?.intervalMs ?? NEVER));
+  tape.put(healthCheck?.timeoutMs ?? NEVER, healthCheck?.failedChecks ?? 1, healthCheck?.passedChecks ?? 1);
+  tape.put(upstream.failOpenThreshold ?? -1);
+  tape.putStream(model.edgeIds[upstream.id] ?? "", "upstream");
+  tape.putEach(targets, ({ edge, instances: count, dependencies }) => {
+    tape.put(edge, count > 1);
+    tape.putList(dependencies.map((dependency) => dependency.edge));
+    for (const { time } of dependencies) writeTimeDistribution(tape, time);
   });
 }

@@ -1,5 +1,3 @@
-import { ratePerSecond } from "./data-volume.ts";
-
 /**
  * Mean request rate: daily users × requests per user / 86,400 s (J. Dean's back-of-the-envelope rule).
  * @param dailyUsers 0 or more
@@ -35,4 +33,42 @@ export function splitByOperation(totalPerSecond: number, readsPerWrite: number):
  */
 export function compoundGrowth(amount: number, growthPerYear: number, years: number): number {
   return amount * (1 + growthPerYear) ** years;
+}
+
+const secondsPerDay = 86_400;
+
+/** New bytes per day before replication: records × size. */
+export function bytesPerDay(recordsPerDay: number, recordBytes: number): number {
+  return recordsPerDay * recordBytes;
+}
+
+/** Steady-state storage: bytes per day × retention days × replicas. */
+export function retainedBytes(perDay: number, retentionDays: number, replicas: number): number {
+  return perDay * retentionDays * replicas;
+}
+
+export function ratePerSecond(perDay: number): number {
+  return perDay / secondsPerDay;
+}
+
+export function bandwidthBitsPerSecond(messagesPerSecond: number, bytes: number): number {
+  return messagesPerSecond * bytes * 8;
+}
+
+/**
+ * A sliding-window counter's estimate of the request count: current + previous × overlap.
+ * @param overlap fraction of the previous window that the sliding window still covers, 0 to 1
+ */
+export function slidingWindowCount(current: number, previous: number, overlap: number): number {
+  return current + previous * overlap;
+}
+
+/** Maximum requests that a fixed window admits in one window length: 2 × limit, across a boundary. */
+export function maxFixedWindowBurst(limit: number): number {
+  return 2 * limit;
+}
+
+/** Maximum requests that a token bucket admits in a period: capacity + refill × time (Turner 1986). */
+export function maxTokenBucketRequests(capacity: number, refillPerSecond: number, seconds: number): number {
+  return capacity + refillPerSecond * seconds;
 }

@@ -1,5 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { quorumsOverlap } from "../replication/quorum-overlap.ts";
+import {
+  adaptiveTimeoutMs,
+  allowedDowntimeMinutes,
+  consensusTolerance,
+  majority,
+  periodDays,
+  phi,
+  phiOfExponential,
+  quorumTolerance,
+} from "./availability-estimates.ts";
 import { bloomFalsePositiveRate, bloomFilterBits, bloomFilterHashes } from "./bloom-filter.ts";
 import {
   cacheMemoryBytes,
@@ -8,7 +18,6 @@ import {
   hotKeyRequestFraction,
   remainingDatabaseCost,
 } from "./cache-size.ts";
-import { bandwidthBitsPerSecond, bytesPerDay, retainedBytes } from "./data-volume.ts";
 import {
   defaultIndexOverhead,
   ratePerShard,
@@ -17,9 +26,6 @@ import {
   shardsByWrites,
   writeSlowdown,
 } from "./database-sizing.ts";
-import { allowedDowntimeMinutes, periodDays } from "./downtime.ts";
-import { adaptiveTimeoutMs, phi, phiOfExponential } from "./failure-detection.ts";
-import { consensusTolerance, majority, quorumTolerance } from "./fault-tolerance.ts";
 import {
   base62,
   codeCount,
@@ -31,7 +37,6 @@ import {
   spaceForCollision,
 } from "./id-space.ts";
 import { movedByModulo, movedOnRing, ringLoadVariation } from "./key-rebalancing.ts";
-import { maxFixedWindowBurst, maxTokenBucketRequests, slidingWindowCount } from "./rate-limit-estimates.ts";
 import { cheapestRecoveryStrategy, recoveryStrategies } from "./recovery-strategies.ts";
 import {
   idleConsumers,
@@ -41,7 +46,18 @@ import {
   serversByCapacity,
   serversByLittle,
 } from "./server-count.ts";
-import { averageRatePerSecond, compoundGrowth, peakRatePerSecond, splitByOperation } from "./traffic-rates.ts";
+import {
+  averageRatePerSecond,
+  bandwidthBitsPerSecond,
+  bytesPerDay,
+  compoundGrowth,
+  maxFixedWindowBurst,
+  maxTokenBucketRequests,
+  peakRatePerSecond,
+  retainedBytes,
+  slidingWindowCount,
+  splitByOperation,
+} from "./traffic-rates.ts";
 
 const average = averageRatePerSecond(1_000_000, 5);
 const fiveYearBytes = retainedBytes(bytesPerDay(100e6, 500), 5 * 365, 3);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { delay, hold, ModelBuilder, sequence, work } from "#tests/support/engine/build-model.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
-import { erlangB } from "../queueing/erlang-b.ts";
+import { erlangB } from "../queueing/erlang-formulas.ts";
 import { prepareModel } from "./prepare-model.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { computeSaturationLoads, findMaxLoad } from "./saturation-loads.ts";

@@ -1,5 +1,5 @@
 import { forEachStep } from "../flow/program-walk.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
 import type { Outcome } from "./outcome.ts";

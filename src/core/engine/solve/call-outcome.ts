@@ -1,9 +1,9 @@
 import { meanAttempts } from "../flow/outcome-probabilities.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { type Completion, completedWithin } from "../latency/completed-within.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
 import { kthFastest } from "../latency/kth-fastest.ts";
 import { sequence } from "../latency/sequence.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import { uniformDistribution } from "../latency/uniform-distribution.ts";
 import type { CallSite } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";

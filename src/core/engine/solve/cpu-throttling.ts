@@ -1,5 +1,5 @@
 import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
-import { erlangC } from "../queueing/erlang-c.ts";
+import { erlangC } from "../queueing/erlang-formulas.ts";
 import type { WaitMoments } from "../queueing/wait-distribution.ts";
 import { QUOTA_PERIOD_MS } from "../simulation/kernel/cpu-budget.ts";
 

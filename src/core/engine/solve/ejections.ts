@@ -1,7 +1,7 @@
-import { tailProbability } from "../latency/tail-probability.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { EjectionResult } from "../model/solution.ts";
-import { groupCallsByUpstream, type UpstreamCalls } from "../model/upstream-calls.ts";
+import { groupCallsByUpstream, type UpstreamCalls } from "../model/upstream.ts";
 import { estimateEjection, type InstanceQueue } from "../queueing/ejection-chain.ts";
 import { solveStation } from "../queueing/solve-station.ts";
 import { failureRatio } from "./outcome.ts";

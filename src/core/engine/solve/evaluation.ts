@@ -5,7 +5,7 @@ import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { skipProbability } from "../flow/program-flow.ts";
 import { childSteps } from "../flow/program-walk.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { beginDistributionRound } from "../latency/distribution-cache.ts";
 import type { Program } from "../model/analysis-model.ts";
 import { findMinInstances, instancesOf } from "./autoscaled-pools.ts";

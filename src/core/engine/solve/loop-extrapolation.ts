@@ -1,4 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { AitkenExtrapolation } from "./aitken-extrapolation.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
 import { instantSuccess, neverCompletesRatio, type Outcome } from "./outcome.ts";

@@ -1,4 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import { sequence } from "../latency/sequence.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";

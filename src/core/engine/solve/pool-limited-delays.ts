@@ -1,4 +1,4 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
+import { constantDistribution } from "../latency/basic-distributions.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { type PopulationMetrics, queueMetricsAt, throughputOf } from "../layered/flow-equivalent-server.ts";
@@ -6,7 +6,7 @@ import { type LayeredStation, totalServers } from "../layered/layered-station.ts
 import type { OpenPoolSolution } from "../layered/open-pool.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { meanWaitMMc } from "../queueing/erlang-c.ts";
+import { meanWaitMMc } from "../queueing/erlang-formulas.ts";
 import { fitWaitDistribution, type WaitMoments } from "../queueing/wait-distribution.ts";
 import { mixWeighted } from "./outcome.ts";
 import type { StationState } from "./station-types.ts";

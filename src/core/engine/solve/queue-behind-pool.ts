@@ -1,9 +1,8 @@
-import { constantDistribution } from "../latency/constant-distribution.ts";
-import { exponentialDistribution } from "../latency/exponential-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
-import { erlangC } from "../queueing/erlang-c.ts";
+import { erlangC } from "../queueing/erlang-formulas.ts";
 import { MAX_TOKENS, solveLimitedConcurrency } from "../queueing/limited-concurrency.ts";
 import type { StationState } from "./station-types.ts";
 

@@ -1,8 +1,7 @@
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
-import type { Traffic } from "../flow/traffic-equations.ts";
+import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
-import { busyServersOf, journeyLoadFractions } from "./journey-load-fractions.ts";
-import type { PreparedModel } from "./prepared-model.ts";
+import type { PreparedModel, StationUsage } from "./prepared-model.ts";
 
 /** Bursts in a station's arrivals. The rate alternates between 1 + `rise` and 1 − `drop` times its mean. */
 export interface StationBursts {
@@ -71,4 +70,30 @@ function mergeJourneyBursts(prepared: PreparedModel): (StationBursts | null)[] {
       ? { rise, drop: Math.min(1, variance / rise), correlationMs: correlationMs / variance }
       : null;
   });
+}
+
+const cache = new WeakMap<Traffic, Map<number, readonly number[]>>();
+
+/** Returns the fraction of each station's offered load that comes from one journey. It doesn't vary with load. */
+export function journeyLoadFractions(prepared: PreparedModel, journey: number): readonly number[] {
+  const { model, graph, conditions, unthrottled, stations } = prepared;
+  const byJourney = cache.get(unthrottled) ?? new Map<number, readonly number[]>();
+  cache.set(unthrottled, byJourney);
+  const cached = byJourney.get(journey);
+  if (cached !== undefined) return cached;
+  const own = solveTraffic({ ...model, journeys: model.journeys.slice(journey, journey + 1) }, graph, conditions, 1);
+  const fractions = stations.map((usage, index) => {
+    // The time that a blocking visit takes depends on the load, so those visits count equally.
+    const loadOf = (traffic: Traffic): number =>
+      usage.holds.length > 0 ? (traffic.arrivals[index] ?? 0) : busyServersOf(usage, traffic);
+    const total = loadOf(unthrottled);
+    return total > 0 ? Math.min(1, loadOf(own) / total) : 0;
+  });
+  byJourney.set(journey, fractions);
+  return fractions;
+}
+
+/** Returns the offered load in erlangs of the steps that don't block on calls. */
+function busyServersOf({ works }: StationUsage, { arrivalsByStep }: Traffic): number {
+  return works.reduce((sum, step) => sum + ((arrivalsByStep.get(step) ?? 0) * step.demand.meanMs) / 1000, 0);
 }

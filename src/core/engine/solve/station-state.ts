@@ -1,7 +1,6 @@
 import type { FlowVariability, RoundRobinFlow } from "../flow/flow-variability.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
-import { constantDistribution } from "../latency/constant-distribution.ts";
-import { exponentialDistribution } from "../latency/exponential-distribution.ts";
+import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";

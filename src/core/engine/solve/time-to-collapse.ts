@@ -1,7 +1,7 @@
 import { meanAttempts } from "../flow/outcome-probabilities.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
-import { tailProbability } from "../latency/tail-probability.ts";
-import { erlangC } from "../queueing/erlang-c.ts";
+import { tailProbability } from "../latency/tail-sampler.ts";
+import { erlangC } from "../queueing/erlang-formulas.ts";
 
 /** Calls that are retried if they queue for too long. */
 export interface RetriedTraffic {

@@ -1,5 +1,7 @@
 import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
+import { backpressureFraction } from "../messaging/backpressure.ts";
+import type { QueueCapacity, Station } from "../model/analysis-model.ts";
 import { limiterRejectionRate } from "../rate-limiting/rate-limiter.ts";
 import { callOutcome } from "./call-outcome.ts";
 import type { Evaluation } from "./evaluation.ts";
@@ -7,7 +9,7 @@ import { failureRatio, instantSuccess, totalSuccessRatio } from "./outcome.ts";
 import type { PoolAdmissionSearch } from "./pool-admission-search.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { allocateToLanes } from "./priority-ranks.ts";
-import { queueAdmittedFraction } from "./queue-admission.ts";
+import type { StationState } from "./station-types.ts";
 
 /**
  * Returns the initial outcome probabilities, with no congestion. `admitted` is the fraction of each call that its
@@ -79,4 +81,23 @@ export function computeNextConditions(
     next.attempts[index] = result.attempts;
   });
   return { next, residual };
+}
+
+/** A blocked fraction below this value counts as 0, which saves solver rounds. */
+const NEGLIGIBLE = 1e-12;
+
+/**
+ * Returns the fraction of producers that find space in the queue. `rejected` is the rejection rate of the consumer's
+ * station.
+ */
+function queueAdmittedFraction(
+  { queueLimit }: QueueCapacity,
+  station: Station | undefined,
+  state: StationState | undefined,
+  rejected: number,
+): number {
+  if (queueLimit === null || station === undefined || state === undefined) return 1 - rejected;
+  const queues = station.dispatch === "shared-queue" ? 1 : station.queues;
+  const blockedFraction = backpressureFraction(state.solution, state.meanServiceMs, queueLimit, queues);
+  return blockedFraction < NEGLIGIBLE ? 1 : 1 - blockedFraction;
 }

@@ -1,10 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "#src/core/util/random.ts";
 import { elasticityFrom, elasticityPoints } from "./elasticity.ts";
-import { latinHypercube } from "./latin-hypercube.ts";
 import { rankCorrelation } from "./rank-correlation.ts";
-import { sampleQuantile } from "./sample-quantile.ts";
-import { triangularQuantile } from "./triangular-quantile.ts";
+import { latinHypercube, sampleQuantile, triangularQuantile } from "./sampling.ts";
 
 describe("seededRandom", () => {
   it("repeats its sequence for the same seed, and differs for another seed", () => {

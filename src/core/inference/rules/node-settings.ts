@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { hasPresetValue } from "#src/core/component-api/replication.ts";
-import { replicaSetting } from "#src/core/design/commands/connect-nodes.ts";
+import { replicaSetting } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

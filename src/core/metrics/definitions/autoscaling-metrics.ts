@@ -1,9 +1,8 @@
 import type { DataReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate, byDefinition } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, byDefinition, type MetricDefinition } from "./metric-definition.ts";
 
 type Scaling = DataReport["autoscaling"][number];
 

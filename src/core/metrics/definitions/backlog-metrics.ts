@@ -1,9 +1,8 @@
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDurationMs, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { findReportedNode, nodeAssumptions } from "./element-lookup.ts";
-import { approximate } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, type MetricDefinition } from "./metric-definition.ts";
 
 export interface Backlog extends BacklogReport {
   readonly arrivalsPerSecond: number;

@@ -10,9 +10,8 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate, exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 const capacitySettings = ["hitRatio", "memoryBytes", "objectBytes", "memoryLayout", "keys", "skew", "eviction"];
 const ttlSettings = ["ttlMs", "ttlRenewedByHits", "readsPerSecond"];

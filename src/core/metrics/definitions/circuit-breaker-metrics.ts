@@ -1,12 +1,11 @@
 import type { BreakerSettings } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import type { CircuitBreakerReport } from "#src/core/results/circuit-breaker-report.ts";
+import type { CircuitBreakerReport } from "#src/core/results/traffic-control-reports.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { breakerAssumptions, edgeAssumptions } from "./edge-assumptions.ts";
 import { findReportedEdge } from "./element-lookup.ts";
-import { trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 interface Breaker extends CircuitBreakerReport {
   /** The rate of attempts that the breaker allows. */

@@ -4,9 +4,8 @@ import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { findReportedJourney } from "./element-lookup.ts";
-import { byDefinition, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, exact, type MetricDefinition } from "./metric-definition.ts";
 
 type ClosedJourney = JourneyReport & { readonly closed: ClosedJourneyReport };
 

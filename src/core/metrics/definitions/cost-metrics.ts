@@ -1,4 +1,4 @@
-import { priceOf } from "#src/core/compile/results/resource-price.ts";
+import { priceOf } from "#src/core/compile/results/cost-items.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { resourceInSentence, resources } from "#src/core/component-api/prices/resources.ts";
@@ -10,9 +10,14 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { formatMoney, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { findReportedJourney, nodeAssumptions } from "./element-lookup.ts";
-import { byDefinition, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type DisplayMetric, type MetricDefinition } from "./metric-definition.ts";
+import {
+  buildExplanation,
+  byDefinition,
+  type DisplayMetric,
+  exact,
+  type MetricDefinition,
+} from "./metric-definition.ts";
 
 const quantityTimesPrice = exact(
   "Quantity × unit price",

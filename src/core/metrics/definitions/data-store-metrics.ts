@@ -2,9 +2,8 @@ import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { describePartitionBehavior } from "../data-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 const fromSettings = exact("Definition", "Data store and replica settings");
 const byQuorums = exact("Quorums and majorities", "Gifford 1979; Lamport 1998");

@@ -3,14 +3,12 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRate, roundDown } from "#src/core/util/format-limit.ts";
-import { formatLimitingResource } from "../format-limiting-resource.ts";
 import { formatLimitCause, formatLoadLimit } from "../format-verdict.ts";
 import { maxLoadOf, maxThroughputOf, peakRateOf } from "../headline-metrics.ts";
-import { formatNodeUtilization } from "../utilization-text.ts";
+import { formatLimitingResource, formatNodeUtilization } from "../utilization-text.ts";
 import { findReportedNode, nodeAssumptions } from "./element-lookup.ts";
-import { utilizationLaw } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, type MetricDefinition, utilizationLaw } from "./metric-definition.ts";
 import { retryMetrics } from "./retry-metrics.ts";
 
 const sizeSettings = ["instances", "concurrency", "capacityPerSecond", "latencyMs", "holdsWorkerWhileWaiting"];

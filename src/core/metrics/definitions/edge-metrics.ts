@@ -12,9 +12,8 @@ import {
 import { formatEdgeCondition } from "../format-condition.ts";
 import { explainCache } from "./cache-metrics.ts";
 import { findReportedEdge, type ReportedEdge } from "./element-lookup.ts";
-import { byDefinition, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 const settingsOf = ({ id }: EdgeReport, { design }: ExplanationContext) => {
   const edge = design.edges.get(id);

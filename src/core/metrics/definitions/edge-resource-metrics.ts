@@ -2,9 +2,8 @@ import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-
 import { formatCount, formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { edgeAssumptions } from "./edge-assumptions.ts";
 import { findReportedEdge } from "./element-lookup.ts";
-import { byDefinition, utilizationLaw } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, type MetricDefinition, utilizationLaw } from "./metric-definition.ts";
 
 /** An edge's connection pool or network link, modeled as a resource that calls occupy. */
 interface ResourceUsage extends EdgeResourceReport {

@@ -10,9 +10,8 @@ import {
 } from "#src/core/util/format.ts";
 import { growthLimitTitles } from "../data-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, formatAmount, type MetricDefinition, type MetricUnit } from "./metric-definition.ts";
+import { buildExplanation, exact, formatAmount, type MetricDefinition, type MetricUnit } from "./metric-definition.ts";
 import { volumeFormulas } from "./volume-formulas.ts";
 
 const noSize = "The record size isn't set.";

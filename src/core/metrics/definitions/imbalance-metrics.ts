@@ -1,9 +1,8 @@
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatMultiple, formatRateOf } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 type ImbalancedNode = NodeReport & { readonly imbalance: NonNullable<NodeReport["imbalance"]> };
 

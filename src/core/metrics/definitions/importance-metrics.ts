@@ -3,9 +3,8 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMoney, formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { formatImprovementUnits } from "../availability-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 const byDerivative = exact(
   "Importance from one pass over the binary decision diagram",

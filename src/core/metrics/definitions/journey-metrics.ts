@@ -7,9 +7,8 @@ import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRa
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { closedJourneySymbols, closedRateFormulas, usersAssumption } from "./closed-journey-metrics.ts";
 import { findReportedJourney } from "./element-lookup.ts";
-import { byDefinition, exact, utilizationLaw } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, exact, type MetricDefinition, utilizationLaw } from "./metric-definition.ts";
 import { availabilityFormula, outageExactness } from "./outage-metrics.ts";
 import { retryAssumptions } from "./retry-metrics.ts";
 

@@ -2,8 +2,11 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import {
   capitalize,
   type FormatOptions,
+  formatAvailability,
   formatBandwidth,
   formatBytes,
+  formatCompactDuration,
+  formatCompactPercent,
   formatCount,
   formatDays,
   formatDurationMs,
@@ -12,12 +15,11 @@ import {
   formatNumber,
   formatPercent,
   formatRate,
+  formatRoughDuration,
   formatUtilization,
   UNIT_SPACE,
 } from "#src/core/util/format.ts";
-import { formatAvailability, formatCompactDuration, formatCompactPercent } from "#src/core/util/format-compact.ts";
 import { formatLimit, formatMaxRate } from "#src/core/util/format-limit.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 
 type Amount = number | null;
@@ -157,3 +159,39 @@ export function buildExplanation<Row>(
     exactness: typeof exactness === "function" ? exactness(row) : exactness,
   };
 }
+
+/** A table column that shows text instead of a metric. */
+export type TextColumn<Row> = readonly [heading: string, cell: (row: Row) => string];
+
+/** Builds a text table with one column per metric, between leading and trailing text columns. */
+export function buildMetricTable<Row>(
+  rows: readonly Row[],
+  leading: readonly TextColumn<Row>[],
+  metrics: readonly DisplayMetric<Row>[],
+  trailing: readonly TextColumn<Row>[] = [],
+): readonly [head: readonly string[], rows: readonly (readonly string[])[]] {
+  const columns: readonly TextColumn<Row>[] = [
+    ...leading,
+    ...metrics.map((metric): TextColumn<Row> => [metricHeading(metric), (row) => formatMetric(metric, row)]),
+    ...trailing,
+  ];
+  return [columns.map(([heading]) => heading), rows.map((row) => columns.map(([, cell]) => cell(row)))];
+}
+
+export const exact = (model: string, source: string): Accuracy => ({
+  kind: "exact",
+  model,
+  source,
+  typicalErrorPercent: null,
+});
+
+export const approximate = (model: string, source: string, typicalErrorPercent: number | null = null): Accuracy => ({
+  kind: "approximation",
+  model,
+  source,
+  typicalErrorPercent,
+});
+
+export const byDefinition = exact("Definition", "Design settings");
+export const trafficEquations = exact("Traffic equations", "Jackson 1957; Lazowska et al. 1984, ch. 3");
+export const utilizationLaw = exact("Utilization law", "Lazowska et al. 1984, ch. 3 and 5");

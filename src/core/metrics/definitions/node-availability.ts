@@ -4,9 +4,8 @@ import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { availabilityCaveat } from "../availability-text.ts";
 import type { ReportedNode } from "./element-lookup.ts";
-import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type DisplayMetric } from "./metric-definition.ts";
+import { approximate, buildExplanation, type DisplayMetric, exact } from "./metric-definition.ts";
 
 export const nodeAvailabilityMetric = {
   title: "uptime",

@@ -13,9 +13,15 @@ import { explainAutoscaling } from "./autoscaling-metrics.ts";
 import { elementCostMetric } from "./cost-metrics.ts";
 import { demandMetric, headroomMetric, substituteUtilization, utilizationMetric } from "./demand-metrics.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { byDefinition, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type DisplayMetric, type DynamicText, type MetricDefinition } from "./metric-definition.ts";
+import {
+  buildExplanation,
+  byDefinition,
+  type DisplayMetric,
+  type DynamicText,
+  type MetricDefinition,
+  trafficEquations,
+} from "./metric-definition.ts";
 import { explainNodeAvailability, nodeAvailabilityMetric } from "./node-availability.ts";
 import { explainRateLimitedNode } from "./rate-limit-metrics.ts";
 

@@ -3,9 +3,8 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { describeCommonCause } from "../availability-text.ts";
-import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 /** Outage metrics for a journey or the whole design. The design's downtime is its time with any impact. */
 export type Outages = OutageReport & { readonly availability: number; readonly impactMinutesPerYear?: number };

@@ -2,9 +2,8 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { findReportedJourney } from "./element-lookup.ts";
-import { byDefinition, exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, exact, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 type Path = JourneyReport["paths"][number];
 

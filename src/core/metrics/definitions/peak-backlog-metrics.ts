@@ -1,9 +1,8 @@
-import type { PeakBacklogReport } from "#src/core/results/peak-backlog-report.ts";
+import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, type MetricDefinition } from "./metric-definition.ts";
 
 const capacityOf = ({ maxBacklog, maxDelayMs }: PeakBacklogReport): string =>
   formatRate((1000 * maxBacklog) / maxDelayMs);

@@ -1,6 +1,6 @@
 import type { Priority } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import type { PriorityReport, QuotaReport } from "#src/core/results/priority-quota-reports.ts";
+import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -10,9 +10,8 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 export const priorityMetrics = {
   arrivalsPerSecond: {

@@ -9,9 +9,8 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { findReportedNode, type ReportedNode } from "./element-lookup.ts";
-import { byDefinition, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, byDefinition, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 const settings = ["rateLimitPerSecond", "limiterPolicy", "burst", "nodelay", "windowMs"];
 

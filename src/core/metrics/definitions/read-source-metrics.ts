@@ -3,9 +3,8 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { DataReport, ReadReport } from "#src/core/results/data-report.ts";
 import { formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { buildExplanation, exact, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 type ReadSource = ReadReport["sources"][number];
 

@@ -4,9 +4,8 @@ import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { recoveryStrategyTitles } from "../data-text.ts";
 import { nodeAssumptions } from "./element-lookup.ts";
-import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 const typicalRange = approximate(
   "Typical range for the strategy",

@@ -2,9 +2,14 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { QuorumReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { nodeAssumptions } from "./element-lookup.ts";
-import { exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type DisplayMetric, type MetricDefinition } from "./metric-definition.ts";
+import {
+  buildExplanation,
+  type DisplayMetric,
+  exact,
+  type MetricDefinition,
+  trafficEquations,
+} from "./metric-definition.ts";
 
 const serviceSettings = ["concurrency", "capacityPerSecond", "latencyMs", "variability", "instances"];
 const quorumSettings = ["replicas", "writeQuorum", "readQuorum", "members"];

@@ -1,13 +1,11 @@
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { formatMultiple, formatNumber, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 import { edgeAssumptions } from "./edge-assumptions.ts";
-import { approximate, exact } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 
 /** Retry limits for a node, or for the whole design if `id` is null. */
 interface RetryLimits {

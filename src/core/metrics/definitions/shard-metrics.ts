@@ -1,8 +1,13 @@
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate, exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition as Metric } from "./metric-definition.ts";
+import {
+  approximate,
+  buildExplanation,
+  exact,
+  type MetricDefinition as Metric,
+  trafficEquations,
+} from "./metric-definition.ts";
 
 export const shardMetrics = {
   utilization: {

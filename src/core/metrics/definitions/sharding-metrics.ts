@@ -8,9 +8,8 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { findReportedNode } from "./element-lookup.ts";
-import { approximate, exact, trafficEquations } from "./exactness.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
-import { buildExplanation, type MetricDefinition } from "./metric-definition.ts";
+import { approximate, buildExplanation, exact, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
 const fromSettings = exact("Definition", "Router or data store settings");
 

@@ -1,5 +1,5 @@
 import type { Requirements } from "#src/core/design/document.ts";
-import { ratePerSecond } from "#src/core/engine/sizing/data-volume.ts";
+import { ratePerSecond } from "#src/core/engine/sizing/traffic-rates.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import {
   buildFormula,

@@ -1,8 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { CollapseReport } from "#src/core/results/simulation-report.ts";
-import { formatNumber, UNIT_SPACE } from "#src/core/util/format.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import { formatNumber, formatRoughDuration, UNIT_SPACE } from "#src/core/util/format.ts";
 
 /** Example: "3 of 8 runs collapsed, after 44 s to 285 s". */
 export function formatCollapse({ atSeconds }: CollapseReport): string {

@@ -1,8 +1,8 @@
 import { type RequiredRates, requiredVolume } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
-import { retainedBytes } from "#src/core/engine/sizing/data-volume.ts";
+import { majority, quorumTolerance } from "#src/core/engine/sizing/availability-estimates.ts";
 import { ratePerShard, shardsByVolume, shardsByWrites } from "#src/core/engine/sizing/database-sizing.ts";
-import { majority, quorumTolerance } from "#src/core/engine/sizing/fault-tolerance.ts";
+import { retainedBytes } from "#src/core/engine/sizing/traffic-rates.ts";
 import {
   type Amount,
   buildFormula,

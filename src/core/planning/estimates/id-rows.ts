@@ -1,5 +1,4 @@
 import type { Requirements } from "#src/core/design/document.ts";
-import { ratePerSecond } from "#src/core/engine/sizing/data-volume.ts";
 import {
   base62,
   codeCount,
@@ -10,6 +9,7 @@ import {
   snowflakeCapacity,
   spaceForCollision,
 } from "#src/core/engine/sizing/id-space.ts";
+import { ratePerSecond } from "#src/core/engine/sizing/traffic-rates.ts";
 import {
   constantTerm,
   inputsOf,

@@ -1,12 +1,12 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
-import { adaptiveTimeoutMs, phiOfExponential } from "#src/core/engine/sizing/failure-detection.ts";
+import { adaptiveTimeoutMs, phiOfExponential } from "#src/core/engine/sizing/availability-estimates.ts";
+import { serversByLittle } from "#src/core/engine/sizing/server-count.ts";
 import {
   maxFixedWindowBurst,
   maxTokenBucketRequests,
   slidingWindowCount,
-} from "#src/core/engine/sizing/rate-limit-estimates.ts";
-import { serversByLittle } from "#src/core/engine/sizing/server-count.ts";
+} from "#src/core/engine/sizing/traffic-rates.ts";
 import {
   buildFormula,
   constantTerm,

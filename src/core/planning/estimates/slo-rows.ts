@@ -1,10 +1,10 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
-import { priceOf } from "#src/core/compile/results/resource-price.ts";
+import { priceOf } from "#src/core/compile/results/cost-items.ts";
 import { meanPrice } from "#src/core/component-api/prices/price.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import type { PricedResource, Prices } from "#src/core/design/prices.ts";
-import { allowedDowntimeMinutes, periodDays } from "#src/core/engine/sizing/downtime.ts";
+import { allowedDowntimeMinutes, periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "#src/core/metrics/definitions/formula.ts";
 import { sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";

@@ -1,7 +1,6 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
-import { bandwidthBitsPerSecond } from "#src/core/engine/sizing/data-volume.ts";
-import { compoundGrowth } from "#src/core/engine/sizing/traffic-rates.ts";
+import { bandwidthBitsPerSecond, compoundGrowth } from "#src/core/engine/sizing/traffic-rates.ts";
 import {
   type Amount,
   buildFormula,

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { rejectUnknownId } from "#src/core/design/commands/command-result.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
+import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, type Guessable } from "#src/core/design/guesses.ts";

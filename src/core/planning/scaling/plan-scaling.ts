@@ -1,5 +1,5 @@
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";

@@ -9,7 +9,7 @@ import type {
   NodeFacts,
   VisitFacts,
 } from "#src/core/component-api/rules/rule-facts.ts";
-import { tailProbability } from "#src/core/engine/latency/tail-probability.ts";
+import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { explainFixedInstances, explainShardedScaling, hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
 

@@ -10,8 +10,7 @@ import { formatNameList, formatQuantity } from "#src/core/component-api/rules/ru
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** In a call chain at least this long, the number of components limits availability more than the weakest one does. */

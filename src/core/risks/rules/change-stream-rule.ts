@@ -4,8 +4,7 @@ import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { assumedRecordBytes, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { formatBytes, formatNumber, formatRateOf } from "#src/core/util/format.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import { formatBytes, formatNumber, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** A placeholder for designs that set no disk size. */

@@ -3,7 +3,7 @@ import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api
 import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
-import { describePeakBacklog } from "#src/core/metrics/describe-peak-backlog.ts";
+import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
 import {

@@ -6,8 +6,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { daysUntilStored, type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
-import { formatBytes, formatPercent } from "#src/core/util/format.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
+import { formatBytes, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 import { cacheOnlyWritesPerSecond } from "./ephemeral-data-rule.ts";
 

@@ -6,9 +6,8 @@ import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { hasAssumedLimit } from "#src/core/metrics/assumed-limits.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
-import { formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatMultiple, formatPercent, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { formatRoughDuration } from "#src/core/util/format-rough-duration.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 const source = "Bronson et al. 2021, Metastable Failures in Distributed Systems (HotOS).";

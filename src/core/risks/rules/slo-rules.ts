@@ -1,8 +1,7 @@
 import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 const millisecondsPerYear = minutesPerAverageYear * 60_000;

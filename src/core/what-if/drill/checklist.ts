@@ -1,12 +1,21 @@
 import { type ChecklistQuestion, checklistQuestions } from "#src/core/design/failure-answers.ts";
-import type { Consequence } from "../outage-impact-types.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import {
+  formatCount,
+  formatDurationMs,
+  formatPercent,
+  formatRateOf,
+  formatUtilization,
+} from "#src/core/util/format.ts";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import { describeDataLoss, describeRecoveryDelay, formatShortList, joinWithAnd } from "../format-what-if.ts";
+import type { Consequence, JourneyConsequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";
 import type { AnswerState, Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
 import { detectionAnswers } from "./checklist-detection.ts";
-import { impactAnswers } from "./checklist-impact.ts";
-import { preventionAnswers } from "./checklist-prevention.ts";
-import { recoveryAnswers } from "./checklist-recovery.ts";
-import { testingAnswers } from "./checklist-testing.ts";
+import { describeBlockedTransactions, describeImpact } from "./describe-impact.ts";
+import { describeBackupRestore } from "./describe-recovery.ts";
+import { describeFailover } from "./describe-response.ts";
 import { type DrillContext, type OutageFacts, outageFacts } from "./outage-facts.ts";
 
 export interface ChecklistItem {
@@ -93,4 +102,192 @@ function nodeOutagesOf(context: DrillContext, whatIf: WhatIf, id: string): NodeO
   };
   const whole = factsOf("part");
   return whole === null ? null : { whole, smallest: factsOf("instance") ?? whole };
+}
+
+function impactAnswers({ whole }: NodeOutages): Answers<"whatBreaks" | "degradedMode" | "usersSee"> {
+  return {
+    whatBreaks: { state: "known", text: describeImpact(whole) },
+    degradedMode: { state: "known", text: degradedMode(whole) },
+    usersSee: usersSee(whole),
+  };
+}
+
+function degradedMode({ consequence, design, report }: OutageFacts): string {
+  const { journeys, interruption, fallbacks, backlogs, verdict } = consequence;
+  const names = (found: readonly JourneyConsequence[]) =>
+    formatShortList(found.map(({ id }) => journeyName(design, id)));
+  if (verdict === "fine") return "Yes. Users aren't affected.";
+  const lost = journeys.filter((journey) => journey.verdict === "lost");
+  if (lost.length > 0) {
+    const degraded = journeys.filter((journey) => journey.verdict !== "lost");
+    if (lost.length === report.journeys.length) return "No. All requests fail.";
+    return `Not for ${names(lost)}. ${degraded.length === 0 ? "The other journeys keep working" : `Service is degraded for ${names(degraded)}`}.`;
+  }
+  const failing = journeys.reduce((sum, { failedPerSecond }) => sum + failedPerSecond, 0);
+  const offered = report.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
+  if (failing > 0) return `Partially. ${formatPercent(1 - failing / offered)} of requests still succeed.`;
+  if (interruption !== null) return `Yes, after a ${formatDurationMs(interruption.lastsMs)} failover.`;
+  if (fallbacks.length > 0)
+    return `Yes. Requests fall back to ${formatShortList(fallbacks.map(({ node }) => nodeName(design, node)))}.`;
+  const skipped = consequence.goneWithout.map(({ node }) => nodeName(design, node));
+  if (skipped.length > 0) return `Yes. Requests succeed without data from ${formatShortList(skipped)}.`;
+  return backlogs.length > 0 ? "Yes. Its work is queued until it recovers." : "Yes, with higher latency.";
+}
+
+function usersSee({ consequence, design }: OutageFacts): ChecklistAnswer {
+  const affected = consequence.journeys.length > 0 ? consequence.journeys : (consequence.interruption?.journeys ?? []);
+  const name = ({ id }: JourneyConsequence) => journeyName(design, id);
+  const failing = affected.filter(({ failedPerSecond }) => failedPerSecond > 0).map(name);
+  const slow = affected.filter(
+    ({ failedPerSecond, missedTargets }) => failedPerSecond === 0 && missedTargets.length > 0,
+  );
+  const fallbackNames = consequence.fallbacks.map(({ node }) => nodeName(design, node));
+  const skipped = consequence.goneWithout.map(({ node }) => nodeName(design, node));
+  const symptoms = [
+    ...(failing.length === 0 ? [] : [`errors in ${formatShortList(failing)}`]),
+    ...(fallbackNames.length === 0 ? [] : [`fallback responses from ${formatShortList(fallbackNames)}`]),
+    ...(skipped.length === 0 ? [] : [`responses without data from ${formatShortList(skipped)}`]),
+    ...(slow.length === 0 ? [] : [`slow responses in ${formatShortList(slow.map(name))}`]),
+  ];
+  const text = symptoms.length === 0 ? "No visible impact." : `${joinWithAnd(symptoms)}.`;
+  return { state: "known", text: text.charAt(0).toUpperCase() + text.slice(1) };
+}
+
+function preventionAnswers({ whole }: NodeOutages): Answers<"redundancy" | "isolation" | "limits"> {
+  return {
+    redundancy: { state: "known", text: redundancy(whole) },
+    isolation: { state: "known", text: isolation(whole) },
+    limits: limits(whole),
+  };
+}
+
+function redundancy({ reliability, failover, metrics }: OutageFacts): string {
+  const { units, unitsActive = units } = reliability;
+  if (units === 1) {
+    if (failover !== null) return "Yes. It can fail over to a replica.";
+    return metrics?.availabilityFrom === "service-level"
+      ? "The design has one, and the provider manages its redundancy."
+      : "No. It has only one instance.";
+  }
+  const standbys = units - unitsActive;
+  return standbys === 0
+    ? `Yes. It has ${formatCount(units)} instances.`
+    : `Yes. It has ${formatCount(standbys)} ${standbys === 1 ? "standby" : "standbys"} for ${unitsActive === 1 ? "one active instance" : `${formatCount(unitsActive)} active instances`}.`;
+}
+
+function isolation(facts: OutageFacts): string {
+  const { consequence, design, calls } = facts;
+  const locked = describeBlockedTransactions(facts);
+  if (locked !== null) return `Yes. ${locked}`;
+  const overloaded = consequence.saturated.map(({ node }) => nodeName(design, node));
+  const spreadText =
+    overloaded.length === 0
+      ? "Its outage doesn't overload other components."
+      : `Yes. Its outage overloads ${formatShortList(overloaded)}.`;
+  const unprotected = calls.filter(
+    ({ edge, metrics }) =>
+      metrics.mode === "synchronous" && edge.settings?.["timeoutMs"] === undefined && metrics.circuitBreaker === null,
+  );
+  if (unprotected.length === 0) return spreadText;
+  const callers = formatShortList([...new Set(unprotected.map(({ from }) => from.name ?? from.id))]);
+  return `${spreadText} If it hangs, ${callers} can hang too, because the calls have no timeout.`;
+}
+
+function limits({ metrics }: OutageFacts): ChecklistAnswer {
+  if (metrics === null || metrics.capacityPerSecond === null)
+    return { state: "open", text: "Unknown. Its capacity isn't set." };
+  const limit =
+    metrics.rateLimit === null ? "" : ` Its rate limit is ${formatRateOf(metrics.rateLimit.ratePerSecond)}.`;
+  const capacityText =
+    metrics.headroom === null || metrics.demandUtilization === 0
+      ? `It can handle ${formatRateOf(metrics.capacityPerSecond)} and currently has no traffic.`
+      : metrics.demandUtilization >= 1
+        ? `Yes. It's already at ${formatUtilization(metrics.demandUtilization)} utilization.`
+        : `Yes, at ${formatLimit(metrics.headroom)} its current load. It now runs at ${formatUtilization(metrics.demandUtilization)} utilization.`;
+  return { state: "known", text: `${capacityText}${limit}` };
+}
+
+function recoveryAnswers({
+  whole,
+  smallest,
+}: NodeOutages): Answers<"timeToRecover" | "automaticRecovery" | "dataLost"> {
+  return {
+    timeToRecover: timeToRecover(smallest),
+    automaticRecovery: automaticRecovery(smallest),
+    dataLost: dataLost(whole),
+  };
+}
+
+function timeToRecover({ consequence, design, node, failover }: OutageFacts): ChecklistAnswer {
+  const { repairMs } = consequence.loss;
+  if (repairMs === null) return { state: "open", text: "Unknown. No repair time is set." };
+  const failoverText =
+    failover === null ? "" : `Failover takes ${formatDurationMs(failover.detectionMs + failover.promotionMs)}. `;
+  const repaired = `${failoverText}The repair takes ${formatDurationMs(repairMs)} on average`;
+  const after = ["", ...describeRecoveryDelay(design, consequence)].join(" ");
+  return node.settings?.["mttrMinutes"] === undefined
+    ? { state: "assumed", text: `${repaired}, assuming the default MTTR.${after}` }
+    : { state: "known", text: `${repaired}.${after}` };
+}
+
+function automaticRecovery(facts: OutageFacts): ChecklistAnswer {
+  const automatic = describeFailover(facts);
+  return automatic.length > 0
+    ? { state: "known", text: automatic.join(" ") }
+    : { state: "open", text: "The design doesn't specify how it's restarted." };
+}
+
+function dataLost(facts: OutageFacts): ChecklistAnswer {
+  const { consequence, design, kind, node } = facts;
+  const lost = consequence.dataLosses.map((loss) => describeDataLoss(design, loss));
+  const backups = describeBackupRestore(facts);
+  if (lost.length + backups.length > 0) {
+    const allLost = facts.report.data.stores.find((store) => store.node === node.id)?.allLost;
+    const isOpen = backups.length > 0 && allLost?.lossMs === null;
+    return { state: isOpen ? "open" : "known", text: [...lost, ...backups].join(" ") };
+  }
+  if (describeBlockedTransactions(facts) !== null) {
+    return {
+      state: "open",
+      text: "The design doesn't specify where its commit log is stored. Without the log, prepared transactions stay in doubt.",
+    };
+  }
+  switch (kind.role) {
+    case "store":
+    case "broker":
+      return { state: "open", text: "The design doesn't specify what data survives a disk failure." };
+    case "external":
+      return { state: "open", text: "The design doesn't specify the provider's durability." };
+    case "cache":
+    case "replica":
+      return { state: "known", text: "None. All of its data is also stored elsewhere." };
+    default:
+      return { state: "known", text: "None. It's stateless." };
+  }
+}
+
+/**
+ * Answers the checklist's questions about testing. The only evidence in a design is its scenarios that simulate the
+ * outage.
+ */
+function testingAnswers({ whole, smallest }: NodeOutages): Answers<"tested" | "runbook" | "lastFailover"> {
+  return {
+    tested: tested(whole),
+    runbook: { state: "open", text: "Unknown. Add the location of the runbook." },
+    lastFailover:
+      smallest.failover === null && smallest.reliability.units === 1
+        ? { state: "known", text: "It has no failover to test." }
+        : { state: "open", text: "Unknown. Add the date of the last test." },
+  };
+}
+
+function tested({ design, downIds }: OutageFacts): ChecklistAnswer {
+  const scenarios = [...design.scenarios.values()].filter(({ effects = [] }) =>
+    effects.some(({ type, target }) => type === "down" && downIds.has(target ?? "")),
+  );
+  const inSimulator =
+    scenarios.length === 0
+      ? ""
+      : ` To simulate it, run ${formatShortList(scenarios.map(({ id, name }) => name ?? id))}.`;
+  return { state: "open", text: `The design doesn't record a test in the live system.${inSimulator}` };
 }

@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type AutoSizedComponent, pinInstanceCounts } from "#src/core/assumptions/auto-sized-components.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";

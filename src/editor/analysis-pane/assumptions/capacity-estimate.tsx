@@ -1,18 +1,24 @@
-import { ChevronRight } from "lucide-react";
+import { ChevronRight, Plus } from "lucide-react";
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { addJourneysFromRequirements } from "#src/core/design/commands/journey-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { computeEstimates } from "#src/core/planning/estimates/compute-estimates.ts";
 import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-capacity.ts";
 import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
+import { findLikelySource } from "#src/editor/shared/journey-actions.ts";
+import { RateLink } from "#src/editor/shared/rate-link.tsx";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import styles from "./capacity-estimate.module.css";
-import { RequiredJourneys } from "./required-journeys.tsx";
 import { StorageGrowth } from "./storage-growth.tsx";
 
 /** The traffic and data groups have the inputs that every other estimate needs, so they start expanded. */
@@ -118,4 +124,39 @@ function DesignComparison({ row: { drawn } }: { readonly row: EstimateRow }) {
   if (drawn === null) return null;
   if (drawn.state === "unknown") return drawn.text;
   return <Chip state={drawn.state === "enough" ? "ok" : "over"}>{drawn.text}</Chip>;
+}
+
+/** Lists each journey's rate and whether it's linked to the requirements. */
+function RequiredJourneys({ design }: { readonly design: Design }) {
+  const session = useSessionCommands();
+  const source = findLikelySource(design, catalog);
+  if (design.journeys.size === 0) {
+    if (source === null) {
+      return <PaneNote>To use this traffic, add a client and connect it to a component.</PaneNote>;
+    }
+    return (
+      <div>
+        <Button
+          size="small"
+          icon={<Plus size={14} />}
+          onClick={() => session.runOrNotify("Add journeys from requirements", addJourneysFromRequirements, { source })}
+        >
+          Start this traffic at {nodeName(design, source)}
+        </Button>
+      </div>
+    );
+  }
+  return (
+    <ul className={styles["rows"]} aria-label="Journeys">
+      {[...design.journeys.values()].map((journey) => (
+        <li key={journey.id} className={styles["journey"]}>
+          <span>{journeyName(design, journey.id)}</span>
+          <span className={styles["value"]}>
+            {journey.users === undefined ? formatRate(journeyRatePerSecond(design, journey)) : `${journey.users} users`}
+          </span>
+          <RateLink design={design} journey={journey} />
+        </li>
+      ))}
+    </ul>
+  );
 }

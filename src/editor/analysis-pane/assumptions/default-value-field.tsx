@@ -1,8 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { conditionLabels } from "#src/core/assumptions/guessed-traffic.ts";
 import { userValueOf } from "#src/core/assumptions/user-value.ts";
-import { setEdgeSetting } from "#src/core/design/commands/set-edge-setting.ts";
-import { setSetting } from "#src/core/design/commands/set-setting.ts";
+import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";

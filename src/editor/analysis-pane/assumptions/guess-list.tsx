@@ -3,7 +3,7 @@ import { useMemo, useRef, useState } from "react";
 import { acceptGuesses } from "#src/core/assumptions/decide-guess.ts";
 import { type Guess, guessId, verdictNote } from "#src/core/assumptions/guess.ts";
 import { findSingleRate } from "#src/core/assumptions/rate-guesses.ts";
-import { setRate } from "#src/core/design/commands/set-rate.ts";
+import { setRate } from "#src/core/design/commands/journey-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { GuessChip } from "#src/editor/shared/guess-chip.tsx";

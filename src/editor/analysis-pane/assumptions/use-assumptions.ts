@@ -9,7 +9,7 @@ import {
   type KeyAssumptionText,
 } from "#src/core/assumptions/sensitivity/describe-key-assumption.ts";
 import { userValueOf } from "#src/core/assumptions/user-value.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

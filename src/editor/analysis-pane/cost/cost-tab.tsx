@@ -1,11 +1,11 @@
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatCostExclusions, overBudget } from "#src/core/metrics/cost-text.ts";
-import { doubledCostTile } from "#src/core/metrics/doubled-cost-tile.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";

@@ -1,8 +1,8 @@
-import { priceOf } from "#src/core/compile/results/resource-price.ts";
+import { priceOf } from "#src/core/compile/results/cost-items.ts";
 import type { Price } from "#src/core/component-api/prices/price.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { resourceInSentence, resources } from "#src/core/component-api/prices/resources.ts";
-import { setPrices } from "#src/core/design/commands/set-prices.ts";
+import { setPrices } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { defaultPriceList, type PricedResource, priceListNames } from "#src/core/design/prices.ts";
 import { describeCostBasis } from "#src/core/metrics/cost-text.ts";

@@ -1,17 +1,17 @@
 import { type CSSProperties, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { p99SloOf } from "#src/core/design/p99-slo.ts";
+import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import { formatNumber } from "#src/core/util/format.ts";
-import { addJourneyFrom } from "#src/editor/shared/add-journey.ts";
-import { findLikelySource } from "#src/editor/shared/likely-traffic-source.ts";
+import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
+import { FirstRateField } from "#src/editor/shared/first-rate-field.tsx";
+import { addJourneyFrom, findClient, findLikelySource } from "#src/editor/shared/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
-import { FirstRate } from "./first-rate.tsx";
 import { JourneyRow } from "./journey-row.tsx";
 import styles from "./journeys.module.css";
 
@@ -93,4 +93,25 @@ function columnWidths(journeys: readonly Journey[]): CSSProperties {
     "--rate-width": width(rates, 50, 92),
     "--slo-width": width(journeys.map(p99SloOf), 36, 64),
   } as CSSProperties;
+}
+
+/** The Journeys section of a design without journeys. It asks for a request rate, or first for a client. */
+function FirstRate({ onEditingChange }: { readonly onEditingChange: (isEditing: boolean) => void }) {
+  const source = useSession(({ design }) => findClient(design));
+  if (useIsReadOnly()) return <PaneNote>This design has no request rate.</PaneNote>;
+  return (
+    <div className={styles["firstRate"]}>
+      {source === null ? (
+        <>
+          <PaneNote>A journey is a request flow that starts at a client. Add a client to see metrics.</PaneNote>
+          <AddTrafficButton />
+        </>
+      ) : (
+        <>
+          <FirstRateField source={source} onEditingChange={onEditingChange} />
+          <PaneNote>Enter the peak rate to see throughput, latency, and risks.</PaneNote>
+        </>
+      )}
+    </div>
+  );
 }

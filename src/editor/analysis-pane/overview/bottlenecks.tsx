@@ -8,7 +8,7 @@ import {
 } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatCount, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -1,5 +1,5 @@
 import { type Ref, useMemo, useState } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { liveTiles } from "#src/core/metrics/live-tiles.ts";
 import type { MetricTile, MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";

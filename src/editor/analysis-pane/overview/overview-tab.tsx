@@ -1,14 +1,19 @@
 import { useEffect, useRef } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { headlineNotice } from "#src/core/metrics/headline-notice.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { TopAssumptions } from "../assumptions/top-assumptions.tsx";
 import { JourneysSection } from "../journeys/journeys-section.tsx";
 import { TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
+import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import { TopRisks } from "../risks/top-risks.tsx";
 import { Bottlenecks } from "./bottlenecks.tsx";
 import { MetricTiles } from "./metric-tiles.tsx";
-import { ModelWarnings, VerdictNotice } from "./notices.tsx";
+import styles from "./notices.module.css";
 
 export function OverviewTab() {
   const { aboveOverview } = usePaneSlots();
@@ -35,4 +40,40 @@ function PinnedTiles() {
     if (hasSelection) anchor.current?.scrollIntoView({ block: "nearest" });
   }, [hasSelection]);
   return <MetricTiles ref={anchor} />;
+}
+
+const overloadLinks = {
+  assumed: { label: "Check defaults", page: "defaults" },
+  confirmed: { label: "Show risks", page: "risks" },
+} as const;
+
+/** Names a problem that the tiles don't explain, such as the overloaded component. */
+function VerdictNotice() {
+  const session = useSessionCommands();
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const journeyId = useUi(selectedJourneySlice);
+  const isSimulating = useUi(playbackSlice, ({ live }) => live !== null);
+  const notice = report === null || isSimulating ? null : headlineNotice(design, report, journeyId);
+  if (notice === null) return null;
+  const link = notice.overload === undefined ? null : overloadLinks[notice.overload];
+  return (
+    <div className={styles["notice"]} data-tone={notice.tone}>
+      <p>{notice.text}</p>
+      {link === null ? null : <PaneLink onClick={() => session.showPage(link.page)}>{link.label}</PaneLink>}
+    </div>
+  );
+}
+
+/** Lists what the model ignores or approximates in this design. */
+function ModelWarnings() {
+  const warnings = useSession((state) => state.report?.warnings);
+  if (warnings === undefined || warnings.length === 0) return null;
+  return (
+    <PaneDetails summary={warnings.length === 1 ? "1 model warning" : `${warnings.length} model warnings`}>
+      {[...new Set(warnings)].map((warning) => (
+        <PaneNote key={warning}>{warning}</PaneNote>
+      ))}
+    </PaneDetails>
+  );
 }

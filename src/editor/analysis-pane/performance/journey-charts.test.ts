@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
-import { describeAccuracy } from "./describe-accuracy.ts";
-import { findKneeLoad } from "./find-knee-load.ts";
+import { describeAccuracy } from "./latency-percentiles.tsx";
+import { findKneeLoad } from "./load-curve-section.tsx";
 import { loadThresholds } from "./load-thresholds.ts";
 import { waterfallHops } from "./waterfall-hops.ts";
 

@@ -1,14 +1,20 @@
+import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
-import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import {
+  formatCompactDuration,
+  formatDurationMs,
+  formatNumber,
+  formatPercent,
+  formatRateOf,
+} from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
-import { describeAccuracy } from "./describe-accuracy.ts";
 import { Fact, FactList } from "./fact-list.tsx";
 import type { JourneyViewProps } from "./journey-view.ts";
 import styles from "./performance.module.css";
@@ -123,4 +129,24 @@ function UserFacts({ journey: { id, closed } }: { readonly journey: JourneyRepor
       )}
     </>
   );
+}
+
+/**
+ * Describes the models behind the journey latencies and their error. Returns an empty string if there are no journeys.
+ */
+export function describeAccuracy(design: Design, report: AnalysisReport): string {
+  const models = new Map<string, string>();
+  for (const { exactness } of report.journeys) {
+    if (exactness.kind === "simulated") continue;
+    const error =
+      exactness.typicalErrorPercent === null
+        ? ""
+        : `, typical error ${formatPercent(exactness.typicalErrorPercent / 100, { digits: 2 })}`;
+    const kind = exactness.kind === "exact" ? "exact" : "approximate";
+    models.set(exactness.model, `${exactness.model} (${kind}${error})`);
+  }
+  const refined = describeRefinement(design, report);
+  if (models.size === 0) return refined.join(" ");
+  const intro = refined.length === 0 ? ["Request rates and utilization are exact for the model."] : refined;
+  return [...intro, `Latency models: ${[...models.values()].join("; ")}.`].join(" ");
 }

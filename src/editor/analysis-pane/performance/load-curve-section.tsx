@@ -5,14 +5,13 @@ import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { LineChart } from "#src/editor/widgets/line-chart.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import { Fact, FactList } from "./fact-list.tsx";
-import { findKneeLoad } from "./find-knee-load.ts";
 import type { JourneyViewProps } from "./journey-view.ts";
 import { type LoadThreshold, loadThresholds } from "./load-thresholds.ts";
 import styles from "./performance.module.css";
@@ -129,4 +128,21 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
       }
     />
   );
+}
+
+/**
+ * Returns the load beyond which a journey's latency grows faster than its throughput (the knee). That's where
+ * throughput / p99 latency, called power, peaks. Returns null if it's still rising at the end of the curve. Source: L.
+ * Kleinrock, "Power and deterministic rules of thumb for probabilistic problems in computer communications", 1979.
+ */
+export function findKneeLoad(curve: readonly LoadCurvePoint[], journeyId: string): number | null {
+  let best: { load: number; power: number; isLast: boolean } | null = null;
+  for (const point of curve) {
+    const journey = point.journeys.find(({ id }) => id === journeyId);
+    if (journey === undefined || journey.p99 === null || journey.p99 <= 0) continue;
+    const power = journey.completedPerSecond / journey.p99;
+    if (best === null || power > best.power) best = { load: point.load, power, isLast: true };
+    else best.isLast = false;
+  }
+  return best === null || best.isLast ? null : best.load;
 }

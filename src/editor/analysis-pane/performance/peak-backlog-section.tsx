@@ -5,7 +5,7 @@ import { formatMetric, metricHeading } from "#src/core/metrics/definitions/metri
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { LineChart } from "#src/editor/widgets/line-chart.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { PaneSection } from "../pane-section.tsx";

@@ -1,10 +1,10 @@
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatCompactDuration } from "#src/core/util/format.ts";
 import { allDetails } from "#src/editor/session/ports.ts";
 import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
-import { selectJourney } from "#src/editor/shared/select-journey.ts";
+import { selectJourney } from "#src/editor/shared/journey-actions.ts";
 import { useDetails } from "#src/editor/shared/use-details.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";

@@ -1,11 +1,16 @@
 import { type ReactNode, useState } from "react";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { replicatedShards } from "#src/core/compile/replica-topology.ts";
+import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Gauge } from "#src/editor/widgets/gauge.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
@@ -13,7 +18,6 @@ import { ComponentLabel } from "../component-label.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
-import { InstanceCount } from "./instance-count.tsx";
 import styles from "./performance.module.css";
 
 const initialRows = 5;
@@ -127,4 +131,44 @@ function columnsFor(design: Design, columnSet: ColumnSet): readonly Column<NodeR
     }),
     ...details,
   ];
+}
+
+const formatInstances = (count: number): string => `${formatCount(count)} ${count === 1 ? "instance" : "instances"}`;
+
+/** Shows a component's instance count. If it's too low for the utilization target, a link sets the required count. */
+function InstanceCount({ design, row }: { readonly design: Design; readonly row: NodeReport }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const node = design.nodes.get(row.id);
+  const kind = catalog.get(node?.kind ?? "");
+  const serving = kind?.serving(node?.settings ?? {});
+  const instances = row.autoSized ? row.instances : (serving?.instances ?? null);
+  if (instances === null || !kind?.form.some((field) => field.name === "instances")) {
+    return kind?.title ?? "Read replicas";
+  }
+  const name = nodeName(design, row.id);
+  if (row.instances !== null && serving?.autoscaling !== undefined) {
+    return (
+      <MetricLink metric={{ of: "work", id: row.id, figure: "instances" }} label={`active instances of ${name}`}>
+        {formatInstances(row.instances)} active
+      </MetricLink>
+    );
+  }
+  const shards = replicatedShards(design, catalog, row.id);
+  const perShard = shards > 1 ? " per shard" : "";
+  const needed = Math.ceil((row.instancesNeeded ?? 0) / shards);
+  if (needed <= instances || isReadOnly) return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
+  const label = `Scale ${name} to ${needed} instances${perShard}`;
+  return (
+    <PaneLink
+      aria-label={label}
+      onClick={(event) => {
+        event.stopPropagation();
+        session.runOrNotify(label, setSetting, { id: row.id, key: "instances", value: needed, kinds: kindDirectory });
+      }}
+    >
+      Scale {formatCount(instances)} → {formatCount(needed)}
+      {perShard}
+    </PaneLink>
+  );
 }

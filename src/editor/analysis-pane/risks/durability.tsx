@@ -1,10 +1,15 @@
 import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { dataHeadline } from "#src/core/metrics/data-headline.ts";
-import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
+import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
+import { findUnflushedWrites, type UnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { formatMultiple } from "#src/core/util/format.ts";
+import { formatCompactDuration, formatCount, formatMultiple } from "#src/core/util/format.ts";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { type Column, Table } from "#src/editor/widgets/table.tsx";
+import { NodeNamesButton } from "../node-names-button.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import { AutoscalingTable, BacklogsTable, VolumeTable } from "./backlog-and-scaling-tables.tsx";
 import { ConsistencyTable } from "./consistency-table.tsx";
@@ -13,7 +18,6 @@ import { QuorumsTable, ReplicasTable } from "./replication-tables.tsx";
 import styles from "./risk-tables.module.css";
 import { ShardingTable } from "./sharding-table.tsx";
 import { StoreFailureTable } from "./store-failure-table.tsx";
-import { UnflushedWritesTable } from "./unflushed-writes-table.tsx";
 
 type Section = readonly [title: string, aside: string, content: ReactNode];
 
@@ -101,4 +105,57 @@ function flowSections(design: Design, report: AnalysisReport): readonly Section[
     volume !== null ? ["Data volume", "from the requirements", <VolumeTable key="volume" volume={volume} />] : null,
   ];
   return sections.filter((section) => section !== null);
+}
+
+/** Shows the acknowledged writes that each write-behind cache loses in a crash. */
+function UnflushedWritesTable({
+  design,
+  rows,
+}: {
+  readonly design: Design;
+  readonly rows: readonly UnflushedWrites[];
+}) {
+  const columns: readonly Column<UnflushedWrites>[] = [
+    {
+      id: "name",
+      header: "Cache",
+      cell: ({ node, meetsRpo }) => (
+        <span className={styles["name"]}>
+          <NodeNamesButton design={design} nodes={[node]} />
+          {meetsRpo === null ? null : (
+            <span className={styles["secondary"]}>{meetsRpo ? "meets the RPO" : "misses the RPO"}</span>
+          )}
+        </span>
+      ),
+    },
+    {
+      id: "window",
+      header: "Loss window",
+      align: "end",
+      cell: ({ node, windowMs, meetsRpo }) => (
+        <MetricLink
+          metric={{ of: "cache", id: node, figure: "storeLagMs" }}
+          label={`${cacheMetrics.storeLagMs.title} of ${nodeName(design, node)}`}
+        >
+          <span className={meetsRpo === false ? styles["warning"] : undefined}>
+            {formatCompactDuration(windowMs, { digits: 2 })}
+          </span>
+        </MetricLink>
+      ),
+    },
+    {
+      id: "writes",
+      header: "Writes lost",
+      align: "end",
+      cell: ({ node, writes }) => (
+        <MetricLink
+          metric={{ of: "cache", id: node, figure: "unstoredWrites" }}
+          label={`${cacheMetrics.unstoredWrites.title} of ${nodeName(design, node)}`}
+        >
+          {formatCount(Math.ceil(writes))}
+        </MetricLink>
+      ),
+    },
+  ];
+  return <Table caption="Unflushed writes by cache" columns={columns} rows={rows} rowKey={({ node }) => node} />;
 }

@@ -1,13 +1,18 @@
 import { X } from "lucide-react";
-import { useEffect, useState } from "react";
+import { memo, useEffect, useRef, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { formatRiskCount, openRisks, openRisksOfCard, riskSections } from "#src/core/risks/open-risks.ts";
+import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
+import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
 import { categoryTitles } from "#src/editor/shared/category-titles.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
+import { RiskCard } from "#src/editor/shared/risk-card.tsx";
+import { simulateOutage } from "#src/editor/shared/simulate.ts";
 import { findingsSlice } from "#src/editor/shared/use-risks.ts";
 import { findingsNodeSlice, showFindingsOf, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -16,11 +21,9 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { SearchField } from "#src/editor/widgets/search-field.tsx";
 import { PaneSection } from "../pane-section.tsx";
-import { PaneNote } from "../pane-text.tsx";
-import { NoRisksNote } from "./no-risks-note.tsx";
-import { RiskList } from "./risk-list.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
+import { NoRisksNote, RiskRow } from "./risk-row.tsx";
 import styles from "./risks-tab.module.css";
-import { ToleratedOutages } from "./tolerated-outages.tsx";
 
 /** Fewer risks than this are easier to scan than to search. */
 const minRisksForSearch = 13;
@@ -107,4 +110,86 @@ function searchTextOf(design: Design, { severity, title, nodes }: Risk): string 
   const category = catalog.get(design.nodes.get(nodes[0] ?? "")?.kind ?? "")?.category;
   const names = nodes.map((id) => nodeName(design, id));
   return [severity, title, ...names, category === undefined ? "" : categoryTitles[category]].join("\n").toLowerCase();
+}
+
+const pageSize = 20;
+
+/** Lists risks as rows. One row in the tab can be expanded. */
+function RiskList({ risks }: { readonly risks: readonly Risk[] }) {
+  const [limit, setLimit] = useState(pageSize);
+  const toggledKey = useUi(toggledRiskSlice, (toggled) => toggled?.key);
+  const shown = risks.filter((risk, index) => index < limit || findingKey(risk) === toggledKey);
+  return (
+    <>
+      <ul className={styles["risks"]}>
+        {shown.map((risk) => (
+          <RiskListItem key={findingKey(risk)} risk={risk} />
+        ))}
+      </ul>
+      {shown.length === risks.length ? null : (
+        <div>
+          <PaneLink onClick={() => setLimit(limit + 5 * pageSize)}>
+            Show more ({risks.length - shown.length} left)
+          </PaneLink>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Toggles that have moved the focus. They must not move it again if their row remounts. */
+const handledToggles = new WeakSet<object>();
+
+const RiskListItem = memo(function RiskListItem({ risk }: { readonly risk: Risk }) {
+  const session = useSessionCommands();
+  const item = useRef<HTMLLIElement>(null);
+  const key = findingKey(risk);
+  const toggle = useUi(toggledRiskSlice, (toggled) => (toggled?.key === key ? toggled : null));
+  const isExpanded = toggle?.isExpanded === true;
+  useEffect(() => {
+    if (toggle === null || handledToggles.has(toggle)) return;
+    // Wait until the tab is visible, because a hidden element can't take the focus.
+    const frame = requestAnimationFrame(() => {
+      handledToggles.add(toggle);
+      item.current?.querySelector("button")?.focus({ preventScroll: true });
+      item.current?.scrollIntoView({ block: "nearest" });
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [toggle]);
+  const onToggle = (): void => uiStore(session).set(toggledRiskSlice, { key, isExpanded: !isExpanded });
+  return (
+    <li ref={item} data-expanded={isExpanded || undefined}>
+      {isExpanded ? (
+        <RiskCard risk={risk} onCollapse={onToggle} />
+      ) : (
+        <RiskRow severity={risk.severity} title={risk.title} summary={summarizeRisk(risk)} onClick={onToggle} />
+      )}
+    </li>
+  );
+});
+
+const maxRows = 2;
+
+/** Explains why a cache with one instance isn't listed as a single point of failure. */
+function ToleratedOutages() {
+  const findings = useUi(findingsSlice);
+  const ids = useSession(
+    useShallow(({ report }) =>
+      report === null || findings.length === 0 ? [] : toleratedCacheOutages(report, findings).slice(0, maxRows),
+    ),
+  );
+  return ids.map((id) => <ToleratedOutage key={id} id={id} />);
+}
+
+function ToleratedOutage({ id }: { readonly id: string }) {
+  const session = useSessionCommands();
+  const name = useSession(({ design }) => nodeName(design, id));
+  return (
+    <p className={styles["remark"]}>
+      <span>Requests survive an outage of {isolateRtl(name)}.</span>
+      <PaneLink aria-label={`Simulate outage of ${name}`} onClick={() => simulateOutage(session, id)}>
+        Simulate outage
+      </PaneLink>
+    </p>
+  );
 }

@@ -3,7 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { maxCostClass, recoveryStrategyTitles, suggestRecoveryStrategy } from "#src/core/metrics/data-text.ts";
 import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatCompactDuration } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { NodeNamesButton } from "../node-names-button.tsx";

@@ -1,7 +1,12 @@
 import { ChevronRight } from "lucide-react";
 import type { Severity } from "#src/core/results/finding.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { SeverityBadge } from "#src/editor/shared/severity-badge.tsx";
+import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { PaneNote } from "../pane-text.tsx";
 import styles from "./risk-row.module.css";
 
 interface RiskRowProps {
@@ -26,4 +31,22 @@ export function RiskRow({ severity, title, summary, onClick }: RiskRowProps) {
       <ChevronRight size={14} aria-hidden="true" />
     </button>
   );
+}
+
+/** Says that a list of risks is empty, or else why the analysis can't tell. */
+export function NoRisksNote({ children }: { readonly children: string }) {
+  const reason = useSession(whyUnknown);
+  const isChecking = useSession((state) => state.pendingRiskChecks > 0);
+  // While the checks rerun, the lists keep their previous result.
+  const hasResult = useUi(findingsSlice, (findings) => findings.length > 0);
+  return <PaneNote>{reason ?? (isChecking && !hasResult ? "Checking for risks…" : children)}</PaneNote>;
+}
+
+function whyUnknown({ report, redaction }: SessionState): string | null {
+  if (redaction !== null) return "Risks are hidden during practice.";
+  if (report === null || report.journeys.length === 0) return "Risks appear once the design has traffic.";
+  if (report.isUnsolved === true) return "Risks can't be checked at this load.";
+  return report.omitted?.some(({ what }) => what === "risks")
+    ? "None found, but the design is too large to check completely."
+    : null;
 }

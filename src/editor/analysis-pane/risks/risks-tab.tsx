@@ -1,14 +1,28 @@
+import { useMemo } from "react";
+import { catalog } from "#library/catalog.ts";
+import { diffFindings } from "#src/core/comparison/finding-diff.ts";
+import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
+import { removeDecisions } from "#src/core/design/commands/decision-commands.ts";
+import { openHints } from "#src/core/risks/open-risks.ts";
 import { AddTrafficButton } from "#src/editor/shared/add-traffic-button.tsx";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/finding-diff-list.tsx";
+import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
+import { RiskMissingSettings } from "#src/editor/shared/risk-missing-settings.tsx";
+import { SeverityBadge } from "#src/editor/shared/severity-badge.tsx";
+import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { PaneSection, TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
-import { AcceptedRisks } from "./accepted-risks.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
 import { AvailabilitySection } from "./availability-section.tsx";
 import { BlastRadius } from "./blast-radius.tsx";
 import { Durability } from "./durability.tsx";
 import { OpenRisks } from "./open-risks.tsx";
-import { RiskNotes } from "./risk-notes.tsx";
+import styles from "./risks-tab.module.css";
 
 export function RisksTab() {
   const { scenarios } = usePaneSlots();
@@ -34,5 +48,102 @@ export function RisksTab() {
       <AcceptedRisks />
       <RiskNotes />
     </TabBody>
+  );
+}
+
+/** Lists accepted risks with their reasons, and counts those that no longer occur. */
+function AcceptedRisks() {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const decisions = decisionsByFindingKey({ decisions: useSession(({ design }) => design.decisions) });
+  const findings = useUi(findingsSlice, (all) => (decisions.size === 0 ? null : all));
+  const hasReport = useSession(({ report }) => report !== null);
+  if (findings === null || !hasReport) return null;
+  const findingsByKey = new Map(findings.map((risk) => [findingKey(risk), risk]));
+  const active = [...decisions].flatMap(([key, decision]) => {
+    const risk = findingsByKey.get(key);
+    return risk === undefined ? [] : { decision, risk };
+  });
+  const inactiveIds = [...decisions].flatMap(([key, { id }]) => (findingsByKey.has(key) ? [] : id));
+  function remove(label: string, ids: readonly string[]): void {
+    if (session.runOrNotify(label, removeDecisions, { ids })) session.showPage("other-risks");
+  }
+  return (
+    <PaneSection id="accepted-risks" count={active.length} isCollapsible>
+      <ul>
+        {active.map(({ decision, risk }) => (
+          <li key={decision.id} className={styles["accepted"]}>
+            <SeverityBadge severity={risk.severity} />
+            <button type="button" onClick={() => session.select(risk.nodes, risk.edges)}>
+              <b>{isolateRtl(risk.title)}</b> <span>{isolateRtl(decision.text ?? "")}</span>
+            </button>
+            {isReadOnly ? null : (
+              <Button
+                size="small"
+                aria-label={`Reopen risk: ${risk.title}`}
+                onClick={() => remove("Reopen risk", [decision.id])}
+              >
+                Reopen
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+      {inactiveIds.length === 0 ? null : (
+        <p className={styles["remark"]}>
+          <span>
+            {inactiveIds.length === 1 ? "1 accepted risk doesn't" : `${inactiveIds.length} accepted risks don't`} occur
+            at this load. Reasons stay saved in case a risk recurs.
+          </span>
+          {isReadOnly ? null : (
+            <PaneLink onClick={() => remove("Remove inactive accepted risks", inactiveIds)}>Remove</PaneLink>
+          )}
+        </p>
+      )}
+    </PaneSection>
+  );
+}
+
+const maxChangesPerGroup = 3;
+
+/** Information at the end of the tab that doesn't count as a risk. */
+function RiskNotes() {
+  const hasHints = useUi(findingsSlice, (findings) => openHints(findings).length > 0);
+  const hasReport = useSession(({ report }) => report !== null);
+  if (!hasReport) return null;
+  return (
+    <div className={styles["notes"]}>
+      <RiskDisclosure title="Effect of the last change">
+        <LastChange />
+      </RiskDisclosure>
+      {hasHints ? (
+        <RiskDisclosure title="Hints to complete the design">
+          <Hints />
+        </RiskDisclosure>
+      ) : null}
+    </div>
+  );
+}
+
+function LastChange() {
+  const change = useSession((state) => state.lastChange);
+  const diff = useMemo(() => change && diffFindings(change.before, change.after, catalog), [change]);
+  if (diff === null || !hasFindingChanges(diff)) return <PaneNote>No significant risk was added or resolved.</PaneNote>;
+  return <FindingDiffList diff={diff} maxPerGroup={maxChangesPerGroup} />;
+}
+
+function Hints() {
+  return (
+    <ul className={styles["hints"]}>
+      {openHints(useUi(findingsSlice)).map(({ rule, title, impact, prevention, missing }) => (
+        <li key={rule}>
+          <b>{title}</b>
+          <PaneNote>
+            {isolateRtl(missing.length > 0 ? impact.slice(impact.indexOf(". ") + 2) : `${impact} ${prevention}`)}
+          </PaneNote>
+          <RiskMissingSettings missing={missing} />
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -8,8 +8,7 @@ import {
 } from "#src/core/metrics/data-text.ts";
 import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
-import { formatCount } from "#src/core/util/format.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatCompactDuration, formatCount } from "#src/core/util/format.ts";
 import { groupSimilarRows, type SimilarRowGroup } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";

@@ -5,8 +5,7 @@ import { showFindingsOf, showRisk } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink } from "../pane-text.tsx";
-import { NoRisksNote } from "./no-risks-note.tsx";
-import { RiskRow } from "./risk-row.tsx";
+import { NoRisksNote, RiskRow } from "./risk-row.tsx";
 
 const maxRows = 3;
 

@@ -5,7 +5,7 @@ import { formatOutageName, formatOutageVerdict, formatSlowestP99 } from "#src/co
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import { Chip } from "#src/editor/widgets/chip.tsx";
-import type { GaugeState } from "#src/editor/widgets/gauge-state.ts";
+import type { GaugeState } from "#src/editor/widgets/gauge.tsx";
 import type { Column } from "#src/editor/widgets/table.tsx";
 import tables from "./risk-tables.module.css";
 

@@ -1,4 +1,4 @@
-import { applyPlannedDesign } from "#src/core/design/commands/apply-planned-design.ts";
+import { applyPlannedDesign } from "#src/core/design/commands/design-commands.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { previewLoad, scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";

@@ -1,5 +1,5 @@
 import { type Action, requireAnalysis } from "#src/editor/session/actions.ts";
-import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { changePlanSettings, scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

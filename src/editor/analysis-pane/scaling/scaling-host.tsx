@@ -8,7 +8,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useEditor, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { applyPreview } from "./apply-preview.ts";
 import styles from "./scaling-host.module.css";
 import { syncScalingPlan } from "./sync-scaling-plan.ts";

@@ -1,9 +1,9 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { type Alignment, alignItems, distributeItems } from "#src/core/design/commands/align-items.ts";
-import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/lock-and-layer.ts";
+import { type Alignment, alignItems, distributeItems } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { type Layer, lockItems, reorderItems } from "#src/core/design/commands/style-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { isLocked } from "#src/core/design/locked-items.ts";
+import { isLocked } from "#src/core/design/queries.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

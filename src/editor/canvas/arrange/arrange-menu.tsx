@@ -1,9 +1,12 @@
 import { useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { groupPurpose } from "#src/core/appearance/is-group.ts";
-import { groupItems } from "#src/core/design/commands/group-items.ts";
+import { groupItems } from "#src/core/design/commands/group-commands.ts";
+import { type CopiedStyle, pasteStyle } from "#src/core/design/commands/style-commands.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
+import type { Session } from "#src/editor/session/session.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { MenuAtPoint, type MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -11,7 +14,6 @@ import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { arrangeActions } from "./arrange-actions.ts";
-import { copyPropertiesActions } from "./copy-properties-actions.ts";
 
 interface GroupOption {
   readonly title: string;
@@ -86,4 +88,53 @@ function wrapSelection(tools: CanvasTools, option: GroupOption): void {
   session.select([container.id], []);
   // A plain group displays no name, so don't prompt for one.
   if (!isPlain) startEditing(tools, container.id);
+}
+
+/** The most recently copied properties. They last until the page closes, so they can be pasted into another design. */
+let copied: CopiedStyle | null = null;
+
+const keywords = ["style", "colour", "color", "highlight", "settings", "format painter"];
+
+/** Actions that copy an item's color and settings to other items. */
+function copyPropertiesActions(session: Session): readonly Action[] {
+  const state = session.store.getState;
+  return [
+    {
+      id: "copy-look",
+      name: "Copy properties",
+      group: "edit",
+      shortcuts: ["Ctrl+Alt+C"],
+      keywords,
+      disabledReason: ({ selectedNodes }) => (selectedNodes.size === 1 ? null : "Select one component or note first."),
+      run() {
+        const { design, selectedNodes } = state();
+        const [id = ""] = selectedNodes;
+        const node = design.nodes.get(id);
+        const color = node?.highlight ?? design.annotations.get(id)?.colour ?? null;
+        copied = node === undefined ? { color } : { color, kind: node.kind, settings: node.settings ?? {} };
+        session.notify("info", "Color and settings copied.");
+      },
+    },
+    {
+      id: "paste-look",
+      name: "Paste properties",
+      group: "edit",
+      shortcuts: ["Ctrl+Alt+V"],
+      keywords,
+      disabledReason: ({ selectedNodes }) =>
+        copied === null
+          ? "Copy a component's properties first."
+          : selectedNodes.size === 0
+            ? "Nothing is selected."
+            : null,
+      run() {
+        const { design, selectedNodes } = state();
+        if (copied === null) return;
+        const isSameKind = [...selectedNodes].some((id) => design.nodes.get(id)?.kind === copied?.kind);
+        const subject = isSameKind ? "properties" : "color";
+        const label = `Paste ${subject} to ${describeItems(design, selectedNodes)}`;
+        session.runOrNotify(label, pasteStyle, { ids: selectedNodes, style: copied, kinds: kindDirectory });
+      },
+    },
+  ];
 }

@@ -1,7 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { invalidCallReason } from "#src/core/design/commands/call-validation.ts";
-import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
-import { reconnectEdge } from "#src/core/design/commands/reconnect-edge.ts";
+import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
+import { invalidCallReason, reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";

@@ -1,6 +1,6 @@
-import { addNode } from "#src/core/design/commands/add-node.ts";
-import { type DropItemsArgs, dropItems } from "#src/core/design/commands/drop-items.ts";
-import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/insert-in-edge.ts";
+import { type DropItemsArgs, dropItems } from "#src/core/design/commands/group-commands.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
+import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";

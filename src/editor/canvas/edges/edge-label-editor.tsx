@@ -1,10 +1,10 @@
 import { type CSSProperties, type KeyboardEvent, useEffect, useId, useRef } from "react";
-import { renameEdge } from "#src/core/design/commands/rename-edge.ts";
+import { renameEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";

@@ -1,16 +1,19 @@
+import { memo, type SyntheticEvent } from "react";
 import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type ChipShape, chipGap, chipHeight } from "#src/core/design/geometry/chip-shapes.ts";
 import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { useCanvasTools } from "../canvas-context.ts";
+import { focusItem } from "../focus.ts";
 import { edgeReport } from "../nodes/report-by-id.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
 import styles from "./edge.module.css";
-import { EdgeChip } from "./edge-chip.tsx";
 
 interface EdgeLabelsProps {
   readonly id: string;
@@ -85,3 +88,53 @@ function LabelWithRate({ id, label }: { readonly id: string; readonly label: str
   const rate = useUi(playbackSlice, ({ live }) => live?.edgeRates.get(id)) ?? analyzed;
   return [label, rate === undefined ? "" : formatRateOf(rate)].filter((text) => text !== "").join(", ");
 }
+
+interface EdgeChipProps {
+  readonly id: string;
+  readonly subject: string;
+  readonly label: string;
+  /** The label with line breaks. */
+  readonly text: string;
+  readonly x: number;
+  readonly y: number;
+  readonly scale: string;
+  /** Draws the chip in red, like its connection. */
+  readonly isAlert: boolean;
+  readonly onOpenChange: (isOpen: boolean) => void;
+}
+
+/** React events bubble through portals and would otherwise select or rename the connection. */
+const stop = (event: SyntheticEvent): void => event.stopPropagation();
+const stopPropagationProps = { onClick: stop, onDoubleClick: stop };
+
+/** A chip that shows an edge's inferred values. */
+const EdgeChip = memo(function EdgeChip(props: EdgeChipProps) {
+  const { id, subject, label, text, x, y, scale, isAlert, onOpenChange } = props;
+  // The menu previews the target's utilization, so it opens away from the target's card.
+  const targetX = useCanvasTools().canvas.getState().routes.get(id)?.points.at(-1)?.x ?? x;
+  return (
+    <EdgeLabelPortal>
+      <div
+        className={`nodrag nopan ${styles["chip"]}`}
+        style={{ transform: `translate(-50%, -50%) translate(${x}px, ${y}px) scale(${scale})` }}
+        data-chip-of={id}
+        data-state={isAlert ? "over" : undefined}
+        {...stopPropagationProps}
+      >
+        {/* The chip isn't a normal tab stop. tab-order.ts focuses it when the user tabs from the selected connection. */}
+        <GuessChip
+          type="connection"
+          record={id}
+          subject={subject}
+          label={label}
+          tabIndex={-1}
+          align={targetX < x ? "start" : "end"}
+          onOpenChange={onOpenChange}
+          onDecided={() => focusItem(id)}
+        >
+          {text}
+        </GuessChip>
+      </div>
+    </EdgeLabelPortal>
+  );
+});

@@ -1,11 +1,11 @@
 import type { NodeProps } from "@xyflow/react";
 import { type CSSProperties, memo, type PointerEvent, useId } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import { updateAnnotation } from "#src/core/design/commands/update-annotation.ts";
+import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
-import { useIsUnchanged } from "#src/editor/shared/use-is-dimmed.ts";
+import { useIsUnchanged } from "#src/editor/shared/journey-highlight.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";

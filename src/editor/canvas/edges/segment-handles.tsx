@@ -1,5 +1,5 @@
 import type { KeyboardEvent, PointerEvent } from "react";
-import { pinSegments } from "#src/core/design/commands/pin-segments.ts";
+import { pinSegments } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, PinnedSegment, Position } from "#src/core/design/document.ts";
 import { lanesOf } from "#src/core/design/geometry/pinned-route.ts";
 import { nodeName } from "#src/core/design/names.ts";

@@ -1,15 +1,23 @@
 import { type JSX, memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { catalog } from "#library/catalog.ts";
 import { formatCardMetric, tagOf } from "#src/core/appearance/card-appearance.ts";
 import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
-import { type GroupAppearance, groupStep } from "#src/core/appearance/group-appearance.ts";
+import {
+  enteringRate,
+  type GroupAppearance,
+  groupAppearance,
+  groupStep,
+} from "#src/core/appearance/group-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
 import { findingsSlice } from "#src/editor/shared/use-risks.ts";
@@ -19,6 +27,7 @@ import {
   outlinesSlice,
   presentationSlice,
 } from "#src/editor/ui-store/canvas-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -29,11 +38,12 @@ import { CardHeader } from "../nodes/card-header.tsx";
 import metricStyles from "../nodes/card-metrics.module.css";
 import { CardMetrics, renderBar, renderMetric } from "../nodes/card-metrics.tsx";
 import { CardTagLabel } from "../nodes/card-tag.tsx";
+import { edgeReport } from "../nodes/report-by-id.ts";
+import { createCardSelector } from "../nodes/use-card.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
 import styles from "./group-card.module.css";
 import { ToggleButton } from "./toggle-button.tsx";
 import { toggleGroups } from "./toggle-groups.ts";
-import { useGroupAppearance } from "./use-group-appearance.ts";
 
 interface GroupCardProps {
   readonly record: DesignNode;
@@ -179,4 +189,51 @@ function describeGroup({ card, inventory, worstName }: GroupAppearance, severity
   ]
     .filter((phrase) => phrase !== "")
     .join(", ");
+}
+
+/** Summarizes the cards that a collapsed group's members would show, in the analysis, an outage, or a simulation. */
+function useGroupAppearance(group: DesignNode): GroupAppearance {
+  const groups = useCanvas((state) => state.groups);
+  const live = useUi(playbackSlice, (state) => state.live);
+  const blast = useUi(blastRadiusSlice);
+  const redaction = useSession((state) => state.redaction);
+  const hasMetrics = useSession(shouldShowMetrics);
+  const selector = useMemo(() => {
+    const cardSelectors = new Map<string, ReturnType<typeof createCardSelector>>();
+    // An outage changes the traffic, and its preview has no rates for connections.
+    const isAffected = groups.members.get(group.id)?.some(({ id }) => blast?.nodes.has(id)) === true;
+    let appearance: GroupAppearance | null = null;
+    let lastInputs: readonly unknown[] = [];
+    return (state: SessionState): GroupAppearance => {
+      const { design, report, nodeMetrics } = state;
+      const inputs = [design, report, nodeMetrics];
+      if (appearance !== null && inputs.every((input, index) => input === lastInputs[index])) return appearance;
+      lastInputs = inputs;
+      const rateOf = (id: string) =>
+        live?.edgeRates.get(id) ?? edgeReport(hasMetrics ? report : null, id)?.callsPerSecond;
+      const throughput = isAffected ? null : enteringRate(design, groups, catalog, group.id, rateOf);
+      const next = groupAppearance(group, groups, catalog, throughput, (node, kind) => {
+        const { id } = node;
+        const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];
+        const selectCard =
+          cardSelectors.get(id) ??
+          createCardSelector({
+            node,
+            kind,
+            hasMetrics: redaction?.includes(id) ?? hasMetrics,
+            live: liveNode,
+            isLiveBottleneck: live?.bottleneck === id,
+            impact,
+            isUnaffected: blast !== null && impact === undefined,
+          });
+        cardSelectors.set(id, selectCard);
+        const utilization =
+          impact?.utilization ?? (liveNode ? liveNode.offeredUtilization : nodeMetrics.get(id)?.demandUtilization) ?? 0;
+        return { card: selectCard(state), utilization };
+      });
+      appearance = shareStructure(appearance, next);
+      return appearance;
+    };
+  }, [group, groups, live, blast, redaction, hasMetrics]);
+  return useSession(selector);
 }

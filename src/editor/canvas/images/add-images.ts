@@ -1,12 +1,12 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { addImage } from "#src/core/design/commands/add-image.ts";
+import { addImage } from "#src/core/design/commands/annotation-commands.ts";
 import type { DesignImage, Position } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { readImageHeader } from "#src/core/design/image-header.ts";
 import { formatImageSize, totalImageBytes } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
-import { checkFileSize } from "#src/io/import/check-file-size.ts";
+import { checkFileSize } from "#src/io/import/size-limits.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { findSpaceForText } from "../insert/drop-positions.ts";

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import { imageDropSlice } from "#src/editor/shared/image-drop.ts";
+import { imageDropSlice } from "#src/editor/shared/import-request.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import type { CanvasTools } from "../canvas-context.ts";

@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { addAnnotation } from "#src/core/design/commands/add-annotation.ts";
+import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { ArrowEnd, Position } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { CanvasTools } from "../canvas-context.ts";

@@ -1,6 +1,6 @@
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
-import { undeletableItems } from "#src/core/design/locked-items.ts";
+import { undeletableItems } from "#src/core/design/queries.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";

@@ -1,16 +1,23 @@
 import { useLayoutEffect, useRef } from "react";
 import { useStore } from "zustand";
+import { kindDirectory } from "#library/catalog.ts";
+import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
+import type { Position } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { ColorPicker } from "#src/editor/widgets/color-picker.tsx";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
-import { createAreaTool } from "./area-tool.ts";
+import { drawArea, findEnclosedNodes } from "../insert/draw-area.ts";
+import { dropLocationAt } from "../insert/drop-positions.ts";
 import { createArrowTool } from "./arrow-tool.ts";
 import { createEraserTool } from "./eraser-tool.ts";
 import styles from "./ink.module.css";
 import type { InkTool } from "./ink-tool.ts";
 import { createLaserTool } from "./laser-tool.ts";
-import { createPenTool } from "./pen-tool.ts";
 import { captureGestures, type GestureHandler } from "./pointer-gesture.ts";
+import { pathOf, simplifyStroke, toStoredStroke } from "./stroke.ts";
 
 interface InkLayerProps {
   readonly frame: HTMLElement;
@@ -66,4 +73,103 @@ function PenColors() {
       <ColorPicker label="Pen color" value={color} onChange={(penColor) => preferences.setState({ penColor })} />
     </div>
   );
+}
+
+/**
+ * Creates the tool that drags out a container or frame. During the drag, `line` shows the rectangle and enclosed nodes
+ * are outlined.
+ */
+function createAreaTool(tools: CanvasTools, line: SVGPathElement): GestureHandler {
+  const { session, view } = tools;
+  let from: Position = { x: 0, y: 0 };
+  let to: Position = from;
+  let enclosedKey = "";
+
+  function area(): Box {
+    const [start, end] = [view.toCanvas(from), view.toCanvas(to)];
+    return {
+      x: Math.min(start.x, end.x),
+      y: Math.min(start.y, end.y),
+      width: Math.abs(end.x - start.x),
+      height: Math.abs(end.y - start.y),
+    };
+  }
+
+  return {
+    start(point) {
+      [from, to] = [point, point];
+      line.style.strokeWidth = "1.5px";
+    },
+    move(point) {
+      to = point;
+      const { left, top } = line.ownerSVGElement?.getBoundingClientRect() ?? { left: 0, top: 0 };
+      line.setAttribute("d", `M${from.x - left} ${from.y - top}H${to.x - left}V${to.y - top}H${from.x - left}Z`);
+      const inside = findEnclosedNodes(tools, area());
+      if (inside.join(" ") === enclosedKey) return;
+      enclosedKey = inside.join(" ");
+      setPreview(session, session.store.getState().design, inside);
+    },
+    end(isCommitted) {
+      line.removeAttribute("d");
+      setPreview(session, null);
+      enclosedKey = "";
+      if (isCommitted) drawArea(tools, area());
+    },
+  };
+}
+
+/** Stroke width, in canvas units. */
+const penWidth = 3;
+
+/** Creates the pen tool. `line` previews the stroke, in pixels relative to its SVG element. */
+function createPenTool(tools: CanvasTools, line: SVGPathElement): GestureHandler {
+  const { session, view } = tools;
+  let points: Position[] = [];
+  let origin: Position = { x: 0, y: 0 };
+  const updatePreview = () =>
+    line.setAttribute("d", pathOf(points.map(({ x, y }) => ({ x: x - origin.x, y: y - origin.y }))));
+  return {
+    start(point) {
+      const frame = line.ownerSVGElement?.getBoundingClientRect();
+      origin = { x: frame?.left ?? 0, y: frame?.top ?? 0 };
+      const color = preferences.getState().penColor;
+      if (color === null) delete line.dataset["colour"];
+      else line.dataset["colour"] = color;
+      line.style.strokeWidth = `${penWidth * view.zoom()}px`;
+      points = [point];
+      updatePreview();
+    },
+    move(point) {
+      points.push(point);
+      updatePreview();
+    },
+    end(isCommitted) {
+      // Simplify with a tolerance of half a screen pixel, which is invisible.
+      const strokePoints = simplifyStroke(points, 0.5).map(view.toCanvas);
+      points = [];
+      line.removeAttribute("d");
+      if (isCommitted) commitStroke(tools, strokePoints);
+    },
+  };
+
+  function commitStroke({ canvas }: CanvasTools, strokePoints: readonly Position[]): void {
+    const { design } = session.store.getState();
+    const { position, points: pairs } = toStoredStroke(strokePoints);
+    const containerIds = new Set(strokePoints.map((point) => dropLocationAt(tools, point).container));
+    const [containerId] = containerIds.size === 1 ? containerIds : [null];
+    const containerBox = containerId == null ? undefined : canvas.getState().boxes.get(containerId);
+    const color = preferences.getState().penColor;
+    const annotation = {
+      id: nextId(design, "drawing"),
+      type: "freehand" as const,
+      points: pairs,
+      penWidth,
+      ...(color === null ? {} : { colour: color }),
+      ...(containerId == null || containerBox === undefined
+        ? { position }
+        : { position: { x: position.x - containerBox.x, y: position.y - containerBox.y }, parent: containerId }),
+    };
+    // Strokes less than a second apart merge into one undo step.
+    session.runOrNotify("Draw", addAnnotation, { annotation, kinds: kindDirectory }, "ink");
+  }
 }

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
-import { insertInEdge } from "#src/core/design/commands/insert-in-edge.ts";
+import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";

@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { kindDirectory } from "#library/catalog.ts";
-import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
+import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";

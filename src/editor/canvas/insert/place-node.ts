@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
-import { addAnnotation } from "#src/core/design/commands/add-annotation.ts";
+import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { belowMembers } from "#src/core/design/commands/reparent-item.ts";
 import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";

@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { addNode } from "#src/core/design/commands/add-node.ts";
-import { connectNodes } from "#src/core/design/commands/connect-nodes.ts";
+import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import { findClient } from "#src/editor/shared/journey-actions.ts";
 import { createNode, newEdge } from "#src/editor/shared/node-creation.ts";
-import { findClient } from "#src/editor/shared/request-traffic.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";

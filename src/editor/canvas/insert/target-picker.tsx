@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { setParent } from "#src/core/design/commands/set-parent.ts";
+import { setParent } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
 import type { Session } from "#src/editor/session/session.ts";

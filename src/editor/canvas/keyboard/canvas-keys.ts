@@ -1,7 +1,7 @@
 import { useLayoutEffect } from "react";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { pendingComponent } from "#src/editor/shared/node-creation.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";
 import { addAnnotationInView, placeNodeInView } from "../insert/place-node.ts";

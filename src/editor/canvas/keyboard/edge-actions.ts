@@ -1,9 +1,12 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { invalidCallReason } from "#src/core/design/commands/call-validation.ts";
+import { pinSegments } from "#src/core/design/commands/edge-commands.ts";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
-import { pinSegments } from "#src/core/design/commands/pin-segments.ts";
-import { buildReversedEdge, reverseEdge } from "#src/core/design/commands/reverse-edge.ts";
-import { setDrawnOnly } from "#src/core/design/commands/set-drawn-only.ts";
+import {
+  buildReversedEdge,
+  invalidCallReason,
+  reverseEdge,
+  setDrawnOnly,
+} from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";

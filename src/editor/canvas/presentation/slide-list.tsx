@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, GripVertical } from "lucide-react";
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
-import { orderFrames } from "#src/core/design/commands/order-frames.ts";
+import { orderFrames } from "#src/core/design/commands/annotation-commands.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
 import { setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";
 import { slideCommandOf } from "./slide-keys.ts";

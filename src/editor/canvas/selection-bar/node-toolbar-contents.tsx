@@ -1,6 +1,6 @@
 import { ChevronDown, Ellipsis, Plus } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
-import { setHighlight } from "#src/core/design/commands/set-highlight.ts";
+import { setHighlight } from "#src/core/design/commands/style-commands.ts";
 import type { Color, DesignNode } from "#src/core/design/document.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useInstances } from "#src/editor/shared/use-instances.ts";

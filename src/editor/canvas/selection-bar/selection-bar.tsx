@@ -1,4 +1,18 @@
-import { SlidersHorizontal } from "lucide-react";
+import {
+  AlignCenterHorizontal,
+  AlignCenterVertical,
+  AlignEndHorizontal,
+  AlignEndVertical,
+  AlignHorizontalDistributeCenter,
+  AlignStartHorizontal,
+  AlignStartVertical,
+  AlignVerticalDistributeCenter,
+  BringToFront,
+  Group,
+  Lock,
+  SendToBack,
+  SlidersHorizontal,
+} from "lucide-react";
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
@@ -9,13 +23,13 @@ import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-st
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { ActionButton } from "../canvas-controls.tsx";
 import type { CanvasState } from "../canvas-state.ts";
 import { getObstacleBoxes } from "../insert/drop-positions.ts";
 import { useOnMove } from "../react-flow-viewport.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { findSelectedIdleClient, ratePromptBox } from "../text/rate-prompt.tsx";
 import { DockedBar } from "./docked-bar.tsx";
-import { MultiSelectionToolbarContents } from "./multi-selection-toolbar-contents.tsx";
 import { NodeToolbarContents } from "./node-toolbar-contents.tsx";
 import styles from "./selection-bar.module.css";
 import { findToolbarPosition } from "./toolbar-position.ts";
@@ -144,4 +158,31 @@ function computeToolbarPosition(tools: CanvasTools, ids: ReadonlySet<string>, ba
     [...others.map(onScreen), ...covered, ...promptBoxes],
     frame,
   );
+}
+
+const groups = {
+  across: {
+    "align-left": AlignStartVertical,
+    "align-centre": AlignCenterVertical,
+    "align-right": AlignEndVertical,
+    "distribute-x": AlignHorizontalDistributeCenter,
+  },
+  down: {
+    "align-top": AlignStartHorizontal,
+    "align-middle": AlignCenterHorizontal,
+    "align-bottom": AlignEndHorizontal,
+    "distribute-y": AlignVerticalDistributeCenter,
+  },
+  together: { wrap: Group, lock: Lock, "layer-front": BringToFront, "layer-back": SendToBack },
+};
+
+/** Toolbar buttons that align, distribute, group, lock, and reorder several items. */
+function MultiSelectionToolbarContents() {
+  return Object.entries(groups).map(([name, icons]) => (
+    <span key={name} className={styles["group"]}>
+      {Object.entries(icons).map(([id, Icon]) => (
+        <ActionButton key={id} id={id} icon={<Icon />} />
+      ))}
+    </span>
+  ));
 }

@@ -2,7 +2,7 @@ import { Info, KeyRound, Minimize2 } from "lucide-react";
 import type { CSSProperties, JSX } from "react";
 import { catalog } from "#library/catalog.ts";
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import {
   analyzedLoad,

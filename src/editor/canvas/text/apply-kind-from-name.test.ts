@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";

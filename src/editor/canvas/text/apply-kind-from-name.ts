@@ -1,6 +1,5 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { changeKind } from "#src/core/design/commands/change-kind.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
+import { changeKind, renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
+import { updateAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { updateAnnotation } from "#src/core/design/commands/update-annotation.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";

@@ -5,7 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { defaultNodeName, hasDefaultName } from "#src/editor/shared/node-creation.ts";
 import { renameKeepingProduct } from "#src/editor/shared/product-commands.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { planName } from "#src/io/text-syntax/plan-name.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";

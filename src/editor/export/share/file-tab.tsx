@@ -1,7 +1,6 @@
 import { useMemo, useState } from "react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";

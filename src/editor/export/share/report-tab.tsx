@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
-import { setMetadata } from "#src/core/design/commands/set-metadata.ts";
+import { setMetadata } from "#src/core/design/commands/design-commands.ts";
 import type { DesignMetadata } from "#src/core/design/design-metadata.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
 import { preferences } from "#src/editor/ui-store/preferences.ts";

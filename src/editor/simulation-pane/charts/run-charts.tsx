@@ -6,8 +6,8 @@ import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { LineChart, type Playhead } from "#src/editor/widgets/line-chart.tsx";
-import { formatSimulatedTime } from "../format-simulated-time.ts";
 import styles from "../results.module.css";
+import { formatSimulatedTime } from "../simulation-text.ts";
 import { errorSeries, latencySeries, nodeSeries, throughputSeries } from "./chart-series.ts";
 import { buildEventMarkers } from "./event-markers.ts";
 

@@ -8,9 +8,9 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
-import { formatSimulatedTime } from "../format-simulated-time.ts";
 import styles from "../results.module.css";
 import { scenarioName } from "../scenarios/scenario-edits.ts";
+import { formatSimulatedTime } from "../simulation-text.ts";
 import { measuredRunLength, startMeasuredRun } from "./start-measured-run.ts";
 
 const maxSeconds = 3600;

@@ -1,22 +1,17 @@
 import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { metricHeadingOf } from "#src/core/metrics/definitions/headline-metrics.ts";
 import { analyticMetricOf } from "#src/core/metrics/simulation/analytic-metric-reference.ts";
 import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
+import { edgeName } from "#src/core/what-if/format-effect.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
-import { MetricLink } from "#src/editor/shared/metric-link.tsx";
+import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "../results.module.css";
-import {
-  buildComparisonGroups,
-  mismatchesKey,
-  subjectKey,
-  subjectName,
-  summarizeAgreement,
-} from "./comparison-groups.ts";
 import { formatAnalyticValue, formatDeviation, formatMeasurement } from "./format-measurement.ts";
 
 const verdictLabels: Readonly<
@@ -154,4 +149,52 @@ function Verdict({ row }: { readonly row: ComparisonRow }) {
       {formatDeviation(row.deviation)}
     </span>
   );
+}
+
+/** A selectable group of comparison rows: all mismatches, or one journey, component, or connection. */
+export interface ComparisonGroup {
+  readonly key: string;
+  readonly label: string;
+  readonly rows: readonly ComparisonRow[];
+}
+
+const mismatchesKey = "differing";
+
+function subjectKey({ type, id }: ComparisonRow["part"]): string {
+  return `${type} ${id}`;
+}
+
+function subjectName(design: Design, { type, id }: ComparisonRow["part"]): string {
+  return type === "journey" ? journeyName(design, id) : type === "node" ? nodeName(design, id) : edgeName(design, id);
+}
+
+function buildComparisonGroups(design: Design, { rows }: SimulationComparison): readonly ComparisonGroup[] {
+  const groups = new Map<string, ComparisonRow[]>();
+  for (const row of rows) {
+    const key = subjectKey(row.part);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [row]);
+    else group.push(row);
+  }
+  const mismatches = rows.filter(({ verdict }) => verdict === "off");
+  return [
+    ...(mismatches.length === 0
+      ? []
+      : [{ key: mismatchesKey, label: `Mismatches (${mismatches.length})`, rows: mismatches }]),
+    ...[...groups].map(([key, group]) => {
+      const [first] = group;
+      return { key, rows: group, label: first === undefined ? key : subjectName(design, first.part) };
+    }),
+  ];
+}
+
+/** For example: "41 of 44 metrics match the analytic model." */
+function summarizeAgreement({ rows }: SimulationComparison): string {
+  const compared = rows.filter(({ verdict }) => verdict !== "unknown");
+  const agreeing = compared.filter(({ verdict }) => verdict !== "off").length;
+  if (compared.length === 0) return "No metrics can be compared. Increase the runs or the simulated time.";
+  const withinErrorCount = compared.filter(({ verdict }) => verdict === "within-stated-error").length;
+  const all = agreeing === compared.length ? "All" : `${agreeing} of`;
+  const within = withinErrorCount === 0 ? "" : `, ${withinErrorCount} of them within the model's documented error`;
+  return `${all} ${compared.length} metrics match the analytic model${within}.`;
 }

@@ -5,8 +5,8 @@ import type { SimulationRun } from "#src/editor/session/simulation-controller.ts
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import { formatSimulatedTime } from "../format-simulated-time.ts";
 import styles from "../results.module.css";
+import { formatSimulatedTime } from "../simulation-text.ts";
 import { compareRuns, type RunDifference } from "./compare-runs.ts";
 import { displayScaleOf, formatMeasurement } from "./format-measurement.ts";
 import { formatConditions } from "./run-headline-text.ts";

@@ -13,7 +13,7 @@ import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { formatFailures } from "../format-failures.ts";
-import { formatSimulatedTime } from "../format-simulated-time.ts";
+import { formatSimulatedTime } from "../simulation-text.ts";
 import { formatAnalyticValue, formatMeasurement } from "./format-measurement.ts";
 
 export interface RunHeadlineText {

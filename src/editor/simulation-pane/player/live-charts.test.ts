@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { journeyPoint, nodePoint, seriesPoint } from "#tests/support/series-points.ts";
-import { fitAxis, splitLine } from "./chart-geometry.ts";
 import { failurePeriods } from "./failure-periods.ts";
+import { fitAxis, splitLine } from "./live-chart.tsx";
 import { latencyChart, successChart, utilizationChart } from "./live-chart-data.ts";
 
 const alerts = ({ samples }: ReturnType<typeof successChart>) => samples.map(({ isAlert }) => isAlert);

@@ -1,22 +1,28 @@
-import { Pause, Play, RotateCcw, X } from "lucide-react";
+import { Ellipsis, Pause, Play, RotateCcw, X } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { hasEndedEarly, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
-import { recover, useShownRun } from "#src/editor/shared/simulate.ts";
+import { actionEntries } from "#src/editor/shared/action-entries.ts";
+import { recover, simulateScenario, useShownRun, useSimulatedEffects } from "#src/editor/shared/simulate.ts";
+import { useSaveScenario } from "#src/editor/shared/use-save-scenario.ts";
 import { availableUntilMs, isInProgress, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useActions, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { describeEventGroup, groupEvents, isInjectedEvent } from "../event-text.ts";
 import { formatFailures } from "../format-failures.ts";
+import { scenarioName } from "../scenarios/scenario-edits.ts";
 import { type FailurePeriod, failurePeriods } from "./failure-periods.ts";
 import { InjectFailureButton } from "./inject-failure-button.tsx";
 import { LiveCharts } from "./live-charts.tsx";
 import styles from "./player.module.css";
-import { PlayerAnnouncer } from "./player-announcer.tsx";
-import { PlayerMenu } from "./player-menu.tsx";
 import { Timeline } from "./timeline.tsx";
-import { useEscapeToStop } from "./use-escape-to-stop.ts";
 import { usePlaybackClock } from "./use-playback-clock.ts";
 import { useRunLifecycle } from "./use-run-lifecycle.ts";
 
@@ -152,4 +158,95 @@ function RecoverButton({ periods }: { readonly periods: readonly FailurePeriod[]
       <span className={styles["optional"]}>Recover</span>
     </Button>
   );
+}
+
+/** Announces each failure and recovery, changes in the requests' status, and the end of the run. */
+function PlayerAnnouncer() {
+  const events = useShownRun((run) => run.eventLog) ?? [];
+  const isDone = useShownRun((run) => run.state === "done") === true;
+  const eventCount = useUi(playbackSlice, ({ live }) => live?.eventCount ?? 0);
+  const status = useUi(playbackSlice, ({ live }) => live?.total.status ?? "ok");
+  const latest = groupEvents(events.slice(0, eventCount).filter(isInjectedEvent)).at(-1);
+  const description = useSession(({ design }) =>
+    latest === undefined ? "" : `${describeEventGroup(design, latest)}.`,
+  );
+  const statusText = status === "ok" ? "" : `Requests are ${statusLabels[status].toLowerCase()}.`;
+  return (
+    <VisuallyHidden>
+      <span role="status">{[description, statusText, isDone ? "Simulation finished." : ""].join(" ").trim()}</span>
+    </VisuallyHidden>
+  );
+}
+
+const slowMotionSpeed = 0.1;
+
+function PlayerMenu() {
+  const trigger = <Button variant="quiet" icon={<Ellipsis />} aria-label="More simulation options" />;
+  return <Menu align="end" trigger={trigger} items={<PlayerMenuEntries />} />;
+}
+
+function PlayerMenuEntries() {
+  const session = useSessionCommands();
+  const playback = usePlaybackCommands();
+  const actions = useActions();
+  const state = useSession((current) => current);
+  const isReadOnly = useIsReadOnly();
+  const effects = useSimulatedEffects() ?? [];
+  const saveScenario = useSaveScenario();
+  const isSlowMotion = useUi(playbackSlice, ({ selectedSpeed }) => selectedSpeed === slowMotionSpeed);
+  const scenarios = [...state.design.scenarios.values()].map(
+    (scenario): MenuEntry => ({
+      id: `scenario ${scenario.id}`,
+      label: scenarioName(scenario),
+      onSelect: () => simulateScenario(session, scenario.id),
+    }),
+  );
+
+  function findSaveBlocker(): string | undefined {
+    if (isReadOnly) return "This design is read-only.";
+    if (effects.length === 0) return "Inject a failure first.";
+    return effects.some(({ target = "" }) => isDerivedId(target)) ? "A scenario can't fail only replicas." : undefined;
+  }
+
+  const entries: readonly MenuEntry[] = [
+    ...actionEntries(["pane-simulation"], actions, state),
+    { id: "traces", label: "Show traces", onSelect: () => session.showPage("traces") },
+    {
+      id: "slow-motion",
+      label: "Slow motion",
+      checked: isSlowMotion,
+      onSelect: () => playback.setSpeed(isSlowMotion ? 1 : slowMotionSpeed),
+    },
+    { kind: "separator", id: "before-saving" },
+    {
+      id: "save",
+      label: "Save as scenario",
+      disabledReason: findSaveBlocker(),
+      onSelect() {
+        playback.close();
+        saveScenario(effects);
+      },
+    },
+    ...actionEntries(["export-film"], actions, state),
+    ...(scenarios.length === 0
+      ? []
+      : [{ kind: "submenu", id: "scenarios", label: "Simulate scenario", items: scenarios } as const]),
+  ];
+  return <MenuEntries entries={entries} />;
+}
+
+const popups = 'dialog[open], [role="menu"], [data-radix-popper-content-wrapper] > [role="dialog"]';
+const textFields = 'textarea, [contenteditable], input:not([type="radio"], [type="checkbox"])';
+
+/** Calls `stop` on Escape, unless the key closes a popup or leaves a text field. */
+function useEscapeToStop(stop: () => void): void {
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (event.key !== "Escape" || isComposing(event) || document.querySelector(popups) !== null) return;
+      if (!(event.target instanceof Element && event.target.matches(textFields))) stop();
+    }
+    // Capture the key, because the canvas consumes it if anything is selected.
+    window.addEventListener("keydown", onKeyDown, true);
+    return () => window.removeEventListener("keydown", onKeyDown, true);
+  }, [stop]);
 }

@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { MAX_VISITS } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { pruneWhatIfEffects } from "#src/editor/session/edit-controller.ts";

@@ -1,8 +1,7 @@
 import { Plus, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { removeScenario } from "#src/core/design/commands/remove-scenario.ts";
-import { updateScenario } from "#src/core/design/commands/update-scenario.ts";
+import { removeScenario, updateScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { describeEffect, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -3,7 +3,7 @@ import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
 import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { formatSimulatedTime } from "../format-simulated-time.ts";
+import { formatSimulatedTime } from "../simulation-text.ts";
 import { withTimes } from "./scenario-edits.ts";
 import styles from "./scenario-timeline.module.css";
 import { layoutTimelineBars, snapMs, type TimelineBar } from "./scenario-timeline-bars.ts";

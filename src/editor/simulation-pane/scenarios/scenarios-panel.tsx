@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronRight, Play, Plus } from "lucide-react";
 import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { addScenario } from "#src/core/design/commands/add-scenario.ts";
+import { addScenario } from "#src/core/design/commands/scenario-commands.ts";
 import type { Design, Scenario } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";

@@ -1,16 +1,22 @@
 import { Play } from "lucide-react";
+import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
 import { isCurrentRun, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { isInProgress } from "#src/editor/ui-store/playback.ts";
+import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import styles from "../results.module.css";
+import { failureCauseLabels } from "../simulation-text.ts";
 import { useThrottledRun } from "../use-throttled-run.ts";
-import { RequestTraces } from "./request-traces.tsx";
+import { TraceWaterfall } from "./trace-waterfall.tsx";
 
 /** Shows sampled requests from the latest simulation. */
 export function TracesPanel() {
@@ -64,4 +70,87 @@ function RunTraces({ run: newest }: { readonly run: SimulationRun }) {
       <RequestTraces design={design} traces={traces} journey={journey} />
     </>
   );
+}
+
+const reasonLabels = { slowest: "Slow", median: "Median", failed: "Failed" } as const;
+
+interface RequestTracesProps {
+  readonly design: Design;
+  readonly traces: readonly SimulatedTrace[];
+  readonly journey: string;
+}
+
+/** Lists sample request traces and shows the selected one as a waterfall. */
+function RequestTraces({ design, traces, journey }: RequestTracesProps) {
+  const [setup, updateSetup] = useSimulationSetup();
+  const picked = pickTraces(traces, journey);
+  const shown = picked.find(({ key }) => key === setup.trace) ?? picked[0];
+  if (shown === undefined) return <p className={styles["note"]}>No request of this journey has been traced yet.</p>;
+  const columns: readonly Column<PickedTrace>[] = [
+    { id: "why", header: "Request", cell: ({ reason }) => reasonLabels[reason] },
+    {
+      id: "at",
+      header: "Arrived at",
+      align: "end",
+      cell: ({ trace }) => formatDurationMs(trace.arrivedMs, { digits: 4 }),
+    },
+    { id: "latency", header: "Latency", align: "end", cell: ({ latencyMs }) => formatDurationMs(latencyMs) },
+    { id: "outcome", header: "Outcome", cell: ({ trace }) => formatOutcome(trace.outcome) },
+  ];
+  return (
+    <>
+      <Table
+        caption="Sampled requests"
+        columns={columns}
+        rows={picked}
+        rowKey={({ key }) => key}
+        selectedKey={shown.key}
+        onSelect={(trace) => updateSetup({ trace })}
+      />
+      <TraceWaterfall design={design} trace={shown.trace} outcome={formatOutcome(shown.trace.outcome)} />
+    </>
+  );
+}
+
+function formatOutcome(outcome: SimulatedTrace["outcome"]): string {
+  if (outcome === "completed") return "succeeded";
+  return outcome === "running" ? "in flight" : failureCauseLabels[outcome];
+}
+
+export interface PickedTrace {
+  /** A key that's stable for the lifetime of the trace. */
+  readonly key: string;
+  readonly reason: "slowest" | "median" | "failed";
+  readonly trace: SimulatedTrace;
+  readonly latencyMs: number;
+}
+
+const maxSlow = 4;
+const maxFailed = 4;
+
+/** Picks a journey's most recent failed requests, its slowest successful requests, and its median request. */
+export function pickTraces(traces: readonly SimulatedTrace[], journey: string): readonly PickedTrace[] {
+  const ended = traces.flatMap((trace) =>
+    trace.journey === journey && trace.endedMs !== null && trace.outcome !== "running"
+      ? [{ trace, latencyMs: trace.endedMs - trace.arrivedMs }]
+      : [],
+  );
+  const succeeded = ended
+    .filter(({ trace }) => trace.outcome === "completed")
+    .sort((one, other) => other.latencyMs - one.latencyMs);
+  const failed = ended
+    .filter(({ trace }) => trace.outcome !== "completed")
+    .sort((one, other) => other.trace.arrivedMs - one.trace.arrivedMs);
+  const median = succeeded[Math.floor(succeeded.length / 2)];
+  const pick =
+    (reason: PickedTrace["reason"]) => (entry: { readonly trace: SimulatedTrace; readonly latencyMs: number }) => ({
+      ...entry,
+      reason,
+      key: `${reason} ${entry.trace.arrivedMs} ${entry.latencyMs}`,
+    });
+  return [
+    ...failed.slice(0, maxFailed).map(pick("failed")),
+    ...succeeded.slice(0, maxSlow).map(pick("slowest")),
+    ...(median === undefined || succeeded.length <= maxSlow ? [] : [pick("median")(median)]),
+  ];
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
-import { pickTraces } from "./pick-traces.ts";
 import { traceRows } from "./trace-rows.ts";
+import { pickTraces } from "./traces-panel.tsx";
 
 function trace(overrides: Partial<SimulatedTrace>, spans: readonly Partial<SimulatedSpan>[] = []): SimulatedTrace {
   return {

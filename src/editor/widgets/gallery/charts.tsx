@@ -9,8 +9,7 @@ import {
   formatRate,
 } from "#src/core/util/format.ts";
 import { Chip } from "../chip.tsx";
-import { Gauge } from "../gauge.tsx";
-import { type GaugeState, gaugeState } from "../gauge-state.ts";
+import { Gauge, type GaugeState, gaugeState } from "../gauge.tsx";
 import { LineChart } from "../line-chart.tsx";
 import { LoadSlider } from "../load-slider.tsx";
 import { MetricValue } from "../metric-value.tsx";

@@ -1,10 +1,9 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { addEdge } from "#src/core/design/commands/add-edge.ts";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
+import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
-import { renameNode } from "#src/core/design/commands/rename-node.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { seededRandom } from "#src/core/util/random.ts";

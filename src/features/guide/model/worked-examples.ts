@@ -1,7 +1,7 @@
 import { bloomFilterBits, bloomFilterHashes } from "#src/core/engine/sizing/bloom-filter.ts";
 import { snowflake, snowflakeCapacity } from "#src/core/engine/sizing/id-space.ts";
 import { movedByModulo, movedOnRing } from "#src/core/engine/sizing/key-rebalancing.ts";
-import { maxFixedWindowBurst, slidingWindowCount } from "#src/core/engine/sizing/rate-limit-estimates.ts";
+import { maxFixedWindowBurst, slidingWindowCount } from "#src/core/engine/sizing/traffic-rates.ts";
 import {
   formatBytes,
   formatCount,

@@ -1,10 +1,12 @@
-import { createContext, useContext } from "react";
+import { createContext, useContext, useState } from "react";
+import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/field-store.ts";
+import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import type { Block, ClaimList } from "#src/features/guide/model/page.ts";
 import type { SourceId } from "#src/features/guide/model/sources.ts";
+import { type WorkedExample, type WorkedExampleId, workedExamples } from "#src/features/guide/model/worked-examples.ts";
 import styles from "./guide.module.css";
 import { PageLink } from "./page-link.tsx";
 import { SelectionGuide } from "./selection-guide.tsx";
-import { WorkedExampleView } from "./worked-example-view.tsx";
 
 /** The page's sources while its source list is open. Each claim then shows its citation number. */
 export const NumberedSources = createContext<readonly SourceId[] | null>(null);
@@ -97,4 +99,27 @@ export function BlockView({ block }: { readonly block: Block }) {
     case "choice":
       return <SelectionGuide selection={block.selection} />;
   }
+}
+
+/** Renders a worked example with editable inputs. The values aren't saved in the design. */
+function WorkedExampleView({ id }: { readonly id: WorkedExampleId }) {
+  const { inputs, describeResult }: WorkedExample = workedExamples[id];
+  const [values, setValues] = useState(inputs.map(({ defaultValue }) => defaultValue));
+  return (
+    <div className={styles["card"]}>
+      <div className={styles["fields"]} data-count={inputs.length}>
+        <FieldStoreContext value={pageFieldStore}>
+          {inputs.map(({ defaultValue, ...field }, index) => (
+            <NumberField
+              key={field.label}
+              {...field}
+              value={values[index] ?? defaultValue}
+              onCommit={(value) => setValues(values.with(index, value))}
+            />
+          ))}
+        </FieldStoreContext>
+      </div>
+      <output>{describeResult(...values)}</output>
+    </div>
+  );
 }

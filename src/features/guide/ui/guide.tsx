@@ -9,8 +9,8 @@ import { chapters, findGuidePage } from "#src/features/guide/model/contents.ts";
 import { searchGuide } from "#src/features/guide/model/search-guide.ts";
 import styles from "./guide.module.css";
 import { type GuideView, showGuide } from "./guide-view.ts";
+import { PageLink } from "./page-link.tsx";
 import { PageView } from "./page-view.tsx";
-import { TableOfContents } from "./table-of-contents.tsx";
 
 interface GuideProps {
   readonly view: GuideView;
@@ -109,6 +109,30 @@ export function Guide({ view, inspector, onAdd }: GuideProps) {
         )}
       </section>
       {hasSelection ? inspector : null}
+    </div>
+  );
+}
+
+function TableOfContents({ hasNoResults }: { readonly hasNoResults: boolean }) {
+  return (
+    <div className={styles["page"]}>
+      <header>
+        <h2 tabIndex={-1}>{hasNoResults ? "No matching pages" : "System design guide"}</h2>
+        <p>Search for a component, problem, or question, or choose a page.</p>
+      </header>
+      {chapters.map(({ title, pages }) => (
+        <div key={title}>
+          <h3>{title}</h3>
+          <ul className={styles["chapter"]}>
+            {pages.map(({ id }) => (
+              <li key={id}>
+                <PageLink to={id} />
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+      <p>For code samples, configuration, and shell commands, see each product's documentation.</p>
     </div>
   );
 }

@@ -1,8 +1,11 @@
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { guidePages } from "#src/features/guide/model/contents.ts";
 import { type GuidePage, sourcesOf } from "#src/features/guide/model/page.ts";
@@ -13,7 +16,6 @@ import { BlockView, NumberedSources } from "./block-view.tsx";
 import { Experiments } from "./experiments.tsx";
 import styles from "./guide.module.css";
 import { PageLink } from "./page-link.tsx";
-import { RelatedComponents } from "./related-components.tsx";
 
 interface PageViewProps {
   readonly page: GuidePage;
@@ -98,4 +100,50 @@ export function PageView({ page, onAdd }: PageViewProps) {
 
 function scrollIntoView(list: HTMLElement | null): void {
   list?.scrollIntoView({ block: "nearest" });
+}
+
+const maxNodes = 3;
+
+/** Lists the most utilized components of the given types in the open design, with their metrics. */
+function RelatedComponents({ kinds }: { readonly kinds: readonly string[] }) {
+  const session = useSessionCommands();
+  const design = useSession((state) => state.design);
+  const report = useSession((state) => state.report);
+  const reveal = useAction("go-to-selection");
+  const nodes = (report?.nodes ?? [])
+    .filter(({ id }) => kinds.includes(design.nodes.get(id)?.kind ?? ""))
+    .sort((a, b) => b.demandUtilization - a.demandUtilization);
+  if (nodes.length === 0) return null;
+  return (
+    <div>
+      <h3>In this design{nodes.length > maxNodes ? ` (top ${maxNodes} of ${nodes.length} by utilization)` : ""}</h3>
+      <ul className={styles["lines"]}>
+        {nodes.slice(0, maxNodes).map((node) => (
+          <li key={node.id}>
+            <button
+              type="button"
+              className={styles["link"]}
+              translate="no"
+              onClick={() => {
+                session.select([node.id], []);
+                reveal?.action.run();
+              }}
+            >
+              {nodeName(design, node.id)}
+            </button>
+            {formatNodeMetrics(node)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function formatNodeMetrics({ arrivalsPerSecond, demandUtilization, cache, rateLimit }: NodeReport): string {
+  return [
+    formatRate(arrivalsPerSecond),
+    `${formatUtilization(demandUtilization)} utilization`,
+    ...(cache === undefined ? [] : [`${formatPercent(cache.hitRatio)} hit ratio`]),
+    ...(rateLimit === null ? [] : [`${formatUtilization(rateLimit.utilization)} of rate limit`]),
+  ].join(", ");
 }

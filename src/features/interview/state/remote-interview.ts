@@ -1,19 +1,22 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { EncryptedRoom, RelayError, RoomState } from "#src/editor/session/encrypted-room.ts";
+import type { EncryptedRoom, RelayError, RoomMember, RoomState } from "#src/editor/session/encrypted-room.ts";
 import type { Clock } from "#src/editor/session/ports.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { removePlaceholders } from "#src/features/interview/model/room/disclosed-question.ts";
+import type { InterviewMessage } from "#src/features/interview/model/room/messages.ts";
+import { isPrivate } from "#src/features/interview/model/round/events.ts";
 import type { InterviewLog } from "./interview-log.ts";
+import { createLogSync } from "./log-sync.ts";
 import {
   type MembershipStore,
   type PeerStatus,
   type Relay,
   type RoomEndpoint,
+  type RoomEndpointOptions,
   type RoomMembership,
   remoteDesignId,
 } from "./ports.ts";
-import { joinRoomAsGuest } from "./room-guest.ts";
 import { hostRoom } from "./room-host.ts";
 
 export interface RemoteInterviewState extends PeerStatus {
@@ -149,4 +152,44 @@ export function startRemoteInterview(
       void log.whenSaved().then(leave);
     },
   };
+}
+
+/** Joins an interview room as the candidate or a co-interviewer. */
+function joinRoomAsGuest(
+  room: EncryptedRoom,
+  log: InterviewLog,
+  { membership, updateMembership, report }: RoomEndpointOptions,
+): RoomEndpoint {
+  const { channel, peers, stops, ...sync } = createLogSync(room, log);
+  const isInner = log.by !== candidate;
+  const reportPeers = () => report({ peerId: [...peers.keys()][0] ?? null });
+  const syncPeers = () => {
+    for (const peer of peers.values()) sync.sendNews(peer);
+  };
+
+  function handleMessage(message: InterviewMessage, { id, isOwner }: RoomMember): void {
+    if (!isOwner) return;
+    if (message.type === "has") {
+      const peer = { id, isInner, eventKeys: new Set(message.keys) };
+      peers.set(id, peer);
+      sync.sendNews(peer);
+      reportPeers();
+    } else if (message.type === "news") {
+      const { told: disclosed } = message;
+      if (disclosed !== undefined) {
+        updateMembership({ isHandedOver: disclosed.isWhole });
+        if (!sameJson(disclosed.question, log.store.getState().recording.question))
+          log.amend({ question: disclosed.question });
+      }
+      if (!sync.take(id, message, (event) => isInner || !isPrivate(event))) report({ error: "unreadable" });
+    } else report({ error: message.type === "taken" ? "taken" : "unreadable" });
+  }
+
+  stops.push(
+    channel.listen(handleMessage),
+    room.onMemberConnected(({ id, isOwner }) => isOwner && sync.sayWhatIsHere(id, isInner, membership().token)),
+    room.onState(reportPeers),
+    log.store.subscribe(({ recording }, before) => recording !== before.recording && syncPeers()),
+  );
+  return { syncPeers, cleanups: stops };
 }

@@ -1,9 +1,7 @@
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { EncryptedRoom, RoomMember } from "#src/editor/session/encrypted-room.ts";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
-import { printRecording } from "#src/features/interview/model/recording/print-recording.ts";
-import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { removePrivateEvents } from "#src/features/interview/model/recording/remove-private-events.ts";
+import { candidate, printRecording, removePrivateEvents } from "#src/features/interview/model/recording/recording.ts";
 import { disclosedQuestion, removePlaceholders } from "#src/features/interview/model/room/disclosed-question.ts";
 import type { InterviewMessage } from "#src/features/interview/model/room/messages.ts";
 import { type InterviewEvent, isPrivate } from "#src/features/interview/model/round/events.ts";

@@ -3,8 +3,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Connection } from "#src/editor/storage/connection.ts";
 import type { InterviewEventRecord, InterviewRecord, PlimsollDatabase } from "#src/editor/storage/database.ts";
-import { printRecordingHeader } from "#src/features/interview/model/recording/print-recording.ts";
-import { mergeEventLogs } from "#src/features/interview/model/recording/recording.ts";
+import { mergeEventLogs, printRecordingHeader } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 
 const eventsOf = (database: PlimsollDatabase, id: string) =>

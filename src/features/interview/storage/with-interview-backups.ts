@@ -1,4 +1,4 @@
-import { printRecording } from "#src/features/interview/model/recording/print-recording.ts";
+import { printRecording } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewStorage } from "#src/features/interview/state/ports.ts";
 import { interviewBackupFolder } from "./running-interview.ts";
 

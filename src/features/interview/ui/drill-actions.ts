@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import { metricsHiddenMessage } from "#src/editor/session/redact-metrics.ts";
+import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showDrill } from "#src/editor/ui-store/pane-slices.ts";
 

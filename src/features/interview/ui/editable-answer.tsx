@@ -1,10 +1,10 @@
 import { Pencil, Undo2 } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { type FailureQuestion, setFailureAnswer } from "#src/core/design/commands/set-failure-answer.ts";
+import { type FailureQuestion, setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { TextField } from "#src/editor/widgets/text-field.tsx";
 import styles from "./drill.module.css";
 

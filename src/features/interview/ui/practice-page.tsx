@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef } from "react";
-import { setFailureAnswer } from "#src/core/design/commands/set-failure-answer.ts";
+import { setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import { type FailureStep, failureSteps } from "#src/core/design/failure-answers.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { buildDrill, type Drill, stepTitles, userDrillAnswers } from "#src/core/what-if/drill/drill.ts";

@@ -1,11 +1,9 @@
 import { useStore } from "zustand";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { recordingExtension } from "#src/features/backup/model/recording-text.ts";
-import { printRecording } from "#src/features/interview/model/recording/print-recording.ts";
-import type { Recording } from "#src/features/interview/model/recording/recording.ts";
+import { printRecording, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { candidateName } from "./describe-interview.ts";
 

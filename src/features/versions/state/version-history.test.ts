@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from "vitest";
-import { renameDesign } from "#src/core/design/commands/rename-design.ts";
+import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { AnalysisEngine, AnalysisRequest, AnalysisResponse, SavedVersion } from "#src/editor/session/ports.ts";

@@ -4,7 +4,7 @@ import { compareDesigns, type DesignComparison, describeChanges } from "#src/cor
 import type { ChangeLine } from "#src/core/comparison/design-change.ts";
 import { diffFindings, type EvaluatedState, type FindingDiff } from "#src/core/comparison/finding-diff.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
-import { restoreVersion } from "#src/core/design/commands/restore-version.ts";
+import { restoreVersion } from "#src/core/design/commands/design-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { AnalysisEngine, Clock, DesignStorage, SavedVersion, StorageError } from "#src/editor/session/ports.ts";

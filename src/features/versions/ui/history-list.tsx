@@ -1,15 +1,16 @@
-import { Fragment, useEffect, useId, useRef, useState } from "react";
+import { ChevronRight } from "lucide-react";
+import { Fragment, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { formatMaxRate } from "#src/core/util/format-limit.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { formatRelativeDay, formatTimeOfDay } from "#src/features/versions/state/format-timestamp.ts";
-import { groupSaves } from "#src/features/versions/state/group-saves.ts";
+import { formatRelativeDay, formatTimeOfDay, formatTimestamp } from "#src/features/versions/state/format-timestamp.ts";
+import { groupSaves, rowKey } from "#src/features/versions/state/group-saves.ts";
 import type { Version } from "#src/features/versions/state/version-history.ts";
-import { NameVersionDialog } from "./name-version-dialog.tsx";
-import { SaveGroup } from "./save-group.tsx";
 import { summarizeChanges } from "./summarize-changes.ts";
 import styles from "./versions.module.css";
 import { useVersions, useVersionsContext } from "./versions-context.ts";
@@ -138,4 +139,109 @@ function Row({ version, isCurrent, isOldest, isSelected, group, onSelect }: RowP
 function describeVersion({ changes, problem }: Version, isOldest: boolean): string {
   if (problem !== null) return "Failed to load";
   return isOldest ? "Oldest saved version" : summarizeChanges(changes);
+}
+
+function NameVersionDialog({ version, onClose }: { readonly version: Version; readonly onClose: () => void }) {
+  const { versions } = useVersionsContext();
+  const [name, setName] = useState(version.name ?? "");
+  const [problem, setProblem] = useState<string | null>(null);
+  const formId = useId();
+
+  async function save(): Promise<void> {
+    const error = await versions.name(version.revision, name);
+    if (error === null) onClose();
+    else setProblem(error.message);
+  }
+
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title="Name this version"
+      description={`Saved: ${formatTimestamp(version.savedAtMs, Date.now())}. Named versions are kept permanently. Unnamed versions are pruned over time.`}
+      width="small"
+      footer={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button type="submit" form={formId} variant="primary">
+            {name.trim() === "" && version.name !== null ? "Remove name" : "Save name"}
+          </Button>
+        </>
+      }
+    >
+      <form
+        id={formId}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (name.trim() === "" && version.name === null) setProblem("Enter a name.");
+          else void save();
+        }}
+      >
+        <TextField
+          label="Name"
+          value={name}
+          placeholder="Before the review"
+          maxLength={100}
+          onCommit={(text) => {
+            setName(text);
+            setProblem(null);
+          }}
+          {...(problem === null ? {} : { error: problem })}
+        />
+      </form>
+    </Dialog>
+  );
+}
+
+interface SaveGroupProps {
+  /** At least two versions, newest first. */
+  readonly saves: readonly Version[];
+  /** The name of the radio group that contains all versions. */
+  readonly group: string;
+  readonly renderRow: (version: Version) => ReactNode;
+}
+
+/** Shows consecutive minor saves as one expandable row. Selecting the collapsed row selects the newest save. */
+function SaveGroup({ saves, group, renderRow }: SaveGroupProps) {
+  const { versions } = useVersionsContext();
+  const [isOpen, setIsOpen] = useState(false);
+  const changes = useVersions(({ groupedChanges }) => groupedChanges.get(rowKey(saves))) ?? null;
+  const isSelected = useVersions(({ selectedRevision }) => saves.some(({ revision }) => revision === selectedRevision));
+  const [newest] = saves;
+  const select = () => {
+    if (newest !== undefined) void versions.select(newest.revision);
+  };
+  const [from, to] = [saves.at(-1), newest].map((save) => formatTimeOfDay(save?.savedAtMs ?? 0));
+  const title = summarizeChanges(changes);
+  const content = (
+    <>
+      <span className={styles["what"]}>{isolateRtl(title)}</span>
+      <span>{from === to ? to : `${from} to ${to}`}</span>
+    </>
+  );
+  return (
+    <div className={styles["gathered"]} data-open={isOpen}>
+      {isOpen ? (
+        <p className={styles["version"]}>{content}</p>
+      ) : (
+        <label className={styles["version"]} data-chosen={isSelected} title={title}>
+          <input type="radio" name={group} checked={isSelected} onChange={select} />
+          {content}
+        </label>
+      )}
+      <button
+        type="button"
+        className={styles["opens"]}
+        aria-expanded={isOpen}
+        aria-label={`Show all ${saves.length} versions`}
+        onClick={() => {
+          if (isOpen && isSelected) select();
+          setIsOpen(!isOpen);
+        }}
+      >
+        <ChevronRight aria-hidden="true" />
+      </button>
+      {isOpen ? saves.map(renderRow) : null}
+    </div>
+  );
 }

@@ -1,11 +1,12 @@
 import { ArrowLeft, X } from "lucide-react";
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useEffect, useState } from "react";
+import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { comparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { CompareWithSelect } from "./compare-with-select.tsx";
+import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { ComparisonPage } from "./comparison-page.tsx";
 import { HistoryList } from "./history-list.tsx";
 import styles from "./versions.module.css";
@@ -60,4 +61,35 @@ function useDiffHighlights(): void {
     uiStore(session).set(comparisonSlice, isMarked ? { markers: changeMarkers, earlier } : null);
     return () => uiStore(session).set(comparisonSlice, null);
   }, [session, changeMarkers, earlier]);
+}
+
+/** Lets the user compare with another stored design. Renders nothing if there are no other designs. */
+function CompareWithSelect() {
+  const { versions, live, storage } = useVersionsContext();
+  const session = useSessionCommands();
+  const selectedId = useVersions(({ otherDesign }) => otherDesign?.id ?? "");
+  const [others, setOthers] = useState<readonly DesignSummary[]>([]);
+  useEffect(() => {
+    const isOther = ({ id, trashedAtMs }: DesignSummary) =>
+      trashedAtMs === null && id !== live.store.getState().designId;
+    void storage.list().then((listed) => listed.ok && setOthers(listed.value.filter(isOther)));
+  }, [storage, live]);
+
+  async function select(id: string): Promise<void> {
+    if (id === "") return versions.select(null);
+    const loaded = await storage.load(id);
+    if (loaded.ok) await versions.compareWith(id, loaded.value.design);
+    else session.notify("problem", loaded.problem.message);
+  }
+
+  if (others.length === 0) return null;
+  const options = [
+    { value: "", label: "Earlier versions" },
+    ...others.map(({ id, name }) => ({ value: id, label: name })),
+  ];
+  return (
+    <div className={styles["other"]}>
+      <SelectField label="Compare with" value={selectedId} options={options} onChange={(id) => void select(id)} />
+    </div>
+  );
 }

@@ -1,13 +1,13 @@
 import { limits } from "#src/core/design/limits.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { addWarning } from "../../import/add-warning.ts";
-import type {
-  ImportedComponent,
-  ImportedConnection,
-  ImportedNote,
-  ImportWarning,
-  SourceLocation,
-} from "../../import/imported-graph.ts";
+import {
+  addWarning,
+  type ImportedComponent,
+  type ImportedConnection,
+  type ImportedNote,
+  type ImportWarning,
+  type SourceLocation,
+} from "#src/io/import/imported-graph.ts";
 import { joinLabelLines } from "../../text-syntax/name-qualifiers.ts";
 import { parseLabelLines } from "./label.ts";
 import { isProduct, splitTechnologies, type TypeEvidence } from "./type-hints.ts";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { detectFormat } from "#src/io/import/identify-file.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { buildImport } from "../../import/build-import.ts";
-import { detectFormat } from "../../import/detect-format.ts";
 import type { GraphReader, GraphResult } from "../../import/graph-reader.ts";
 import { readGraph as readD2 } from "../d2/read-graph.ts";
 import { readGraph as readMermaid } from "../mermaid/read-graph.ts";

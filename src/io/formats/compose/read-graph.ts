@@ -1,5 +1,11 @@
+import { kindDirectory } from "#library/catalog.ts";
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
-import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import type {
+  ImportedComponent,
+  ImportedConnection,
+  ImportedGraph,
+  ImportWarning,
+} from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf } from "../../import/paths.ts";
 import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
 import { indexBy, omitUndefined, onlyItem } from "../workloads/collections.ts";
@@ -7,7 +13,6 @@ import { isUnsetAddress } from "../workloads/guess-calls.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import type { AddressResolver, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
-import { addExported } from "./exported-graph.ts";
 import { ProjectLoader } from "./load-project.ts";
 import { type Project, readPorts, readService, serviceKey } from "./read-service.ts";
 
@@ -233,4 +238,43 @@ function warnUnset(workloads: readonly Workload[]): ImportWarning[] {
       at: variable.at,
     },
   ];
+}
+
+type Items = Pick<ImportedGraph, "components" | "connections">;
+
+/** Adds the components and connections that `writeCompose` lists under `x-plimsoll`. */
+function addExported({ components, connections }: Items, root: YamlNode): Items {
+  const others = fieldsAt(root, "x-plimsoll", "components").map(([id, node]): ImportedComponent => {
+    const [kind, parent, product] = ["kind", "parent", "product"].map((key) => textAt(node, key));
+    return {
+      key: serviceKey(id),
+      name: textAt(node, "name") ?? id,
+      at: node.at,
+      isGroup: kindDirectory.isContainer(kind ?? ""),
+      ...omitUndefined({
+        kind,
+        parent: parent && serviceKey(parent),
+        hints: product === undefined ? undefined : [product],
+      }),
+    };
+  });
+  const counts = new Map<string, number>();
+  const listed = itemsAt(root, "x-plimsoll", "connections").map((node): ImportedConnection => {
+    const [source = "", target = ""] = ["from", "to"].map((key) => serviceKey(textAt(node, key) ?? ""));
+    const pair = `${source}>${target}`;
+    const count = (counts.get(pair) ?? 0) + 1;
+    counts.set(pair, count);
+    return {
+      key: count === 1 ? pair : `${pair}#${count}`,
+      source,
+      target,
+      at: node.at,
+      isDisplayOnly: textAt(node, "displayOnly") === "true",
+      ...omitUndefined({ label: textAt(node, "label") }),
+    };
+  });
+  const unlisted = connections.filter(
+    ({ source, target }) => !counts.has(`${source}>${target}`) && !counts.has(`${target}>${source}`),
+  );
+  return { components: [...components, ...others], connections: [...unlisted, ...listed] };
 }

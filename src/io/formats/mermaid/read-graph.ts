@@ -5,8 +5,8 @@ import { parseLabel, removeQuotes } from "../chart/label.ts";
 import { type Page, readPages } from "../chart/read-pages.ts";
 import { type SourceLine, splitLines } from "../chart/source-lines.ts";
 import { readArchitecture } from "./architecture.ts";
+import { diagramHeader, flowchartStatement, otherHeader, sequenceStatement } from "./detect.ts";
 import { readFlowchart } from "./flowchart.ts";
-import { diagramHeader, flowchartStatement, otherHeader, sequenceStatement } from "./headers.ts";
 import { readSequence } from "./sequence.ts";
 
 /** One parser per group of `diagramHeader`. */

@@ -1,6 +1,5 @@
-import { addWarning } from "../../import/add-warning.ts";
+import { addWarning, type SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { ReadInput, SourceFile } from "../../import/graph-reader.ts";
-import type { SourceLocation } from "../../import/imported-graph.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
 import { ChartError, checkDepth } from "../chart/chart.ts";
 import { describeMissingFile } from "../chart/source-lines.ts";

@@ -1,11 +1,9 @@
 import { limits } from "#src/core/design/limits.ts";
 import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
-import { omitUndefined } from "./collections.ts";
+import { indexBy, omitUndefined } from "./collections.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
-import { findTargetGroups } from "./find-target-groups.ts";
-import { groupClusters } from "./group-clusters.ts";
 import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
 import { parseImageName } from "./image-name.ts";
 import { parseDurationMs } from "./quantities.ts";
@@ -13,7 +11,7 @@ import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
 import { reviewCalls } from "./review-calls.ts";
 import { type AddressResolver, joinCommand, type Workload } from "./workload.ts";
-import { activeCallers, activeTargets, hasTier, isActive, type Member } from "./workload-graph.ts";
+import { activeCallers, activeTargets, hasTier, isActive, type Member, updateCall } from "./workload-graph.ts";
 
 export interface WorkloadGraph {
   readonly components: readonly ImportedComponent[];
@@ -134,4 +132,78 @@ function toConnections(source: Member): ImportedConnection[] {
       }),
     }),
   );
+}
+
+/**
+ * Returns the target group of each workload that a proxy's routes or configuration declare. A workload that's in
+ * several groups stays in the largest.
+ */
+function findTargetGroups(proxy: Workload, targets: readonly Workload[]): ReadonlyMap<Workload, string> {
+  if (targets.length < 2) return new Map();
+  const byName = new Map(targets.map((target) => [target.name.toLowerCase(), target]));
+  const members = [
+    ...proxy.links,
+    ...proxy.configs.flatMap(({ text }) =>
+      readPoolServers(text).flatMap(({ host, targetGroup }) => {
+        const target = byName.get(host.toLowerCase());
+        return target === undefined ? [] : [{ target, targetGroup }];
+      }),
+    ),
+  ];
+  const groups = [...indexBy(members, ({ targetGroup }) => (targetGroup === undefined ? [] : [targetGroup]))]
+    .map(([name, group]) => ({ name: name.slice(0, 100), workloads: [...new Set(group.map(({ target }) => target))] }))
+    .sort((first, second) => first.workloads.length - second.workloads.length);
+  return new Map(groups.flatMap(({ name, workloads }) => workloads.map((workload) => [workload, name] as const)));
+}
+
+/** Lists the servers of each NGINX `upstream`, and of each HAProxy `backend` or `listen` section. */
+function readPoolServers(config: string): readonly { readonly host: string; readonly targetGroup: string }[] {
+  let pool: { readonly name: string; readonly isNginx: boolean } | null = null;
+  return config
+    .slice(0, 100_000)
+    .replace(/#.*/g, "")
+    .split(/[\n;{}]/)
+    .flatMap((statement) => {
+      const [keyword, first = "", second = ""] = statement.trim().split(/\s+/);
+      if (keyword === "upstream" || keyword === "backend" || keyword === "listen")
+        pool = { name: first, isNginx: keyword === "upstream" };
+      if (keyword !== "server" || pool === null) return [];
+      return [{ host: (pool.isNginx ? first : second).split(/[.:]/)[0] ?? "", targetGroup: pool.name }];
+    });
+}
+
+const numberSuffix = /[-_.]?\d{1,4}$/;
+
+/**
+ * Groups the numbered members of a cluster, such as "redis-1" and "redis-2", and splits each caller's requests among
+ * them. They're a cluster if one variable lists several of them. Otherwise "db1" and "db2" might store different data.
+ */
+function groupClusters(members: readonly Member[]): ImportedComponent[] {
+  const numbered = members.filter(
+    (member) =>
+      isActive(member) && hasTier(member, "store", "broker", "platform") && numberSuffix.test(member.workload.name),
+  );
+  const candidates = indexBy(numbered, ({ workload, kind }) => [`${workload.key.replace(numberSuffix, "")} ${kind}`]);
+  return [...candidates].flatMap(([id, cluster]) => {
+    const targetsByCaller = indexBy(cluster, ({ callers }) => callers);
+    const isListed = [...targetsByCaller].some(([caller, targets]) => {
+      const variables = targets.flatMap((target) => [...new Set(caller.calls.get(target)?.variables)]);
+      return new Set(variables).size < variables.length;
+    });
+    const [first] = cluster;
+    if (first === undefined || !isListed) return [];
+    for (const [caller, targets] of targetsByCaller) {
+      // A consumer gets all the messages of each broker.
+      const isIdle = caller.workload.exposure === undefined && activeCallers(caller).length === 0;
+      const consumes = (target: Member): boolean =>
+        target.tier === "broker" && (isIdle || caller.calls.get(target)?.consumerEvidence !== undefined);
+      if (targets.length < 2 || caller.tier === "router" || targets.some(consumes)) continue;
+      for (const target of targets) updateCall(caller, target, { fraction: 1 / targets.length });
+    }
+    const { name, parent } = first.workload;
+    const key = `(cluster ${id})`;
+    for (const { workload } of cluster) workload.parent = key;
+    const groupName = `${name.replace(numberSuffix, "").replace(/[-_]?(?:node|cluster)$/, "")} cluster`.trim();
+    return [{ key, name: groupName, isGroup: true, kind: "boundary", ...omitUndefined({ parent }) }];
+  });
 }

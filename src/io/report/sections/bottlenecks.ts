@@ -3,8 +3,7 @@ import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
-import { formatCompactDuration } from "#src/core/util/format-compact.ts";
+import { formatCompactDuration, formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";

@@ -1,4 +1,4 @@
-import { priceOf } from "#src/core/compile/results/resource-price.ts";
+import { priceOf } from "#src/core/compile/results/cost-items.ts";
 import { resources } from "#src/core/component-api/prices/resources.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import {
@@ -10,7 +10,7 @@ import {
   formatBudgetStatus,
 } from "#src/core/metrics/cost-text.ts";
 import { costOwnerName, journeyCostMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { type Blocks, heading, list, table, text } from "../document.ts";

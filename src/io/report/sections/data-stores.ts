@@ -12,7 +12,7 @@ import {
   suggestRecoveryStrategy,
 } from "#src/core/metrics/data-text.ts";
 import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";

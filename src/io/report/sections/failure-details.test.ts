@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { setFailureAnswer } from "#src/core/design/commands/set-failure-answer.ts";
+import { setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import { drawnShardsDesign } from "#tests/support/io/drawn-shards.ts";
 import { contextWithOutages, markdownOf } from "#tests/support/io/report.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";

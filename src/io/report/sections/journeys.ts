@@ -1,9 +1,8 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatRate } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatRate } from "#src/core/util/format.ts";
 import { type Blocks, table, text } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { periodDays } from "#src/core/engine/sizing/downtime.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import {
   availabilitySourceLabels,
   describeCutSet,
@@ -10,12 +10,11 @@ import {
   worthwhileImprovements,
 } from "#src/core/metrics/availability-text.ts";
 import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-table.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
-import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, table } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { applyChange, diffDesigns, invertChange } from "#src/core/design/change.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
-import { setMetadata } from "#src/core/design/commands/set-metadata.ts";
+import { setMetadata } from "#src/core/design/commands/design-commands.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { contextOf, reportMarkdown } from "#tests/support/io/report.ts";

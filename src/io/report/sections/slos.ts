@@ -3,8 +3,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { formatSloValues, sloMetric, sloUsage, sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
-import { formatCount, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatCount, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 

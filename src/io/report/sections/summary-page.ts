@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { periodDays } from "#src/core/engine/sizing/downtime.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { formatDowntime, formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";

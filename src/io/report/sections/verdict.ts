@@ -1,7 +1,7 @@
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { periodDays } from "#src/core/engine/sizing/downtime.ts";
+import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import {

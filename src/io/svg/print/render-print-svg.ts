@@ -7,6 +7,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
+import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
@@ -23,7 +24,6 @@ import { palettes } from "../palette.ts";
 import { svgRoot } from "../svg-root.ts";
 import { escapeXml, svgRect, svgText } from "../svg-text.ts";
 import { cellsAsDrawn, transposed, wrappedCells } from "./arrange-cells.ts";
-import { busiestCards } from "./busiest-cards.ts";
 import { drawPrintCard, nameLines, printCardHeight, printFontSize } from "./draw-print-card.ts";
 import { cardWidths, fitCells, gaps, type PrintGroup, type PrintLayout } from "./fit-cells.ts";
 
@@ -219,4 +219,27 @@ function drawGroup(box: Box | undefined, name: string): string {
     svgRect(box, 12, `fill="none" stroke="${palette.containerLine}" stroke-width="1.5"`) +
     svgText(box.x + 10, box.y + 16, title, { size: printFontSize, ink: palette.muted })
   );
+}
+
+/** Each busy card brings along at most this many of its neighbors. */
+const maxNeighbors = 3;
+
+/** Chooses the cards with the highest scores and their closest neighbors, callers first. */
+function busiestCards(
+  ids: readonly string[],
+  edges: readonly EdgeEnds[],
+  scoreOf: (id: string) => number,
+  count: number,
+): ReadonlySet<string> {
+  const scores = new Map(ids.map((id) => [id, scoreOf(id)]));
+  const byScore = (first: string, second: string): number => (scores.get(second) ?? 0) - (scores.get(first) ?? 0) || 0;
+  const chosen = new Set<string>();
+  for (const id of ids.toSorted(byScore)) {
+    if (chosen.size === count) break;
+    const callers = edges.flatMap(({ source, target }) => (target === id ? [source] : []));
+    const callees = edges.flatMap(({ source, target }) => (source === id ? [target] : []));
+    const neighbors = [...callers.sort(byScore), ...callees.sort(byScore)].filter((other) => scores.has(other));
+    for (const next of [id, ...neighbors.slice(0, maxNeighbors)]) if (chosen.size < count) chosen.add(next);
+  }
+  return chosen;
 }

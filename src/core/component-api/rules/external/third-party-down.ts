@@ -1,5 +1,4 @@
-import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
-import { formatAvailability } from "#src/core/util/format-compact.ts";
+import { formatAvailability, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { expectedDowntimeMinutes, minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import {
   delayOf,
   latenciesOf,
@@ -9,7 +10,6 @@ import {
   resourcesInUse,
 } from "#tests/support/engine/simulation-plans.ts";
 import type { Program } from "../../model/analysis-model.ts";
-import { TCP_CONNECT_TIMEOUT_MS } from "../../model/connect-timeout.ts";
 import type { TimedEffect } from "../plan.ts";
 
 const cut = (startMs: number, endMs: number | null): TimedEffect => ({ type: "partition", edges: [0], startMs, endMs });

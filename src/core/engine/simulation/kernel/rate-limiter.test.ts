@@ -1,10 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import {
+  fixedWindowRejectionRate,
+  limiterRejectionRate,
+  maxAdmittedPerWindow,
+  slidingLogRejectionRate,
+  windowLimit,
+} from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { rateLimiterOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import type { Limiter, LimiterPolicy } from "../../model/analysis-model.ts";
-import { fixedWindowRejectionRate } from "../../rate-limiting/fixed-window.ts";
-import { limiterRejectionRate, maxAdmittedPerWindow, windowLimit } from "../../rate-limiting/rate-limiter.ts";
-import { slidingLogRejectionRate } from "../../rate-limiting/sliding-log.ts";
 import { meanInterval } from "../confidence-interval.ts";
 import { randomStream } from "../random-streams.ts";
 

@@ -11,7 +11,7 @@ import {
 } from "#tests/support/engine/simulation-plans.ts";
 import type { Autoscaling } from "../../model/analysis-model.ts";
 import type { NodeBehavior, TimedEffect } from "../plan.ts";
-import { assertConserved } from "../results/conservation.ts";
+import { assertConserved } from "../results/run-result.ts";
 
 const every = (stepMs: number, untilMs: number): number[] =>
   Array.from({ length: Math.floor(untilMs / stepMs) }, (_, index) => stepMs * (index + 1));

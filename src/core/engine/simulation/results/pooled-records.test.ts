@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { QuantileSketch } from "../kernel/quantile-sketch.ts";
 import type { ReplicationRecord, SketchData } from "../replication-record.ts";
 import { serializeSketch } from "../sketch-data.ts";
-import { assertConserved } from "./conservation.ts";
 import { PooledRecords } from "./pooled-records.ts";
+import { assertConserved } from "./run-result.ts";
 
 function sketchOf(values: Iterable<number>): SketchData {
   const sketch = new QuantileSketch();

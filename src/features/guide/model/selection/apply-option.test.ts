@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { addJourney } from "#src/core/design/commands/add-journey.ts";
-import { addNode } from "#src/core/design/commands/add-node.ts";
+import { addJourney } from "#src/core/design/commands/journey-commands.ts";
+import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { allSelections } from "#tests/support/guide/all-selections.ts";

@@ -1,9 +1,9 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
-import { addEdge } from "#src/core/design/commands/add-edge.ts";
-import { pasteFragment } from "#src/core/design/commands/paste-fragment.ts";
-import { setSettings } from "#src/core/design/commands/set-settings.ts";
+import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import { pasteFragment } from "#src/core/design/commands/insert-copies.ts";
+import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

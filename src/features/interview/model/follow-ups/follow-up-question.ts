@@ -81,3 +81,12 @@ export function formatAnswerFeedback({ answer }: Pick<FollowUpQuestion, "answer"
   const chosen = formatOptions(answer.type === "choice" ? answer.options : [], given);
   return `Your answer: ${chosen}.${isCorrectAnswer({ answer }, given) === true ? " Correct." : ""}`;
 }
+
+export function formatCandidateAnswer({ answer }: FollowUpQuestion, given: CandidateAnswer): string {
+  if (given === null) return "I don't know";
+  if (typeof given === "string") return given.replace(/\.$/, "");
+  if (typeof given === "number")
+    return answer.type === "number" ? estimateUnitFormats[answer.unit].format(given) : String(given);
+  const chosen = given.map((index) => (answer.type === "choice" ? answer.options[index] : undefined) ?? "?");
+  return chosen.join(", ") || "none of the options";
+}

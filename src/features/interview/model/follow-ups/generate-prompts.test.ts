@@ -11,8 +11,8 @@ import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import { analyzeAgainstSpec } from "../evaluation/conditions.ts";
 import { loadReferenceDesign, loadSpec } from "../questions/question-designs.ts";
-import { printRecording } from "../recording/print-recording.ts";
 import { readRecording } from "../recording/read-recording.ts";
+import { printRecording } from "../recording/recording.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
 import {

@@ -4,8 +4,7 @@ import { questionOf } from "#tests/support/interview/questions.ts";
 import { evaluateDesign } from "../evaluation/evaluate-design.ts";
 import { loadInitialDesign, loadSpec } from "../questions/question-designs.ts";
 import { readQuestion } from "../questions/read-question.ts";
-import { describeGoalGap } from "./describe-goal-gap.ts";
-import { type Goal, goalsToQuestion, readGoals, withGoal } from "./goals.ts";
+import { describeGoalGap, type Goal, goalsToQuestion, readGoals, withGoal } from "./goals.ts";
 
 /**
  * A design with one server that costs $265 and responds within 71 ms. It saturates at 3.3× peak load, but retries

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

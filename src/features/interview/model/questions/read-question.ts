@@ -3,11 +3,10 @@ import type { Problem } from "#src/core/design/document.ts";
 import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape } from "#src/core/design/file/check-shape.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
-import { toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
+import { quote, toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Question } from "./question.ts";
 import { questionSchema } from "./question-schema.ts";
-import { validateModelAnswer } from "./validate-model-answer.ts";
 
 /** Parses a question file. Node and journey references in its checks aren't resolved until a design is evaluated. */
 export function readQuestion(text: string): Result<Question, readonly Problem[]> {
@@ -29,4 +28,57 @@ export function validateQuestionSpec({ board }: Question): readonly ValidationEr
   const errors = new ValidationErrorList();
   checkReferences({ ...board }, kindDirectory, errors);
   return errors.all.map((error) => ({ ...error, path: ["board", ...error.path] }));
+}
+
+/**
+ * Checks that a question file's model answer agrees with the question. Don't use this on a recording, because a remote
+ * candidate's copy is incomplete.
+ */
+function validateModelAnswer({ answer, board, curveBalls }: Question): readonly ValidationError[] {
+  if (answer === undefined) return [];
+  const errors: ValidationError[] = [];
+  const report = (path: readonly (string | number)[], message: string, expected: string) =>
+    errors.push({ code: "bad-value", path: ["answer", ...path], message, expected });
+  if ("template" in board) {
+    report([], "A question that starts from a template can't have a model answer.", 'no "answer" key');
+    return errors;
+  }
+  const journeys = new Map(board.journeys.map((journey) => [journey.id, journey]));
+  for (const key of ["functional", "api"] as const) {
+    const covered = answer[key].map(({ journey }) => journey);
+    for (const [index, id] of covered.entries())
+      if (!journeys.has(id))
+        report(
+          [key, index, "journey"],
+          `The journey ${quote(id)} doesn't exist.`,
+          "the ID of one of the question's journeys",
+        );
+    for (const id of journeys.keys())
+      if (!covered.includes(id))
+        report([key], `Nothing covers the journey ${quote(id)}.`, "an entry for every journey");
+  }
+  for (const key of ["nonFunctional", "entities"] as const)
+    if (answer[key].length === 0) report([key], `"${key}" is empty.`, "at least one entry");
+  for (const [index, { method, journey, entity }] of answer.api.entries()) {
+    if (method === "GET" && journeys.get(journey)?.operation === "write")
+      report(
+        ["api", index, "method"],
+        `The journey ${quote(journey)} is a write, so it can't use GET.`,
+        "another method",
+      );
+    if (entity !== undefined && !answer.entities.some(({ name }) => name === entity))
+      report(["api", index, "entity"], `The entity ${quote(entity)} doesn't exist.`, "the name of one of the entities");
+  }
+  for (const [index, { id, curveball, answer: paragraphs }] of answer.deepDives.entries()) {
+    if (answer.deepDives.findIndex((other) => other.id === id) < index)
+      report(["deepDives", index, "id"], `Two deep dives have the ID ${quote(id)}.`, "a unique ID");
+    if (paragraphs.length === 0) report(["deepDives", index, "answer"], '"answer" is empty.', "at least one paragraph");
+    if (curveball !== undefined && !curveBalls.some((other) => other.id === curveball))
+      report(
+        ["deepDives", index, "curveball"],
+        `The curveball ${quote(curveball)} doesn't exist.`,
+        "the ID of one of the question's curveballs",
+      );
+  }
+  return errors;
 }

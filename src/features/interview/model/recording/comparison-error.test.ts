@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { startRecording } from "#tests/support/interview/recording.ts";
-import { findComparisonError } from "./comparison-error.ts";
+import { findComparisonError } from "./recording.ts";
 
 const { question } = await startRecording();
 

@@ -7,11 +7,9 @@ import { byId } from "../questions/spec-to-design.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { minuteMs } from "../round/phases.ts";
 import { openInterviewFile } from "./open-interview-file.ts";
-import { printRecording } from "./print-recording.ts";
 import { readRecording } from "./read-recording.ts";
-import { canMergeRecordings, mergeEventLogs } from "./recording.ts";
+import { canMergeRecordings, mergeEventLogs, printRecording, removePrivateEvents } from "./recording.ts";
 import { maxInterviewEvents } from "./recording-schema.ts";
-import { removePrivateEvents } from "./remove-private-events.ts";
 import { createReplay } from "./replay.ts";
 import { buildTimelineEntries, effectsAt } from "./timeline-entries.ts";
 

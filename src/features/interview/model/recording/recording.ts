@@ -1,8 +1,11 @@
 import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { buildRecordingText } from "#src/features/backup/model/recording-text.ts";
 import type { Level, Question } from "../questions/question.ts";
 import { specToDesign } from "../questions/spec-to-design.ts";
-import type { InterviewEvent } from "../round/events.ts";
+import { type InterviewEvent, isPrivate } from "../round/events.ts";
 import type { InterviewLength, Step } from "../round/phases.ts";
 
 /** The candidate's participant ID. All other participants are interviewers. */
@@ -51,5 +54,46 @@ export function canMergeRecordings(a: Recording, b: Recording): boolean {
     a.startedAt === b.startedAt &&
     sameJson(a.question, b.question) &&
     b.events.every((event) => sameJson(known.get(eventKey(event)) ?? event, event))
+  );
+}
+
+/** Serializes with sorted keys so that equal values produce identical text. */
+function stableStringify(value: unknown): string {
+  return JSON.stringify(value, (_, item) =>
+    isPlainRecord(item) ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,
+  );
+}
+
+/** Serializes everything except the events as one JSON object. */
+export function printRecordingHeader({ events: _, start, ...head }: Recording): string {
+  const rest = stableStringify({ ...head, start: JSON.parse(printDesignFile(start)) });
+  return `{"format":"plimsoll-interview","version":${head.steps === undefined ? 1 : 2},${rest.slice(1)}`;
+}
+
+export function printRecording(recording: Recording): string {
+  return buildRecordingText(printRecordingHeader(recording), recording.events.map(stableStringify));
+}
+
+/** Removes the events that only interviewers may see, leaving no blank entries behind. */
+export function removePrivateEvents(recording: Recording): Recording {
+  return { ...recording, events: recording.events.filter((event) => !isPrivate(event)) };
+}
+
+const maxComparedRecordings = 12;
+
+/** Returns the reason that these recordings can't be compared, or null if they can. */
+export function findComparisonError(recordings: readonly Pick<Recording, "question">[]): string | null {
+  const [first, ...others] = recordings.map(({ question }) => question);
+  if (first === undefined) return "Select the interviews to compare.";
+  if (recordings.length > maxComparedRecordings) return `You can compare up to ${maxComparedRecordings} interviews.`;
+  if (others.some(({ id }) => id !== first.id)) return "You can only compare interviews that use the same question.";
+  const isSame = others.every((question) => sameJson(evaluatedFields(question), evaluatedFields(first)));
+  return isSame ? null : "The question changed between these interviews.";
+}
+
+/** Omits display text, so that recordings stay comparable if a release rewords their question. */
+function evaluatedFields({ expects, board }: Recording["question"]): unknown {
+  return JSON.parse(
+    JSON.stringify([expects, board], (key, value) => (["says", "name", "advice"].includes(key) ? undefined : value)),
   );
 }

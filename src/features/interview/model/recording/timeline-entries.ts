@@ -1,6 +1,6 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { formatCandidateAnswer } from "../follow-ups/format-candidate-answer.ts";
+import { formatCandidateAnswer } from "../follow-ups/follow-up-question.ts";
 import type { Phase } from "../questions/question.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
 import type { InterviewEvent } from "../round/events.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { hasTraffic } from "#src/core/compile/has-traffic.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";

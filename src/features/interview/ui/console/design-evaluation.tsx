@@ -1,18 +1,22 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
+import { catalog } from "#library/catalog.ts";
+import { machineCount } from "#src/core/appearance/node-appearance.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
-import { capitalize } from "#src/core/util/format.ts";
+import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { EvaluatedCondition } from "#src/features/interview/model/evaluation/conditions.ts";
+import type { ComponentSize } from "#src/features/interview/model/evaluation/sketch-reading.ts";
 import { appliesAtLevel, type Level } from "#src/features/interview/model/questions/question.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import { ConditionRow } from "../condition-results.tsx";
 import shared from "../interview.module.css";
 import styles from "./console.module.css";
-import { InstanceCounts } from "./instance-counts.tsx";
 
 /** Shows the current design's conditions, risks, and instance counts. Only the interviewer's canvas has highlights. */
 export function DesignEvaluation({ console: { log, evaluator } }: { readonly console: InterviewerConsole }) {
@@ -89,5 +93,39 @@ function RiskList() {
         </li>
       ))}
     </ul>
+  );
+}
+
+const countSettings = ["instances", "minInstances", "members", "shards", "replicasPerShard", "standbys"];
+
+/** Lists the counts that the candidate set, because the cards of a large diagram have no text at the fitted zoom. */
+function InstanceCounts({ sizes }: { readonly sizes: readonly ComponentSize[] }): ReactElement {
+  const design = useSession((state) => state.design);
+  const counts = [...design.nodes.values()].flatMap((node) => {
+    const kind = catalog.get(node.kind);
+    const isSet = countSettings.some((name) => node.settings?.[name] !== undefined && !isGuessed(node, name));
+    if (kind === undefined || !isSet) return [];
+    const needed = sizes.find((size) => size.node === node.id)?.instances;
+    return [{ id: node.id, count: machineCount(node, kind), needed }];
+  });
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: The list scrolls, and has no control that can take focus.
+    <section aria-label="Instance counts" tabIndex={0}>
+      <h3>Instance counts</h3>
+      {counts.length === 0 && <p>None set so far.</p>}
+      <ul className={styles["counts"]}>
+        {counts.map(({ id, count, needed }) => (
+          <li key={id}>
+            <span>{nodeName(design, id)}</span>{" "}
+            <span>
+              <b>×{formatCount(count)}</b> {needed !== undefined && <small>needs {formatCount(needed)}</small>}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {counts.some(({ count, needed = 0 }) => needed > count) && (
+        <p className={styles["note"]}>The metrics assume the needed counts.</p>
+      )}
+    </section>
   );
 }

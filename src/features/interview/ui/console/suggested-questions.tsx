@@ -5,11 +5,11 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import {
   type FollowUpQuestion,
+  formatCandidateAnswer,
   formatCorrectAnswer,
   isCorrectAnswer,
   probeIdOf,
 } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
-import { formatCandidateAnswer } from "#src/features/interview/model/follow-ups/format-candidate-answer.ts";
 import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
 import { findOpenQuestion, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";

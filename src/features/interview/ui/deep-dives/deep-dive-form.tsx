@@ -1,5 +1,8 @@
-import type { ReactElement } from "react";
+import { Play } from "lucide-react";
+import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
+import { capitalize } from "#src/core/util/format.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import {
   deepDiveChecklist,
   deepDiveFields,
@@ -8,13 +11,17 @@ import {
 } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { hintEvent, nextHintLevel } from "#src/features/interview/model/hints/hints.ts";
 import type { DeepDive } from "#src/features/interview/model/questions/model-answer.ts";
+import { formatRecovery, type ThrownCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { deepDiveStep } from "#src/features/interview/model/round/step-state.ts";
 import { HintPanel } from "../hints/hint-panel.tsx";
+import { focusCard } from "../prompt-card/card-focus.ts";
 import { EntryField } from "../steps/entry-field.tsx";
 import { LockAndCompare } from "../steps/lock-and-compare.tsx";
 import type { StepProps } from "../steps/step-props.ts";
+import { StepSection } from "../steps/step-section.tsx";
+import steps from "../steps/steps.module.css";
 import { DeepDiveAnswer } from "./deep-dive-answer.tsx";
-import { DeepDiveTest } from "./deep-dive-test.tsx";
+import styles from "./deep-dives.module.css";
 
 /** The candidate's work on one topic: the written answer, hints, the test of the diagram, and the model answer. */
 export function DeepDiveForm({
@@ -51,4 +58,53 @@ export function DeepDiveForm({
       />
     </>
   );
+}
+
+/** Asks for the diagram edit, and runs the topic's curveball against it if the topic has one. */
+function DeepDiveTest({
+  candidateSession: { log, interviewer },
+  deepDive,
+}: StepProps & { readonly deepDive: DeepDive }): ReactElement | null {
+  const { recording, round } = useStore(log.store);
+  const [hasFailedToStart, setHasFailedToStart] = useState(false);
+  const thrown = round.curveballs.get(deepDive.curveball ?? "");
+  const curveball = thrown?.curveball ?? recording.question.curveBalls.find(({ id }) => id === deepDive.curveball);
+  if (curveball === undefined || (round.isLed && thrown === undefined))
+    return isDeepDiveLocked(round, deepDive.id) ? null : (
+      <p className={steps["quiet"]}>If your choice changes the design, update the diagram before you lock.</p>
+    );
+
+  async function run(id: string): Promise<void> {
+    // An unanswered follow-up question would block the curveball. It's asked again later.
+    interviewer.dismissQuestion();
+    if (thrown !== undefined) log.add({ type: "curve-ball", ball: thrown.curveball, effects: thrown.effects });
+    const hasStarted = thrown !== undefined || (await interviewer.throwCurveball(id));
+    setHasFailedToStart(!hasStarted);
+    if (hasStarted) focusCard();
+  }
+
+  const status = hasFailedToStart
+    ? "The test needs a confirmed path for each journey, and the component that it affects."
+    : describeTest(thrown);
+  return (
+    <StepSection title="Test" note="Computed">
+      <p>{curveball.says}</p>
+      <div className={styles["buttons"]}>
+        {!round.isLed && thrown?.endedAtMs !== null && (
+          <Button size="small" icon={<Play />} onClick={() => void run(curveball.id)}>
+            {thrown === undefined ? "Run test" : "Run again"}
+          </Button>
+        )}
+        <p className={steps["quiet"]} role="status">
+          {status}
+        </p>
+      </div>
+    </StepSection>
+  );
+}
+
+function describeTest(thrown: ThrownCurveball | undefined): string {
+  if (thrown === undefined) return "Update your diagram, and then test it.";
+  if (thrown.recoveredAtMs !== null) return `Passed. ${capitalize(formatRecovery(thrown))}.`;
+  return thrown.endedAtMs === null ? "Running. The result is at the top of this pane." : "Not passed yet.";
 }

@@ -1,10 +1,14 @@
 import type { ReactElement, ReactNode } from "react";
+import { locateProblem } from "#src/editor/shared/problem-list.tsx";
+import { showSettings } from "#src/editor/shared/show-settings.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Banner } from "#src/editor/widgets/banner.tsx";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { needsConfirmation, type PathState } from "#src/features/interview/model/round/confirmations.ts";
 import { StepSection } from "../steps/step-section.tsx";
 import steps from "../steps/steps.module.css";
-import { DiagramError } from "./diagram-error.tsx";
 import { PathList } from "./path-list.tsx";
 import { RoleQuestions, type RoleQuestionsProps } from "./role-questions.tsx";
 import { usePaths } from "./use-paths.ts";
@@ -66,5 +70,29 @@ function ChangeAnnouncer({ paths }: { readonly paths: readonly PathState[] }): R
     <VisuallyHidden>
       <span aria-live="polite">{count > 0 && `Changed paths to confirm again: ${count}.`}</span>
     </VisuallyHidden>
+  );
+}
+
+/** Shows the first error that prevents analysis. It isn't a hint, so it costs nothing. */
+function DiagramError(): ReactElement | null {
+  const session = useSessionCommands();
+  const problem = useSession(({ analysisProblems }) => analysisProblems[0]);
+  const design = useSession((state) => state.design);
+  if (problem === undefined) return null;
+  const location = locateProblem(design, problem.path);
+  return (
+    <Banner
+      tone="over"
+      title="The diagram has an error"
+      actions={
+        location && (
+          <Button size="small" onClick={() => showSettings(session, location.table, location.id)}>
+            Open settings
+          </Button>
+        )
+      }
+    >
+      {problem.message} Expected: {problem.expected}.
+    </Banner>
   );
 }

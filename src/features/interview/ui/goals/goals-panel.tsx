@@ -2,13 +2,12 @@ import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { withoutImages } from "#src/core/design/images.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { describeGoalGap } from "#src/features/interview/model/goals/describe-goal-gap.ts";
 import {
+  describeGoalGap,
   type Goal,
   goalId,
   goalsToQuestion,

@@ -5,7 +5,7 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
-import { findComparisonError } from "#src/features/interview/model/recording/comparison-error.ts";
+import { findComparisonError } from "#src/features/interview/model/recording/recording.ts";
 import type { InterviewStorage, StoredInterview } from "#src/features/interview/state/ports.ts";
 import { describeInterview } from "../describe-interview.ts";
 import styles from "./past-interviews.module.css";

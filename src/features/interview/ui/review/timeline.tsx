@@ -1,17 +1,113 @@
 import { ChevronLeft, ChevronRight, Eye, MessageSquareText, Pause, Play, Spline, StickyNote } from "lucide-react";
-import { memo, type PointerEvent, useEffect, useRef } from "react";
+import { memo, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
+import { formatLimit } from "#src/core/util/format-limit.ts";
+import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
+import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { formatPeakMultiple } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { phaseAt, type TimelineEntry } from "#src/features/interview/model/recording/timeline-entries.ts";
 import { phaseSpansUntil } from "#src/features/interview/model/round/interview-round.ts";
 import { minuteOf, phasePlans } from "#src/features/interview/model/round/phases.ts";
 import { playbackSpeeds, type Review } from "#src/features/interview/state/review.ts";
-import { LoadLimitChart } from "./load-limit-chart.tsx";
 import styles from "./timeline.module.css";
-import { useTimelineKeys } from "./timeline-keys.ts";
+
+function timelineActions(review: Review): readonly Action[] {
+  const definitions: readonly (readonly [id: string, name: string, keys: readonly string[], run: () => void])[] = [
+    ["play", "Play or pause the interview", ["Space"], review.playOrPause],
+    ["next", "Go to next step", ["ArrowRight", "ArrowUp"], () => review.step(1)],
+    ["before", "Go to previous step", ["ArrowLeft", "ArrowDown"], () => review.step(-1)],
+    ["next-phase", "Go to next phase", ["]", "PageUp"], () => review.step(1, "phase")],
+    ["phase-before", "Go to previous phase", ["[", "PageDown"], () => review.step(-1, "phase")],
+    ["start", "Go to start of interview", ["Home"], () => review.goTo(0)],
+    ["end", "Go to end of interview", ["End"], () => review.goTo(Number.POSITIVE_INFINITY)],
+  ];
+  return definitions.map(([id, name, browserShortcuts, run]) => ({
+    id: `timeline-${id}`,
+    name,
+    group: "view",
+    shortcuts: [],
+    browserShortcuts,
+    disabledReason: alwaysEnabled,
+    run,
+  }));
+}
+
+/**
+ * Shortcuts that work while the timeline slider has focus. Sliders normally block letter shortcuts, but this one is
+ * focused by default.
+ */
+const passthroughActionIds = ["write-note", "fit"];
+
+/**
+ * Handles playback keys if the timeline or no element has focus, so buttons, fields, and nodes retain their own keys.
+ */
+function useTimelineKeys(review: Review, slider: RefObject<HTMLElement | null>): void {
+  useRegisteredActions(useMemo(() => timelineActions(review), [review]));
+  const actions = useActions();
+  useEffect(() => {
+    function onKeyDown(event: KeyboardEvent): void {
+      if (isComposing(event) || (event.target !== slider.current && event.target !== document.body)) return;
+      const action = actions.find(({ id, shortcuts, browserShortcuts = shortcuts }) => {
+        const isMatch = event.key === " " ? browserShortcuts.includes("Space") : matchShortcut(event, browserShortcuts);
+        return isMatch && (id.startsWith("timeline-") || passthroughActionIds.includes(id));
+      });
+      if (action === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      action.run();
+    }
+    window.addEventListener("keydown", onKeyDown, true);
+    return () => window.removeEventListener("keydown", onKeyDown, true);
+  }, [actions, slider]);
+}
+
+/** The y-axis range, as base-10 logarithms of the peak load multiple. */
+const [minLog, maxLog] = [-2.2, 1];
+
+/** Returns the distance from the top of the chart, as a percentage. */
+function toY(load: number): number {
+  const logLoad = Math.min(maxLog, Math.max(minLog + 0.2, Math.log10(load)));
+  return (100 * (maxLog - logLoad)) / (maxLog - minLog);
+}
+
+interface LoadLimitChartProps {
+  readonly loadLimits: RecordingAnalysis["loadLimits"] | undefined;
+  readonly endMs: number;
+}
+
+/** Plots the design's load limit over time against the required peak load. */
+function LoadLimitChart({ loadLimits = [], endMs }: LoadLimitChartProps) {
+  const toX = (atMs = endMs) => (100 * atMs) / Math.max(1, endMs);
+  const segments = loadLimits.flatMap(({ atMs, load }, index) => {
+    if (load === null) return [];
+    const isContinuous = (loadLimits[index - 1]?.load ?? null) !== null;
+    return {
+      joins: isContinuous,
+      from: `${toX(atMs)} ${toY(load)}H${toX(loadLimits[index + 1]?.atMs)}`,
+      left: toX(atMs),
+    };
+  });
+  const last = loadLimits.at(-1)?.load ?? null;
+  return (
+    <div className={styles["chart"]}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        <path className={styles["area"]} d={segments.map(({ from: path, left }) => `M${path}V100H${left}Z`).join("")} />
+        <path className={styles["asked"]} d={`M0 ${toY(1)}H100`} />
+        <path
+          className={styles["load"]}
+          d={segments.map(({ from: path, joins: isContinuous }) => (isContinuous ? "L" : "M") + path).join("")}
+        />
+      </svg>
+      <span>peak load</span>
+      {last !== null && <b style={{ top: `${toY(last)}%` }}>{formatLimit(last)}</b>}
+    </div>
+  );
+}
 
 /** A click within this distance of a timeline entry snaps to it. */
 const snapPixels = 10;

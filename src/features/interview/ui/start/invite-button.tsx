@@ -1,8 +1,7 @@
 import { UserPlus } from "lucide-react";
 import { type ReactNode, useCallback, useState } from "react";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { download } from "#src/editor/shared/download.ts";
-import { fileName } from "#src/editor/shared/file-name.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
 import { LocalLinkWarning, usePublicLinks } from "#src/editor/shared/public-link.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";

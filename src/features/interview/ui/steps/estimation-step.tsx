@@ -2,7 +2,7 @@ import { type KeyboardEvent, type ReactElement, useRef } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { isComposing } from "#src/editor/widgets/is-composing.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { deferredId } from "#src/features/interview/model/round/disclosures.ts";
 import { phaseAfter } from "#src/features/interview/model/round/phases.ts";
 import { entryText } from "#src/features/interview/model/round/step-state.ts";

@@ -1,21 +1,29 @@
-import { type ReactElement, type ReactNode, useEffect, useRef } from "react";
+import { type ComponentType, type ReactElement, type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Tabs } from "#src/editor/widgets/tabs.tsx";
+import type { Phase } from "#src/features/interview/model/questions/question.ts";
 import { phasePlans, stepHeading, stepsOf } from "#src/features/interview/model/round/phases.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import { journeysRevealedAtMs } from "#src/features/interview/model/steps/features.ts";
 import { ConditionResults } from "../condition-results.tsx";
 import { PendingChecks } from "../design-step/design-checks.tsx";
 import { InterviewCards } from "../prompt-card/interview-cards.tsx";
+import { ApiStep } from "./api-step.tsx";
+import { ClarifyStep } from "./clarify-step.tsx";
 import { ClarifyingQuestions } from "./clarifying-questions.tsx";
+import { DeepDiveStep } from "./deep-dive-step.tsx";
+import { DesignStep } from "./design-step.tsx";
+import { EntitiesStep } from "./entities-step.tsx";
+import { EstimationStep } from "./estimation-step.tsx";
 import styles from "./interview-pane.module.css";
 import { type PaneTab, paneTabSlice } from "./pane-tab.ts";
+import { RequirementsStep } from "./requirements-step.tsx";
 import type { StepProps } from "./step-props.ts";
 import { StepSection } from "./step-section.tsx";
-import { stepViews } from "./step-views.ts";
 import stepStyles from "./steps.module.css";
+import { WrapUpStep } from "./wrap-up-step.tsx";
 
 interface InterviewPaneProps extends StepProps {
   readonly analysis: ReactNode;
@@ -120,3 +128,16 @@ function CurrentStep({ candidateSession }: StepProps): ReactElement {
     </section>
   );
 }
+
+/** Each view renders in the side pane, below the step's heading. */
+const stepViews: Readonly<Record<Phase, ComponentType<StepProps>>> = {
+  requirements: RequirementsStep,
+  ask: ClarifyStep,
+  numbers: EstimationStep,
+  entities: EntitiesStep,
+  api: ApiStep,
+  draw: DesignStep,
+  deepen: DeepDiveStep,
+  break: DeepDiveStep,
+  close: WrapUpStep,
+};

@@ -3,10 +3,11 @@ import { type ReactElement, type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
+import { checklistItemId } from "#src/features/interview/model/round/step-state.ts";
 import { withheldPlaceholder } from "#src/features/interview/model/round/topics.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
-import { Checklist } from "./checklist.tsx";
 import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 import { recordDrafts } from "./use-entry.ts";
@@ -83,5 +84,43 @@ export function LockAndCompare({
         </div>
       )}
     </div>
+  );
+}
+
+const options = [
+  { value: "yes", label: "Yes" },
+  { value: "no", label: "No" },
+];
+
+interface ChecklistProps {
+  readonly log: InterviewLog;
+  readonly step: string;
+  readonly items: readonly string[];
+}
+
+/** Uses yes and no instead of checkboxes, so that an unanswered item counts as not assessed. */
+function Checklist({ log, step, items }: ChecklistProps): ReactElement | null {
+  const checked = useStore(log.store, ({ round }) => round.checked);
+  if (items.length === 0) return null;
+  return (
+    <StepSection title="Checklist" note="Self-assessed">
+      <ul className={styles["checklist"]}>
+        {items.map((text, index) => {
+          const item = checklistItemId(step, index);
+          const isMet = checked.get(item);
+          return (
+            <li key={item}>
+              <span>{text}</span>
+              <SegmentedControl
+                label={text}
+                value={isMet === undefined ? "" : isMet ? "yes" : "no"}
+                options={options}
+                onChange={(value) => log.add({ type: "checked", item, isMet: value === "yes" })}
+              />
+            </li>
+          );
+        })}
+      </ul>
+    </StepSection>
   );
 }

@@ -1,0 +1,83 @@
+import { succeed } from "#src/core/util/result.ts";
+import { annotationSchema, imageSchema } from "../design-schema.ts";
+import type { Annotation, Command, DesignImage } from "../document.ts";
+import { checkAnnotation } from "../file/check-annotations.ts";
+import { checkShape } from "../file/check-shape.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import { readImageHeader } from "../image-header.ts";
+import { checkImageLimits, mergeImages } from "../images.ts";
+import type { KindDirectory } from "../kind-directory.ts";
+import { limits } from "../limits.ts";
+import {
+  applyIfValid,
+  checkContainer,
+  checkNewRecord,
+  checkRecord,
+  put,
+  recordPath,
+  reject,
+  rejectUnknownId,
+} from "./command-result.ts";
+
+export const addAnnotation: Command<{ readonly annotation: Annotation; readonly kinds: KindDirectory }> = (
+  design,
+  { annotation, kinds },
+) => {
+  const errors = new ValidationErrorList();
+  const checked = checkNewRecord(design, "annotations", annotationSchema, annotation, limits.annotations, errors);
+  const path = recordPath(design, "annotations", "");
+  checkContainer(design, annotation.parent, kinds, [...path, "parent"], errors);
+  checkAnnotation({ path, fields: { ...annotation } }, design.nodes, design.annotations, errors);
+  return applyIfValid(errors, () => ({ ...design, annotations: put(design.annotations, checked ?? annotation) }));
+};
+
+export const updateAnnotation: Command<{ readonly annotation: Annotation; readonly kinds: KindDirectory }> = (
+  design,
+  { annotation, kinds },
+) => {
+  if (!design.annotations.has(annotation.id)) return rejectUnknownId("annotations", annotation.id);
+  const errors = new ValidationErrorList();
+  const path = recordPath(design, "annotations", annotation.id);
+  const checked = checkRecord(annotationSchema, annotation, path, errors);
+  checkContainer(design, annotation.parent, kinds, [...path, "parent"], errors);
+  checkAnnotation({ path, fields: { ...annotation } }, design.nodes, design.annotations, errors);
+  return applyIfValid(errors, () => ({ ...design, annotations: put(design.annotations, checked ?? annotation) }));
+};
+
+export interface AddImageArgs {
+  readonly image: DesignImage;
+  /** The annotation that displays the image. The command sets its `type` and `image` fields. */
+  readonly annotation: Omit<Annotation, "image" | "type">;
+  readonly kinds: KindDirectory;
+}
+
+export const addImage: Command<AddImageArgs> = (design, { image, annotation, kinds }) => {
+  const path = ["images", design.images.size];
+  const header = readImageHeader(image.data);
+  const dimensionsMatch = header !== null && header.width === image.width && header.height === image.height;
+  if (!dimensionsMatch || header.type !== image.type) {
+    const message = "The image data doesn't match its declared type or dimensions.";
+    return reject({ code: "bad-value", path, message, expected: "a JPEG or PNG with matching type and dimensions" });
+  }
+  const sizeError = checkImageLimits(image);
+  if (sizeError !== null) return reject({ code: "too-large", path, message: sizeError, expected: "a smaller image" });
+  const errors = new ValidationErrorList();
+  checkShape(imageSchema, image, path, errors);
+  const merged = mergeImages(design, [image]);
+  if (!merged.ok) return reject(merged.error);
+  const { images, ids } = merged;
+  const imageAnnotation = { ...annotation, type: "image" as const, image: ids.get(image.id) ?? image.id };
+  const added = addAnnotation({ ...design, images }, { annotation: imageAnnotation, kinds });
+  return added.ok ? applyIfValid(errors, () => added.value) : added;
+};
+
+/** Sets the slide order of frames. `ids` must list every frame, starting with the first slide. */
+export const orderFrames: Command<{ readonly ids: readonly string[] }> = (design, { ids }) => {
+  const annotations = new Map(design.annotations);
+  for (const [order, id] of ids.entries()) {
+    const frame = annotations.get(id);
+    if (frame?.type !== "frame") return rejectUnknownId("annotations", id);
+    if (frame.order !== order) annotations.set(id, { ...frame, order });
+  }
+  return succeed({ ...design, annotations });
+};

@@ -1,0 +1,136 @@
+import { succeed } from "#src/core/util/result.ts";
+import { edgeSchema } from "../design-schema.ts";
+import type { Command, DesignEdge, DesignNode, JsonValue, PinnedSegment, Table } from "../document.ts";
+import { checkId } from "../file/check-id.ts";
+import { checkEdgeSettings } from "../file/check-references.ts";
+import { checkShape } from "../file/check-shape.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import type { KindDirectory } from "../kind-directory.ts";
+import { limits } from "../limits.ts";
+import { callsFrom } from "../queries.ts";
+import { label } from "../schema-builders.ts";
+import {
+  applyIfValid,
+  checkNewRecord,
+  checkRecord,
+  omit,
+  put,
+  recordPath,
+  reject,
+  rejectUnknownId,
+} from "./command-result.ts";
+
+/** Appends an edge. By default, it becomes the last call that its source makes. */
+export const addEdge: Command<{ readonly edge: DesignEdge }> = (design, { edge }) => {
+  const errors = new ValidationErrorList();
+  const path = recordPath(design, "edges", "");
+  const checked = checkNewRecord(design, "edges", edgeSchema, edge, limits.edges, errors);
+  if (checked !== null) {
+    checkId(checked.source, [...path, "source"], design.nodes, "node", errors);
+    checkId(checked.target, [...path, "target"], design.nodes, "node", errors);
+    checkEdgeSettings({ path, fields: { ...checked } }, design.nodes, design.journeys, errors);
+  }
+  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? edge) }));
+};
+
+/** Adds an edge that the user drew. If the target is a read replica, the primary starts routing reads to it. */
+export const connectNodes: Command<{ readonly edge: DesignEdge; readonly kinds: KindDirectory }> = (
+  design,
+  { edge, kinds },
+) => {
+  const added = addEdge(design, { edge });
+  const changed = added.ok ? configureReplica(design.nodes, edge, kinds) : null;
+  if (!added.ok || changed === null) return added;
+  return succeed({ ...added.value, nodes: new Map(added.value.nodes).set(changed.id, changed) });
+};
+
+const standbyName = /\b(?:stand[- ]?bys?|fail[- ]?over|passive)\b/i;
+
+/**
+ * Returns the primary or replica with the setting that a new replication edge implies. Returns null if nothing changes
+ * or inference manages that node.
+ */
+export function configureReplica(nodes: Table<DesignNode>, edge: DesignEdge, kinds: KindDirectory): DesignNode | null {
+  const [primary, replica] = [nodes.get(edge.source), nodes.get(edge.target)];
+  const isReplication = edge.drawnOnly !== true && (edge.settings?.["mode"] ?? "replication") === "replication";
+  const setting = primary && replica && isReplication ? replicaSetting(primary, replica, kinds) : null;
+  if (setting === null || setting.node.guessed !== undefined) return null;
+  const { node, key, value } = setting;
+  return { ...node, settings: { ...node.settings, [key]: value } };
+}
+
+/**
+ * Returns the setting that routes a database's reads to a new replica, or that marks the replica as a standby. Returns
+ * null if the setting is already set or doesn't apply.
+ */
+export function replicaSetting(
+  primary: DesignNode,
+  replica: DesignNode,
+  kinds: KindDirectory,
+): { readonly node: DesignNode; readonly key: string; readonly value: JsonValue } | null {
+  if (replica.kind !== "read-replica" || kinds.checkSettings(primary.kind, { readFrom: "replicas" }).length > 0)
+    return null;
+  const isStandby = replica.settings?.["failoverOnly"] ?? standbyName.test(replica.name ?? replica.id);
+  const [node, key, value] = isStandby ? [replica, "failoverOnly", true] : [primary, "readFrom", "replicas"];
+  return node.settings?.[key] === undefined ? { node, key, value } : null;
+}
+
+/** A blank name clears the edge's label. */
+export const renameEdge: Command<{ readonly id: string; readonly name: string }> = (design, { id, name }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  const errors = new ValidationErrorList();
+  checkShape(label, name, [...recordPath(design, "edges", id), "name"], errors);
+  const bare = omit(edge, "literalName");
+  const renamed: DesignEdge = name.trim() === "" ? omit(bare, "name") : { ...bare, name };
+  return applyIfValid(errors, () =>
+    edge.name === renamed.name ? design : { ...design, edges: put(design.edges, renamed) },
+  );
+};
+
+export interface ReorderEdgeArgs {
+  readonly id: string;
+  /** New zero-based index among the source's calls. The index determines the call order. */
+  readonly index: number;
+}
+
+/** Reorders a source's calls. Other sources' edges and `drawnOnly` edges keep their indexes in the file. */
+export const reorderEdge: Command<ReorderEdgeArgs> = (design, { id, index }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  const siblings = callsFrom(design, edge.source);
+  if (!Number.isInteger(index) || index < 0 || index >= siblings.length) {
+    return reject({
+      code: "bad-value",
+      path: recordPath(design, "edges", id),
+      message: `Index ${index} is out of range for ${siblings.length} connections.`,
+      expected: `an integer from 0 to ${siblings.length - 1}`,
+    });
+  }
+  if (siblings[index] === edge) return succeed(design);
+  const ordered = siblings.filter((sibling) => sibling !== edge);
+  ordered.splice(index, 0, edge);
+  const next = ordered.values();
+  const edges = new Map<string, DesignEdge>();
+  for (const current of design.edges.values()) {
+    const isSibling = current.source === edge.source && current.drawnOnly !== true;
+    const replacement = isSibling ? (next.next().value ?? current) : current;
+    edges.set(replacement.id, replacement);
+  }
+  return succeed({ ...design, edges });
+};
+
+interface PinSegmentsArgs {
+  readonly id: string;
+  /** All pinned segments, from source to target. If the list is empty, the edge is routed automatically. */
+  readonly route: readonly PinnedSegment[];
+}
+
+export const pinSegments: Command<PinSegmentsArgs> = (design, { id, route }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  const errors = new ValidationErrorList();
+  const changed = route.length === 0 ? omit(edge, "route") : { ...edge, route };
+  const checked = checkRecord(edgeSchema, changed, recordPath(design, "edges", id), errors);
+  return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? changed) }));
+};

@@ -1,0 +1,159 @@
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { Annotation, Command, Design, DesignNode, Position } from "../document.ts";
+import { quote, ValidationErrorList } from "../file/validation-error.ts";
+import { annotationSize, boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import type { KindDirectory } from "../kind-directory.ts";
+import { nodeSize } from "../node-sizes.ts";
+import { absolutePosition, ancestorsOf, anchorIdOf } from "../queries.ts";
+import { applyIfValid, checkContainer, omit, put, recordPath, reject, rejectUnknownId } from "./command-result.ts";
+import { moveNodes } from "./move-nodes.ts";
+import { addNode } from "./node-commands.ts";
+import { reparentItem } from "./reparent-item.ts";
+import { resizeContainer } from "./resize-container.ts";
+import { updateContainment, withContainerPadding } from "./update-containment.ts";
+
+export interface GroupItemsArgs {
+  /** IDs of nodes, containers, and annotations. An item nested in another listed item keeps its parent. */
+  readonly ids: readonly string[];
+  /** The new container. The command computes its position and size. */
+  readonly container: Pick<DesignNode, "id" | "kind" | "name" | "settings">;
+  readonly kinds: KindDirectory;
+}
+
+/** Wraps items in a new container, inside their innermost common ancestor. */
+export const groupItems: Command<GroupItemsArgs> = (design, { ids, container, kinds }) => {
+  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
+  const boxes = new Map([
+    ...nodeBoxes,
+    ...containers.map(({ id, box }) => [id, box] as const),
+    ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
+  ]);
+  const itemBoxes = ids.flatMap((id) => boxes.get(id) ?? []);
+  if (itemBoxes.length === 0) {
+    const message = "There is nothing to group.";
+    return reject({ code: "not-allowed", path: ["nodes"], message, expected: "at least one component or note" });
+  }
+  const parent = findCommonAncestor(design, ids);
+  const origin = (parent === undefined ? null : absolutePosition(design, parent)) ?? { x: 0, y: 0 };
+  const { x, y, width, height } = withContainerPadding(boundingBoxOf(itemBoxes));
+  const node: DesignNode = {
+    ...container,
+    ...(parent === undefined ? {} : { parent }),
+    position: { x: x - origin.x, y: y - origin.y },
+    size: { width, height },
+  };
+  const added = addNode(design, { node, kinds });
+  return added.ok ? setParent(added.value, { ids, parent: node.id, kinds }) : added;
+};
+
+function findCommonAncestor(design: Design, ids: readonly string[]): string | undefined {
+  const [first = [], ...others] = ids.map((id) => {
+    const parentId = (design.nodes.get(id) ?? design.annotations.get(id))?.parent;
+    return parentId === undefined ? [] : [parentId, ...ancestorsOf(design, parentId)];
+  });
+  return first.find((parentId) => others.every((ancestors) => ancestors.includes(parentId)) && !ids.includes(parentId));
+}
+
+export interface SetParentArgs {
+  /** IDs of nodes and annotations. An item nested in another listed item keeps its parent. */
+  readonly ids: readonly string[];
+  /** The new container, or null for the top level. */
+  readonly parent: string | null;
+  readonly kinds: KindDirectory;
+}
+
+/** Reparents items and preserves their absolute positions. */
+export const setParent: Command<SetParentArgs> = (design, { ids, parent, kinds }) => {
+  const selected = new Set(ids);
+  const errors = new ValidationErrorList();
+  checkContainer(design, parent, kinds, ["nodes"], errors);
+  const newAncestors = parent === null ? [] : [parent, ...ancestorsOf(design, parent)];
+  let changed = design;
+  for (const id of selected) {
+    const item = design.nodes.get(id) ?? design.annotations.get(id);
+    if (item === undefined) return rejectUnknownId("nodes", id);
+    if (newAncestors.includes(id)) {
+      const message = `${quote(id)} can't contain itself.`;
+      const path = [...recordPath(design, "nodes", id), "parent"];
+      return reject({ code: "not-allowed", path, message, expected: "a group that isn't nested in it" });
+    }
+    if (anchorChainOf(design, item).some((anchorId) => selected.has(anchorId)) || (item.parent ?? null) === parent)
+      continue;
+    changed = reparentById(changed, id, parent);
+  }
+  return errors.all.length > 0 ? applyIfValid(errors, () => design) : succeed(changed);
+};
+
+function anchorChainOf(design: Design, item: DesignNode | Annotation): readonly string[] {
+  const anchorId = anchorIdOf(item);
+  return anchorId === undefined ? [] : [anchorId, ...ancestorsOf(design, anchorId)];
+}
+
+function reparentById(design: Design, id: string, parent: string | null): Design {
+  const node = design.nodes.get(id);
+  if (node !== undefined) return { ...design, nodes: put(design.nodes, reparentItem(design, node, parent)) };
+  const annotation = design.annotations.get(id);
+  if (annotation === undefined) return design;
+  return { ...design, annotations: put(design.annotations, reparentItem(design, annotation, parent)) };
+}
+
+export const fitContainer: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (
+  design,
+  { id, kinds },
+) => {
+  const node = design.nodes.get(id);
+  if (node === undefined) return rejectUnknownId("nodes", id);
+  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
+  const isChild = (other: string) => (design.nodes.get(other) ?? design.annotations.get(other))?.parent === id;
+  const boxes = [
+    ...[...nodeBoxes].map(([other, box]) => ({ id: other, box })),
+    ...containers,
+    ...annotations.map(({ annotation, box }) => ({ id: annotation.id, box })),
+  ].flatMap(({ id: other, box }) => (isChild(other) ? [box] : []));
+  if (boxes.length === 0) return succeed(design);
+  const { x, y, width, height } = withContainerPadding(boundingBoxOf(boxes));
+  const origin = (node.parent === undefined ? null : absolutePosition(design, node.parent)) ?? { x: 0, y: 0 };
+  return resizeContainer(design, {
+    id,
+    size: { width: Math.round(width), height: Math.round(height) },
+    position: { x: Math.round(x - origin.x), y: Math.round(y - origin.y) },
+  });
+};
+
+export interface DropItemsArgs {
+  /** New positions, relative to each item's container before the drop. */
+  readonly positions: ReadonlyMap<string, Position>;
+  /** IDs of the moved items. Their children stay inside them. */
+  readonly ids: readonly string[];
+  /** ID of the node that a single note or image was dropped on. The annotation is pinned to that node. */
+  readonly onto?: string;
+  readonly kinds: KindDirectory;
+}
+
+const pinnableTypes: ReadonlySet<Annotation["type"]> = new Set(["note", "image"]);
+
+/** Moves items, then reparents each one to the container under its center, or to the top level. */
+export const dropItems: Command<DropItemsArgs> = (design, { positions, ids, onto, kinds }) => {
+  const moved = moveNodes(design, { positions });
+  if (!moved.ok) return fail(moved.problem);
+  const [first = ""] = ids;
+  const note = moved.value.annotations.get(first);
+  if (onto === undefined || ids.length !== 1 || note === undefined || !pinnableTypes.has(note.type))
+    return updateContainment(moved.value, { ids, kinds });
+  const others = [...moved.value.annotations.values()].filter(({ id, pinnedTo }) => pinnedTo === onto && id !== first);
+  const pinnedNote: Annotation = {
+    ...omit(note, "parent"),
+    pinnedTo: onto,
+    position: { x: 0, y: nextNoteOffset(others) },
+  };
+  return { ok: true, value: { ...moved.value, annotations: put(moved.value.annotations, pinnedNote) } };
+};
+
+/** Length of the leader line between a pinned note and its node. */
+const leaderLength = 14;
+
+/** Returns the first free y offset below a node and its pinned notes, relative to the node's top edge. */
+function nextNoteOffset(notes: readonly Annotation[]): number {
+  const bottoms = notes.map((note) => (note.position?.y ?? 0) + annotationSize(note).height);
+  return Math.max(nodeSize.height, ...bottoms) + leaderLength;
+}

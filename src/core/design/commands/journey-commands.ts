@@ -1,0 +1,163 @@
+import { fail, succeed } from "#src/core/util/result.ts";
+import { journeySchema } from "../design-schema.ts";
+import type { Command, Design, Journey } from "../document.ts";
+import { settingsByJourney } from "../edge-settings.ts";
+import { checkId } from "../file/check-id.ts";
+import { checkArrivals } from "../file/check-references.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import { confirmEdits, confirmGuesses, isGuessed, singleRateRule } from "../guesses.ts";
+import { nextId } from "../ids.ts";
+import { isPlainRecord } from "../json-value.ts";
+import { limits } from "../limits.ts";
+import { defaultJourneyName } from "../names.ts";
+import { clearBrokenLinks } from "../optional-links.ts";
+import { adjustJourneyRanges } from "../ranges.ts";
+import {
+  applyIfValid,
+  checkNewRecord,
+  checkRecord,
+  put,
+  recordPath,
+  rejectUnknownId,
+  without,
+} from "./command-result.ts";
+import { removeEdgeReferences } from "./remove-items.ts";
+
+export const addJourney: Command<{ readonly journey: Journey }> = (design, { journey }) => {
+  const errors = new ValidationErrorList();
+  const checked = checkNewRecord(design, "journeys", journeySchema, journey, limits.journeys, errors);
+  checkId(journey.source, [...recordPath(design, "journeys", ""), "source"], design.nodes, "node", errors);
+  checkArrivals({ path: recordPath(design, "journeys", ""), fields: { ...journey } }, errors);
+  return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
+};
+
+/** Replaces the journey with the same ID. Omitted fields revert to their defaults. */
+export const updateJourney: Command<{ readonly journey: Journey }> = (design, { journey: updated }) => {
+  const before = design.journeys.get(updated.id);
+  if (before === undefined) return rejectUnknownId("journeys", updated.id);
+  const journey = adjustJourneyRanges(confirmEdits(before, updated));
+  const errors = new ValidationErrorList();
+  const path = recordPath(design, "journeys", journey.id);
+  const checked = checkRecord(journeySchema, journey, path, errors);
+  checkId(journey.source, [...path, "source"], design.nodes, "node", errors);
+  checkArrivals({ path: path, fields: { ...journey } }, errors);
+  return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
+};
+
+/** Removes a journey and its per-journey edge settings. Its endpoints stay. */
+export const removeJourney: Command<{ readonly id: string }> = (design, { id }) => {
+  if (!design.journeys.has(id)) return rejectUnknownId("journeys", id);
+  const removed = new Set([id]);
+  return succeed(
+    clearBrokenLinks({
+      ...design,
+      journeys: without(design.journeys, removed),
+      edges: removeEdgeReferences(design.edges, new Set(), removed),
+    }),
+  );
+};
+
+/**
+ * Adds journeys that derive their rates from the requirements. Adds read and write journeys if `readsPerWrite` is set,
+ * and a single journey otherwise.
+ */
+export const addJourneysFromRequirements: Command<{ readonly source: string }> = (design, { source }) => {
+  const { readsPerWrite } = design.requirements;
+  const journeys: readonly Omit<Journey, "id" | "source">[] =
+    readsPerWrite === undefined
+      ? [{ name: "Requests" }]
+      : [...(readsPerWrite > 0 ? [{ name: "Reads" }] : []), { name: "Writes", operation: "write" }];
+  let changed = design;
+  for (const journey of journeys) {
+    const id = nextId(changed, journey.name ?? "journey");
+    const added = addJourney(changed, { journey: { ...journey, id, source } });
+    if (!added.ok) return fail(added.problem);
+    changed = added.value;
+  }
+  return succeed(changed);
+};
+
+type Operation = NonNullable<Journey["operation"]>;
+
+const operationOf = ({ operation = "read" }: Journey): Operation => operation;
+
+/**
+ * Adds a named journey without a rate. It writes if its source already has reads, which is the usual next step. On
+ * connections that list their journeys, it follows the most similar journey, so that it starts with a complete path.
+ */
+export const addSimilarJourney: Command<{ readonly id: string; readonly source: string }> = (
+  design,
+  { id, source },
+) => {
+  const siblings = [...design.journeys.values()].filter((journey) => journey.source === source);
+  const operation = siblings.some((journey) => operationOf(journey) === "read") ? "write" : "read";
+  const name = defaultJourneyName(design, source, operation);
+  const added = addJourney(design, { journey: { id, name, source, operation, guessed: {} } });
+  const similar = siblings.find((journey) => operationOf(journey) === operation) ?? siblings[0];
+  return added.ok && similar !== undefined ? succeed(withSamePath(added.value, id, similar.id)) : added;
+};
+
+/** Switches a journey between reading and writing, and updates its name unless the user chose it. */
+export const setJourneyOperation: Command<{ readonly journey: Journey; readonly operation: Operation }> = (
+  design,
+  { journey, operation },
+) => {
+  const baseName = defaultJourneyName({ ...design, journeys: new Map() }, journey.source, operationOf(journey));
+  const isRenamed = operation !== operationOf(journey) && journey.name?.replace(/ \d+$/, "") === baseName;
+  const name = isRenamed ? { name: defaultJourneyName(design, journey.source, operation) } : {};
+  return updateJourney(design, { journey: { ...journey, ...name, operation } });
+};
+
+function withSamePath(design: Design, id: string, similarId: string): Design {
+  const edges = new Map(design.edges);
+  for (const edge of design.edges.values()) {
+    const copied = settingsByJourney.flatMap((key) => {
+      const value = edge.settings?.[key];
+      if (!isPlainRecord(value) || isGuessed(edge, key) || !Object.hasOwn(value, similarId)) return [];
+      return [[key, { ...value, [id]: Number(value[similarId]) }] as const];
+    });
+    if (copied.length > 0)
+      edges.set(edge.id, { ...edge, settings: { ...edge.settings, ...Object.fromEntries(copied) } });
+  }
+  return { ...design, edges };
+}
+
+interface Rate {
+  readonly source: string;
+  readonly ratePerSecond: number;
+  /** If `operation` is absent, the rate is a total, and inference splits it into reads and writes. */
+  readonly operation?: NonNullable<Journey["operation"]>;
+}
+
+/** Sets the rate of a client's read or write journey. Adds the journey if it doesn't exist. */
+export const setRate: Command<Rate> = (design, { source, ratePerSecond, operation }) => {
+  const sourceJourneys = [...design.journeys.values()].filter((journey) => journey.source === source);
+  const total = operation === undefined ? withTotalRate(sourceJourneys, ratePerSecond) : null;
+  if (total !== null) {
+    const checked = updateJourney(design, { journey: total[0] });
+    return checked.ok ? succeed({ ...design, journeys: total.reduce(put, design.journeys) }) : checked;
+  }
+  const journey = sourceJourneys.find((candidate) => (candidate.operation ?? "read") === (operation ?? "read"));
+  if (journey === undefined) {
+    const guessed = operation === undefined ? { operation: singleRateRule } : {};
+    const name = defaultJourneyName(design, source, operation ?? "read");
+    const added = { id: nextId(design, "journey"), name, source, ratePerSecond, guessed };
+    return addJourney(design, { journey: operation === "write" ? { ...added, operation } : added });
+  }
+  const { users: _users, thinkTimeMs: _thinkTimeMs, ...openLoopJourney } = confirmGuesses(journey, ["operation"]);
+  return updateJourney(design, { journey: { ...openLoopJourney, ratePerSecond } });
+};
+
+/**
+ * Sets a client's total request rate, which inference then splits into reads and writes. Returns null if the rate
+ * wasn't entered as a total.
+ */
+export function withTotalRate(journeys: readonly Journey[], total: number): readonly [Journey, ...Journey[]] | null {
+  const main = journeys.find(({ guessed }) => guessed?.["operation"] === singleRateRule);
+  if (main?.ratePerSecond === undefined || main.ranges !== undefined) return null;
+  const splitJourneys = journeys.filter((journey) => journey !== main && isGuessed(journey, "ratePerSecond"));
+  return [
+    { ...main, ratePerSecond: total },
+    ...splitJourneys.map((splitJourney) => ({ ...splitJourney, ratePerSecond: 0 })),
+  ];
+}

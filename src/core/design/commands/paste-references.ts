@@ -1,0 +1,151 @@
+import type { Design, DesignEdge, JsonValue, Scenario, Table } from "../document.ts";
+import { settingsByJourney } from "../edge-settings.ts";
+import type { ValidationErrorList } from "../file/validation-error.ts";
+import type { Fragment } from "../fragment.ts";
+import { isPlainRecord } from "../json-value.ts";
+import { limits } from "../limits.ts";
+import { endpointName } from "../names.ts";
+import { clearBrokenLinks } from "../optional-links.ts";
+
+interface PastedIds {
+  /** Maps the IDs in the fragment to those of the copies. */
+  readonly nodes: ReadonlyMap<string, string>;
+  readonly journeys: ReadonlyMap<string, string>;
+  readonly reserveId: (id: string) => string;
+}
+
+/**
+ * Adds a fragment's entities and endpoints to a design that already has its nodes and journeys. A cut leaves them in
+ * the design unassigned, so they return to the pasted component. After a copy, the new component gets duplicates.
+ */
+export function pasteEntitiesAndEndpoints(
+  design: Design,
+  { entities: copiedEntities = [], endpoints: copiedEndpoints = [], journeyEndpoints = [] }: Fragment,
+  { nodes, journeys, reserveId }: PastedIds,
+  errors: ValidationErrorList,
+): Design {
+  if (copiedEntities.length + copiedEndpoints.length + journeyEndpoints.length === 0) return design;
+  const entities = new Map(design.entities);
+  const entityIds = new Map<string, string>();
+  for (const copied of copiedEntities) {
+    const original = design.entities.get(copied.id);
+    const wasCut = original !== undefined && original.store === undefined && original.name === copied.name;
+    const entity = wasCut ? original : { ...copied, id: reserveId(copied.id) };
+    entities.set(entity.id, { ...entity, ...remap("store", copied.store, nodes) });
+    entityIds.set(copied.id, entity.id);
+  }
+  const endpoints = new Map(design.endpoints);
+  for (const { journey, endpoint: id } of journeyEndpoints) {
+    const endpoint = endpoints.get(id);
+    if (endpoint !== undefined && endpoint.journey === undefined)
+      endpoints.set(id, { ...endpoint, ...remap("journey", journey, journeys) });
+  }
+  for (const copied of copiedEndpoints) {
+    const original = endpoints.get(copied.id);
+    const wasCut =
+      original !== undefined && original.servedBy === undefined && endpointName(original) === endpointName(copied);
+    const endpoint = wasCut
+      ? original
+      : {
+          ...copied,
+          id: reserveId(copied.id),
+          ...remap("journey", copied.journey, journeys),
+          ...remap("entity", copied.entity, entityIds),
+        };
+    endpoints.set(endpoint.id, { ...endpoint, ...remap("servedBy", copied.servedBy, nodes) });
+  }
+  const pasted = { ...design, entities, endpoints };
+  for (const table of ["entities", "endpoints"] as const) {
+    if (pasted[table].size <= limits[table]) continue;
+    const message = `The design would have more than ${limits[table]} ${table}. Delete some, then try again.`;
+    errors.add({ code: "too-large", path: [table], message, expected: `at most ${limits[table]}` });
+  }
+  return clearBrokenLinks(pasted);
+}
+
+/** Returns a field that refers to the target's copy, or no field if the target wasn't copied. */
+function remap<Key extends string>(
+  key: Key,
+  target: string | undefined,
+  copies: ReadonlyMap<string, string>,
+): { [K in Key]?: string } {
+  const field: { [K in Key]?: string } = {};
+  const copy = copies.get(target ?? "");
+  if (copy !== undefined) field[key] = copy;
+  return field;
+}
+
+/** Applies the per-journey settings of pasted journeys to edges that weren't copied but exist in the design. */
+export function withJourneySettings(
+  edges: Table<DesignEdge>,
+  journeyEdges: readonly DesignEdge[],
+  newJourneyIds: ReadonlyMap<string, string>,
+): Map<string, DesignEdge> {
+  const result = new Map(edges);
+  for (const copied of journeyEdges) {
+    const edge = result.get(copied.id);
+    if (edge?.source !== copied.source || edge.target !== copied.target) continue;
+    const settings: Record<string, JsonValue> = { ...edge.settings };
+    for (const name of settingsByJourney) {
+      const [current, amounts] = [settings[name] ?? {}, copied.settings?.[name]];
+      if (!isPlainRecord(current) || !isPlainRecord(amounts)) continue;
+      const added = [...newJourneyIds].flatMap(([oldId, id]) =>
+        Object.hasOwn(amounts, oldId) ? [[id, amounts[oldId]]] : [],
+      );
+      settings[name] = { ...current, ...Object.fromEntries(added) };
+    }
+    result.set(edge.id, { ...edge, settings });
+  }
+  return result;
+}
+
+/**
+ * Adds pasted scenario effects. After a cut, they return to their original scenario. After a copy, they form a new one,
+ * so that a scenario such as "the database fails" doesn't also fail the duplicate.
+ */
+export function withScenarios(
+  scenarios: Table<Scenario>,
+  pasted: readonly Scenario[],
+  newTargetId: (id: string) => string,
+  reserveId: (id: string) => string,
+  errors: ValidationErrorList,
+): Table<Scenario> {
+  if (pasted.length === 0) return scenarios;
+  const result = new Map(scenarios);
+  for (const scenario of pasted) {
+    const targets = new Set(scenario.effects?.flatMap(({ target }) => target ?? []));
+    const effects = (scenario.effects ?? []).map((effect) =>
+      effect.target === undefined ? effect : { ...effect, target: newTargetId(effect.target) },
+    );
+    const original = scenarios.get(scenario.id);
+    const remaining = original?.effects ?? [];
+    const wasCut = !remaining.some(({ target }) => target !== undefined && targets.has(target));
+    if (original !== undefined && original.name === scenario.name && wasCut) {
+      const returned = effects.filter(({ target }) => target !== undefined);
+      if (returned.length > 0) result.set(original.id, { ...original, effects: [...remaining, ...returned] });
+      continue;
+    }
+    const id = reserveId(scenario.id);
+    result.set(id, { id, ...(scenario.name !== undefined && { name: unusedName(result, scenario.name) }), effects });
+  }
+  const longest = Math.max(...[...result.values()].map(({ effects = [] }) => effects.length));
+  if (result.size > limits.scenarios || longest > limits.effectsPerScenario) {
+    errors.add({
+      code: "too-large",
+      path: ["scenarios"],
+      message: "The design would have too many scenarios or effects. Delete some, then paste again.",
+      expected: `at most ${limits.scenarios} scenarios with ${limits.effectsPerScenario} effects each`,
+    });
+  }
+  return result;
+}
+
+function unusedName(scenarios: Table<Scenario>, name: string): string {
+  const used = new Set([...scenarios.values()].map((scenario) => scenario.name));
+  let candidate = name;
+  for (let number = 2; used.has(candidate); number += 1) {
+    const suffix = ` (${number})`;
+    candidate = name.slice(0, limits.labelLength - suffix.length) + suffix;
+  }
+  return candidate;
+}

@@ -1,0 +1,196 @@
+import { succeed } from "#src/core/util/result.ts";
+import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
+import { edgeSettingFields } from "../edge-settings.ts";
+import { checkId } from "../file/check-id.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import { confirmGuesses, isGuessed } from "../guesses.ts";
+import type { KindDirectory } from "../kind-directory.ts";
+import { absolutePosition, edgesFrom } from "../queries.ts";
+import { adjustEdgeRanges } from "../ranges.ts";
+import { applyIfValid, omit, put, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
+import { addEdge } from "./edge-commands.ts";
+
+interface ReconnectEdgeArgs {
+  readonly id: string;
+  readonly source?: string;
+  readonly target?: string;
+  readonly kinds: KindDirectory;
+}
+
+/**
+ * Changes an edge's source, target, or both, and resets its route. The edge becomes `drawnOnly` if it can no longer be
+ * a call.
+ */
+export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, target, kinds }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  const changed = { ...omit(edge, "route"), source: source ?? edge.source, target: target ?? edge.target };
+  const errors = new ValidationErrorList();
+  const path = recordPath(design, "edges", id);
+  checkId(changed.source, [...path, "source"], design.nodes, "node", errors);
+  checkId(changed.target, [...path, "target"], design.nodes, "node", errors);
+  return applyIfValid(errors, () => {
+    if (changed.source === edge.source && changed.target === edge.target) return design;
+    return { ...design, edges: put(design.edges, markDrawnOnlyIfInvalid(design, changed, kinds)) };
+  });
+};
+
+export interface ReversedEdge {
+  readonly edge: DesignEdge;
+  /** Titles of the settings that were dropped because they don't apply in reverse, such as "Condition" and "Order". */
+  readonly droppedSettings: readonly string[];
+}
+
+/**
+ * Swaps an edge's source and target. Preserves its settings, except those that depend on the old source's other calls.
+ */
+export const reverseEdge: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (design, { id, kinds }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  return applyIfValid(new ValidationErrorList(), () => ({
+    ...design,
+    edges: put(design.edges, buildReversedEdge(design, edge, kinds).edge),
+  }));
+};
+
+export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindDirectory): ReversedEdge {
+  const { source, target, settings = {}, route = [] } = edge;
+  const swapped = { ...omit(omit(edge, "settings"), "route"), source: target, target: source };
+  const droppedNames = findDroppedSettings(design, edge);
+  const remaining: Settings = Object.fromEntries(Object.entries(settings).filter(([name]) => !droppedNames.has(name)));
+  const changed: DesignEdge = {
+    ...swapped,
+    ...(Object.keys(remaining).length === 0 ? {} : { settings: remaining }),
+    ...(route.length === 0 ? {} : { route: reverseRoute(design, edge, route) }),
+  };
+  const droppedSettings = edgeSettingFields.filter(({ name }) => droppedNames.has(name)).map(({ title }) => title);
+  return { edge: adjustEdgeRanges(markDrawnOnlyIfInvalid(design, changed, kinds)), droppedSettings };
+}
+
+/** Returns the names of the edge's settings that don't apply in the reverse direction. */
+function findDroppedSettings(design: Design, { id, target, settings = {} }: DesignEdge): ReadonlySet<string> {
+  const siblings = edgesFrom(design, target).filter((edge) => edge.id !== id && edge.drawnOnly !== true);
+  const { condition, of } = settings;
+  const dependsOnCache = condition === "hit" || condition === "miss" || of !== undefined;
+  const callsCache = siblings.some((edge) => (of === undefined ? false : edge.target === of));
+  const names: string[] = [];
+  if ("targetGroup" in settings) names.push("targetGroup");
+  if (dependsOnCache && !callsCache) names.push("condition", "of");
+  // A fallback requires another call that can fail first.
+  if (condition === "fallback" && siblings.length === 0) names.push("condition");
+  // Drop `order` and `quorum`, because they refer to the old source's other calls.
+  names.push("order", "quorum");
+  return new Set(names.filter((name) => settings[name] !== undefined));
+}
+
+/** Reverses the pinned segments and makes them relative to the center of the new source. */
+function reverseRoute(design: Design, { source, target }: DesignEdge, route: readonly PinnedSegment[]) {
+  const from = absolutePosition(design, source) ?? { x: 0, y: 0 };
+  const to = absolutePosition(design, target) ?? { x: 0, y: 0 };
+  // Nodes have a uniform size, so the offset between their centers equals the offset between their corners.
+  const offset = { x: from.x - to.x, y: from.y - to.y };
+  return route
+    .toReversed()
+    .map((segment) => ("x" in segment ? { x: segment.x + offset.x } : { y: segment.y + offset.y }));
+}
+
+export interface InsertInEdgeArgs {
+  readonly id: string;
+  /** ID of the node to insert between the edge's source and target. */
+  readonly node: string;
+  /** ID for the new edge from the inserted node to the original target. */
+  readonly secondId: string;
+  readonly kinds: KindDirectory;
+}
+
+/**
+ * Splits an edge at a node. The first edge keeps the name and settings, and the second gets defaults. Both are routed
+ * automatically.
+ */
+export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, secondId, kinds }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  if (!design.nodes.has(node)) return rejectUnknownId("nodes", node);
+  const first: DesignEdge = { ...omit(edge, "route"), target: node };
+  const split = { ...design, edges: put(design.edges, first) };
+  const isDrawnOnly = edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
+  const second: DesignEdge = {
+    id: secondId,
+    source: node,
+    target: edge.target,
+    ...(edge.guessed !== undefined && { guessed: {} }),
+    ...(isDrawnOnly && { drawnOnly: true }),
+  };
+  return addEdge(split, { edge: markDrawnOnlyIfInvalid(split, second, kinds) });
+};
+
+interface SetDrawnOnlyArgs {
+  readonly id: string;
+  readonly drawnOnly: boolean;
+  readonly kinds: KindDirectory;
+}
+
+/** Excludes an edge from the analysis, or includes it again if it's a valid call. The edge's settings are preserved. */
+export const setDrawnOnly: Command<SetDrawnOnlyArgs> = (design, { id, drawnOnly, kinds }) => {
+  const edge = design.edges.get(id);
+  if (edge === undefined) return rejectUnknownId("edges", id);
+  const message = drawnOnly ? null : invalidCallReason(design, edge, kinds);
+  if (message !== null && edge.drawnOnly === true) {
+    const path = [...recordPath(design, "edges", id), "drawnOnly"];
+    return reject({ code: "not-allowed", path, message, expected: "a connection that is excluded from the analysis" });
+  }
+  // An explicit `false` prevents inference from overriding the user's choice.
+  const isStored = drawnOnly || edge.guessed !== undefined;
+  const changed = isStored ? { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly } : omit(edge, "drawnOnly");
+  return succeed({ ...design, edges: put(design.edges, changed) });
+};
+
+/**
+ * Returns the reason that an edge can't be a call, or null if it can. If inference is enabled for the edge, it may form
+ * a cycle, because inference breaks cycles.
+ */
+export function invalidCallReason(
+  design: Design,
+  { source, target, guessed }: Pick<DesignEdge, "source" | "target" | "guessed">,
+  kinds: KindDirectory,
+): string | null {
+  const [from, to] = [design.nodes.get(source), design.nodes.get(target)];
+  const nameOf = (node: typeof from) => node?.name ?? node?.id ?? "";
+  if (kinds.isSource(to?.kind ?? "")) return "A client can't receive calls.";
+  const container = [from, to].find((node) => kinds.isContainer(node?.kind ?? ""));
+  if (container !== undefined) return `${nameOf(container)} is a group, so it can't make or receive calls.`;
+  if (source === target || (guessed === undefined && isReachable(design, target, source)))
+    return `This would create an infinite call loop between ${nameOf(from)} and ${nameOf(to)}.`;
+  return null;
+}
+
+/**
+ * Marks a reconnected edge as display-only if it can't be a call. If inference is enabled for the edge, inference
+ * decides instead.
+ */
+function markDrawnOnlyIfInvalid(design: Design, edge: DesignEdge, kinds: KindDirectory): DesignEdge {
+  if (edge.guessed !== undefined) return edge.drawnOnly === false ? omit(edge, "drawnOnly") : edge;
+  const others = { ...design, edges: without(design.edges, new Set([edge.id])) };
+  return invalidCallReason(others, edge, kinds) === null ? edge : { ...edge, drawnOnly: true };
+}
+
+/** Tests reachability over unconditional calls only. A cycle with a conditional call eventually terminates. */
+function isReachable({ edges }: Design, from: string, to: string): boolean {
+  const next = new Map<string, string[]>();
+  for (const edge of edges.values()) {
+    if (!isUnconditionalCall(edge)) continue;
+    const targets = next.get(edge.source);
+    if (targets === undefined) next.set(edge.source, [edge.target]);
+    else targets.push(edge.target);
+  }
+  // A Set iterator also visits entries that are added during iteration.
+  const reached = new Set([from]);
+  for (const id of reached) for (const target of next.get(id) ?? []) reached.add(target);
+  return reached.has(to);
+}
+
+function isUnconditionalCall({ drawnOnly, settings = {} }: DesignEdge): boolean {
+  const { calls = 1, condition = "always", mode, endsLoop } = settings;
+  const limitsLoop = (typeof calls === "number" && calls < 1) || endsLoop === true;
+  return drawnOnly !== true && !limitsLoop && condition === "always" && mode !== "replication";
+}

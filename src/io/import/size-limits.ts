@@ -1,0 +1,17 @@
+import type { Problem } from "#src/core/design/document.ts";
+import { formatCount } from "#src/core/util/format.ts";
+
+export const maxFileBytes = 50_000_000;
+
+/** Returns the error for a file that's too large to read, or null. */
+export function checkFileSize(bytes: number, maxBytes = maxFileBytes): Problem | null {
+  if (bytes <= maxBytes) return null;
+  const expected = `a file of at most ${formatCount(maxBytes / 1_000_000)} MB`;
+  return { code: "too-large", path: "$", message: "The file is too large.", expected };
+}
+
+/** The most that an import reads from folders. */
+export const folderLimits: Readonly<Record<"files" | "bytes", number>> = { files: 2000, bytes: 100_000_000 };
+
+/** Dependencies, build output, and tool state don't describe the system. */
+export const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;
