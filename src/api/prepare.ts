@@ -3,7 +3,7 @@ import { computeSensitivity } from "#src/core/assumptions/sensitivity/analyze-se
 import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { resolveNodes } from "#src/core/compile/resolved-design.ts";
+import { resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyScenario } from "#src/core/compile/scenario.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";

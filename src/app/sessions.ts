@@ -5,7 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
 import type { AnalysisEngine, StorageError } from "#src/editor/session/ports.ts";
-import { selectFeaturedJourney } from "#src/editor/shared/journey-actions.ts";
+import { selectFeaturedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { loadMetricsVisibility, saveMetricsVisibility } from "#src/editor/storage/metrics-visibility-storage.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";
 import { createBackgroundAnalysisEngine } from "#src/editor/workers/background-analysis-engine.ts";

@@ -1,6 +1,6 @@
 import { bench, describe } from "vitest";
 import { loadCurve } from "#src/core/compile/analyze.ts";
-import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
+import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { analysisOf, DesignBuilder, designOf } from "./support/designs.ts";
 import { assertRatio, measuredOnce, medianCpuMs, once, printRows } from "./support/ratios.ts";

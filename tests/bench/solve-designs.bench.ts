@@ -2,7 +2,7 @@ import { bench, describe } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { compileDesign } from "#src/core/compile/compile-design.ts";
-import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
+import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

@@ -1,10 +1,10 @@
 import { bench, describe } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
-import { solveMDc } from "#src/core/engine/queueing/m-d-c.ts";
-import { solveMPHc } from "#src/core/engine/queueing/m-ph-c.ts";
-import { waitTermsMPHc } from "#src/core/engine/queueing/m-ph-c-wait-distribution.ts";
-import { hyperexponentialPhases } from "#src/core/engine/queueing/phase-type.ts";
+import { solveMDc } from "#src/core/engine/queueing/numerical/m-d-c.ts";
+import { solveMPHc } from "#src/core/engine/queueing/numerical/m-ph-c.ts";
+import { waitTermsMPHc } from "#src/core/engine/queueing/numerical/m-ph-c-wait-distribution.ts";
+import { hyperexponentialPhases } from "#src/core/engine/queueing/numerical/phase-type.ts";
 import { solveStation } from "#src/core/engine/queueing/solve-station.ts";
 
 const service = hyperexponentialPhases(4);

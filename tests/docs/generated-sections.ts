@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { readDesign } from "#src/api/api.ts";
 import { createProgram } from "#src/cli/program.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
-import { categories, categoryTitles } from "#src/editor/shared/category-titles.ts";
+import { categories, categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 import { formats } from "#src/io/formats/formats.ts";
 import { jsonSchema } from "#src/io/schema/json-schema.ts";
 import { linkLimits } from "#src/io/share-link/link.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
-import { searchAllSuggestions } from "#src/editor/shared/node-suggestions.ts";
+import { searchAllSuggestions } from "#src/editor/shared/components/node-suggestions.ts";
 import { findKindsWithSetting } from "#src/editor/shell/command-dialog.tsx";
 import { type CommandSources, commandGroups } from "#src/editor/shell/command-groups.ts";
 import { synonymTables } from "#src/editor/shell/synonym-tables.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
+import { findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { findMaxLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { delay, ModelBuilder, parallel, sequence, work } from "#tests/support/engine/build-model.ts";
 

@@ -3,8 +3,8 @@ import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { findMaxLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 
 /** The factor for changing the time unit. It isn't a power of two, which would hide rounding errors. */

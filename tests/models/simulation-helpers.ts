@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { simulationReport } from "#src/core/compile/results/simulation-report.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { type DesignText, designOf, named } from "./design-reports.ts";

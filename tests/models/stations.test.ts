@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { solveMPHc } from "#src/core/engine/queueing/m-ph-c.ts";
-import { erlangPhases } from "#src/core/engine/queueing/phase-type.ts";
+import { solveMPHc } from "#src/core/engine/queueing/numerical/m-ph-c.ts";
+import { erlangPhases } from "#src/core/engine/queueing/numerical/phase-type.ts";
 import { relativeError, solveUnitStation } from "./station-helpers.ts";
 import mgcTable from "./tables/mgc.json" with { type: "json" };
 

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { studentTFactor } from "#src/core/engine/simulation/student-t.ts";
-import { layeredAccuracy } from "#src/core/engine/solve/pool-limited-delays.ts";
+import { layeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";
 import { blockingDesign } from "../models/blocking-workers/designs.ts";
 import { REPLICATIONS, solveBlockingDesign } from "../models/blocking-workers/solve-blocking-design.ts";
 import { bySize, range } from "../support/sample-size.ts";

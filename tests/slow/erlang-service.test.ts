@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { solveMPHc } from "#src/core/engine/queueing/m-ph-c.ts";
-import { erlangPhases } from "#src/core/engine/queueing/phase-type.ts";
+import { solveMPHc } from "#src/core/engine/queueing/numerical/m-ph-c.ts";
+import { erlangPhases } from "#src/core/engine/queueing/numerical/phase-type.ts";
 import table from "../models/tables/mgc.json" with { type: "json" };
 import { sampleOf } from "../support/sample-size.ts";
 

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { formatFindingLines } from "#src/cli/finding-lines.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { simulationReport } from "#src/core/compile/results/simulation-report.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";

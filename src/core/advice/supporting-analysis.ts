@@ -3,7 +3,7 @@ import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
 import { findKeyAssumptions, type KeyAssumption } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";

@@ -1,5 +1,5 @@
 import { type PreparedAnalysis, type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withOmissions } from "#src/core/compile/results/omissions.ts";
 import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

@@ -1,4 +1,4 @@
-import { withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import { withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";

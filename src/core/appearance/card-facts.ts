@@ -1,5 +1,5 @@
-import { drawnReaders } from "#src/core/compile/replica-topology.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { drawnReaders } from "#src/core/compile/resolve/replica-topology.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

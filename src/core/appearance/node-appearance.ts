@@ -1,6 +1,6 @@
 import { hasAutoPartitions, isAutoSized } from "#src/core/compile/auto-size.ts";
-import { replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
-import { withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
+import { withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";

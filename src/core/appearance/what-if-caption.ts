@@ -1,6 +1,6 @@
 import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { baselineState } from "#src/core/compile/baseline-state.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyEffects, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";

@@ -1,6 +1,6 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";

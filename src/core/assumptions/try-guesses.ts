@@ -1,5 +1,5 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";

@@ -1,5 +1,5 @@
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyCalibration, type FittedSetting } from "#src/core/design/commands/apply-calibration.ts";
 import type { Design, DesignNode, JsonValue, Problem } from "#src/core/design/document.ts";

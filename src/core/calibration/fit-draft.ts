@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { FittedSetting } from "#src/core/design/commands/apply-calibration.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";

@@ -1,7 +1,7 @@
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";

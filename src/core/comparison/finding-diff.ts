@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import { severityLimits } from "#src/core/component-api/rules/failure-impact.ts";

@@ -1,10 +1,10 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
+import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
+import { computeSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import type { RetryStability } from "#src/core/engine/solve/retry-stability.ts";
-import { computeSaturationLoads } from "#src/core/engine/solve/saturation-loads.ts";
 import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
 import {
   type BoundedSolution,
@@ -22,16 +22,16 @@ import { type CompiledDesign, compileDesign } from "./compile-design.ts";
 import { findLoadLimitWarnings } from "./load-limit-warnings.ts";
 import { type LoadSearches, searchLoads } from "./load-searches.ts";
 import { withoutPeaks } from "./peak-rates.ts";
-import type { Catalog } from "./resolved-design.ts";
-import { dataReport } from "./results/data-report.ts";
+import type { Catalog } from "./resolve/resolved-design.ts";
+import { costsAt } from "./results/cost/monthly-costs.ts";
+import { dataReport } from "./results/data/data-report.ts";
+import { growthReport } from "./results/data/growth-report.ts";
 import { edgeReports } from "./results/edge-reports.ts";
-import { growthReport } from "./results/growth-report.ts";
 import { journeyReporter } from "./results/journey-reports.ts";
 import { computeLoadIndependent, saturationOrderOf } from "./results/load-independent-results.ts";
 import { loadLimitOf } from "./results/load-limit.ts";
 import { loadReports } from "./results/load-reports.ts";
 import { mainTimeout } from "./results/main-timeout.ts";
-import { costsAt } from "./results/monthly-costs.ts";
 import { nodeReporter } from "./results/node-reports.ts";
 import { withOmissions } from "./results/omissions.ts";
 import { ReportBudget } from "./results/report-budget.ts";

@@ -4,11 +4,11 @@ import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "./compile-design.ts";
-import { hasCompetingConsumers, partitionsByConsumer } from "./consumer-partitions.ts";
-import { buildNodeStation, upstreamRouters } from "./node-station.ts";
-import type { ResolvedNode } from "./resolved-design.ts";
+import { hasCompetingConsumers, partitionsByConsumer } from "./link/consumer-partitions.ts";
+import { buildNodeStation, upstreamRouters } from "./link/node-station.ts";
+import type { ResolvedNode } from "./resolve/resolved-design.ts";
+import { hashedKeysOf } from "./resolve/routing-fractions.ts";
 import { busiestOverMean } from "./results/instance-imbalance.ts";
-import { hashedKeysOf } from "./routing-fractions.ts";
 
 /** Above this utilization, a dependency is the bottleneck, and more caller instances would only queue for it. */
 const maxDependencyUtilization = 0.9;

@@ -9,7 +9,7 @@ import type { Result } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { loadsAt, reportAt } from "./analyze.ts";
 import { withAutoSizes } from "./auto-size.ts";
-import { planSimulation } from "./simulation-plan.ts";
+import { planSimulation } from "./simulation/simulation-plan.ts";
 
 function unwrap<Value>(result: Result<Value, unknown>): Value {
   if (!result.ok) throw new Error(JSON.stringify(result.problem));

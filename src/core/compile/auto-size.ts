@@ -4,7 +4,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { autoSizeCounts } from "./auto-size-counts.ts";
 import { compileDesign } from "./compile-design.ts";
-import type { Catalog } from "./resolved-design.ts";
+import type { Catalog } from "./resolve/resolved-design.ts";
 
 /** Any instance of these component types can serve any request, so more instances add capacity. */
 const statelessKinds: ReadonlySet<string> = new Set([

@@ -1,9 +1,9 @@
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import type { EdgeStations } from "./edge-stations.ts";
-import type { PartitionState } from "./partitions.ts";
-import type { EnforcedQuota } from "./quotas.ts";
-import type { RateLimitRef } from "./rate-limits.ts";
-import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
+import type { EdgeStations } from "./link/edge-stations.ts";
+import type { EnforcedQuota } from "./link/quotas.ts";
+import type { RateLimitRef } from "./link/rate-limits.ts";
+import type { PartitionState } from "./resolve/partitions.ts";
+import type { ResolvedDesign, ResolvedEdge } from "./resolve/resolved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
 
 export interface CompiledDesign {

@@ -1,4 +1,4 @@
-import type { SaturationLoad } from "#src/core/engine/solve/saturation-loads.ts";
+import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "./compile-design.ts";
 

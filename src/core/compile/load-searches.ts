@@ -1,6 +1,6 @@
+import { type RetryStability, searchRetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
+import { type LatencyLimit, searchMaxLoadWithinSlos } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { type RetryStability, searchRetryStability } from "#src/core/engine/solve/retry-stability.ts";
-import { type LatencyLimit, searchMaxLoadWithinSlos } from "#src/core/engine/solve/slo-load-limit.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 
 export interface LoadSearches {

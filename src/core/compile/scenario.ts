@@ -6,9 +6,9 @@ import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { baselineState } from "./baseline-state.ts";
 import { journeyRatePerSecond } from "./journey-rates.ts";
-import { replicasPerShardOf } from "./replica-sets.ts";
-import { replicatedShards } from "./replica-topology.ts";
-import { type Catalog, containersOf } from "./resolved-design.ts";
+import { replicasPerShardOf } from "./resolve/replica-sets.ts";
+import { replicatedShards } from "./resolve/replica-topology.ts";
+import { type Catalog, containersOf } from "./resolve/resolved-design.ts";
 import { deploymentBatchSize, scheduledInstances } from "./rolling-deployment.ts";
 
 /** The steady state after all of a scenario's effects apply: the modified design and its failures. */

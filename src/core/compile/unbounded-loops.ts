@@ -6,9 +6,9 @@ import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/vi
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
-import { nameOf } from "./display-names.ts";
-import { Loops } from "./loops.ts";
-import type { ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
+import { nameOf } from "./resolve/display-names.ts";
+import { Loops } from "./resolve/loops.ts";
+import type { ResolvedDesign, ResolvedEdge } from "./resolve/resolved-design.ts";
 
 /**
  * Compiles a design so that each infinite call loop runs only one round, as if the edges that close it had `endsLoop`

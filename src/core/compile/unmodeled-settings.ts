@@ -2,12 +2,12 @@ import type { Journey } from "#src/core/design/document.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { modelsBursts } from "#src/core/engine/solve/burst-delays.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
-import { boundedQueueAt } from "./bounded-queues.ts";
 import type { CompiledDesign } from "./compile-design.ts";
-import { describeEdgeCalls, nameOf } from "./display-names.ts";
+import { boundedQueueAt } from "./link/bounded-queues.ts";
+import { prioritiesIn } from "./link/priorities.ts";
 import { peakToMeanRatio } from "./peak-rates.ts";
-import { prioritiesIn } from "./priorities.ts";
-import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import { describeEdgeCalls, nameOf } from "./resolve/display-names.ts";
+import type { ResolvedEdge, ResolvedNode } from "./resolve/resolved-design.ts";
 
 /** Settings with time-dependent effects, which the simulator models but the analytic model ignores. */
 export interface UnmodeledSettings {

@@ -1,5 +1,5 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type {
   Finding,
   KindRule,

@@ -1,6 +1,6 @@
-import { storesBehind } from "#src/core/compile/call-conditions.ts";
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { storesBehind } from "#src/core/compile/resolve/call-conditions.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { MoveContext } from "./move-context.ts";
 
 /** Whether a node is the primary of a database, as opposed to a replica, a disk, or a bucket. */

@@ -1,4 +1,4 @@
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { cpusOf } from "#src/core/component-api/cpu-settings.ts";
 import type { Settings } from "#src/core/design/document.ts";

@@ -1,6 +1,6 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import type { Operation } from "#src/core/compile/read-write-operations.ts";
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Operation } from "#src/core/compile/resolve/read-write-operations.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";

@@ -1,9 +1,9 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { isShardReplica } from "#src/core/compile/replica-sets.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
-import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost-items.ts";
-import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { findSharedCoreUsage } from "#src/core/compile/link/shared-cores.ts";
+import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost/cost-items.ts";
 import { maxReplicasPerShard } from "#src/core/component-api/sharding.ts";
 
 export interface ScalableNode {

@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { restrictToSubgraph } from "./remove-node.ts";

@@ -1,5 +1,5 @@
-import type { ResolvedDesign } from "#src/core/compile/resolved-design.ts";
-import { findReplicaFailover } from "#src/core/compile/results/replica-failovers.ts";
+import type { ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
+import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { computeBacklogs, computeDataLoss } from "./backlog-and-data-loss.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";

@@ -1,7 +1,7 @@
 import { compileDesign } from "#src/core/compile/compile-design.ts";
+import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import { journeyLatencies, successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
-import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";

@@ -1,5 +1,5 @@
-import { sharesStorage } from "#src/core/compile/replica-topology.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { sharesStorage } from "#src/core/compile/resolve/replica-topology.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerRates } from "#src/core/compile/results/backlog-report.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { backlogAfterOutage, drainMs } from "#src/core/engine/messaging/backlog.ts";

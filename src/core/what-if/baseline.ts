@@ -1,5 +1,5 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";

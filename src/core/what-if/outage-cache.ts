@@ -1,4 +1,4 @@
-import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";

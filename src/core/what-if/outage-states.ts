@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { type CompiledDesign, compileDesign } from "#src/core/compile/compile-design.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";

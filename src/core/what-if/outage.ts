@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";

@@ -1,4 +1,4 @@
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";

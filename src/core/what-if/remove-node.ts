@@ -1,9 +1,9 @@
-import { dependsOnCacheOutcome } from "#src/core/compile/call-conditions.ts";
-import { meanCalls } from "#src/core/compile/call-plan.ts";
-import { callsByJourney, withoutCaches } from "#src/core/compile/calls-without-cache.ts";
-import { hasCopy } from "#src/core/compile/copies.ts";
-import { journeysWithoutAlternative } from "#src/core/compile/failed-targets.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
+import { dependsOnCacheOutcome } from "#src/core/compile/resolve/call-conditions.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
+import { callsByJourney, withoutCaches } from "#src/core/compile/resolve/calls-without-cache.ts";
+import { hasCopy } from "#src/core/compile/resolve/copies.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 

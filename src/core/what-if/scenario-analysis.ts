@@ -1,6 +1,6 @@
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { baselineState } from "#src/core/compile/baseline-state.ts";
-import { type Catalog, resolveNodes } from "#src/core/compile/resolved-design.ts";
+import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { JourneyGroups } from "#src/core/compile/results/journey-groups.ts";
 import { applyEffects, isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";

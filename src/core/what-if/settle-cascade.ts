@@ -1,7 +1,7 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { checkedDependencies } from "#src/core/compile/deep-health-checks.ts";
-import { journeysWithoutAlternative } from "#src/core/compile/failed-targets.ts";
-import type { Catalog, ResolvedEdge } from "#src/core/compile/resolved-design.ts";
+import { checkedDependencies } from "#src/core/compile/link/deep-health-checks.ts";
+import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
+import type { Catalog, ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";

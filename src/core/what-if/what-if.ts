@@ -1,5 +1,5 @@
 import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compile/resolved-design.ts";
+import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

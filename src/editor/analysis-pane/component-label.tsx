@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import styles from "./component-label.module.css";
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import styles from "./inline-field.module.css";
 
 interface InlineFieldProps {

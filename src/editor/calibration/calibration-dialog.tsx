@@ -18,8 +18,8 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
-import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/field-store.ts";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/fields/field-store.ts";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import styles from "./calibration.module.css";
 import { type EngineProps, useEngineResponse } from "./calibration-engine.ts";
 import { CalibrationPreview, RunSummary } from "./calibration-preview.tsx";

@@ -3,7 +3,7 @@ import type { MeasurementComparison } from "#src/core/calibration/compare-measur
 import { formatDifference, formatMetric, isMatch, metricTitles } from "#src/core/calibration/format-comparison.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
-import { LineChart } from "#src/editor/widgets/line-chart.tsx";
+import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { TextTable } from "./text-table.tsx";
 
 interface ComparisonProps {

@@ -9,7 +9,7 @@ import type { Session } from "#src/editor/session/session.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./calibration.module.css";
 import type { DialogInput } from "./measurement-rows.ts";
 

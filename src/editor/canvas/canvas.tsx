@@ -1,7 +1,7 @@
 import "@xyflow/react/dist/base.css";
 import { ReactFlowProvider } from "@xyflow/react";
 import { type ComponentType, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
-import { syncJourneyHighlight } from "#src/editor/shared/journey-highlight.ts";
+import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -12,8 +12,13 @@ import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import {
+  componentDragType,
+  draggedKindOf,
+  parseDragData,
+  pendingComponent,
+} from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
-import { componentDragType, draggedKindOf, parseDragData, pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";

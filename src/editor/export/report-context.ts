@@ -6,7 +6,7 @@ import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
 import { defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { showLogos } from "#src/editor/shared/use-logo.ts";
+import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";

@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
-import { DraggedTile } from "#src/editor/shared/dragged-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { DraggedTile } from "#src/editor/shared/components/dragged-tile.tsx";
 import styles from "./blank-canvas-thumbnail.module.css";
 
 /** Shows a tile being dragged from a miniature palette onto an empty canvas. */

@@ -2,7 +2,7 @@ import { useId, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Template, templates } from "#src/io/templates/templates.ts";
 import styles from "./new-design-panel.module.css";
 

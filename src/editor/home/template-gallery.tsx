@@ -4,7 +4,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { maxThroughputByTemplate } from "#src/io/templates/max-throughput.ts";
 import { searchTemplates, type Template, templates } from "#src/io/templates/templates.ts";
 import { BlankCanvasThumbnail } from "./blank-canvas-thumbnail.tsx";

@@ -2,8 +2,8 @@ import { type ReactElement, type RefObject, useEffect, useRef, useState } from "
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { hasProduct, loadLogos, showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { loadTemplateDesign } from "#src/editor/shared/template-design.ts";
-import { hasProduct, loadLogos, showLogos } from "#src/editor/shared/use-logo.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
 import { renderThumbnailSvg } from "#src/io/svg/thumbnail-svg.ts";
 import type { Template } from "#src/io/templates/templates.ts";

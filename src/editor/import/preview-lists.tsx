@@ -2,7 +2,7 @@ import { CircleCheck, CircleMinus, GitCompareArrows, Lock, TriangleAlert } from 
 import { type ReactNode, useId, useState } from "react";
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import type { BuiltImport } from "#src/io/import/build-import.ts";

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect, useRef } from "react";
 import chipStyles from "#src/editor/shared/guess-chip.module.css";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { Menu } from "#src/editor/widgets/menu.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import type { ChoiceRow } from "#src/io/import/import-preview.ts";
 import styles from "./preview-lists.module.css";
 

@@ -1,6 +1,6 @@
 import { type FormEvent, type ReactNode, useCallback, useId } from "react";
-import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
-import { useLabelsWithDrafts } from "#src/editor/widgets/use-text-editing.ts";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { useLabelsWithDrafts } from "#src/editor/widgets/fields/use-text-editing.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import styles from "./import-dialog.module.css";
 import type { ImportDraft } from "./import-draft.ts";

@@ -1,7 +1,7 @@
 import type { Arrivals } from "#src/core/design/document.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./journey-inspector.module.css";
 
 type Pattern = Arrivals["pattern"];

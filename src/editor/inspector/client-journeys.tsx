@@ -1,8 +1,8 @@
 import { Plus } from "lucide-react";
 import { useState } from "react";
-import { FirstRateField } from "#src/editor/shared/first-rate-field.tsx";
-import { addJourneyFrom, selectJourney } from "#src/editor/shared/journey-actions.ts";
-import { JourneyRateField } from "#src/editor/shared/journey-fields.tsx";
+import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
+import { addJourneyFrom, selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { JourneyRateField } from "#src/editor/shared/journeys/journey-fields.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

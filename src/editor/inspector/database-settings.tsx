@@ -6,7 +6,7 @@ import { failoverPlanOf } from "#src/core/metrics/shard-diagram.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { isExpandable, toggleExpanded, useIsExpanded } from "#src/editor/shared/shard-view.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";

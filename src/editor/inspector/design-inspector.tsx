@@ -5,7 +5,7 @@ import { computeEstimates } from "#src/core/planning/estimates/compute-estimates
 import type { EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { DataModelGroups } from "./data-model-groups.tsx";
 import { FieldRow } from "./field-row.tsx";
 import { InspectorGroup, InspectorSection } from "./inspector-group.tsx";

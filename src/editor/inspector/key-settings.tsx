@@ -1,13 +1,13 @@
 import { Maximize2, Minimize2 } from "lucide-react";
 import type { JSX } from "react";
 import { catalog } from "#library/catalog.ts";
-import { replicatedShards } from "#src/core/compile/replica-topology.ts";
+import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
-import { useInstances } from "#src/editor/shared/use-instances.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useAction, useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { ClientJourneys } from "./client-journeys.tsx";

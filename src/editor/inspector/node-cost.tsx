@@ -5,7 +5,7 @@ import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import type { SettingsForm } from "./settings-form.ts";
 import { SettingsGroup } from "./settings-group.tsx";

@@ -9,7 +9,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { simulateOutage } from "#src/editor/shared/simulate.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { AnalysisErrors } from "./analysis-errors.tsx";

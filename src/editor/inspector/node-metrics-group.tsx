@@ -1,6 +1,6 @@
 import type { JSX } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
+import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { availableCacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";

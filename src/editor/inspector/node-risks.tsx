@@ -1,8 +1,8 @@
 import { type JSX, useEffect, useRef } from "react";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { formatRiskCount } from "#src/core/risks/open-risks.ts";
-import { RiskCard } from "#src/editor/shared/risk-card.tsx";
-import { useNodeRisks } from "#src/editor/shared/use-risks.ts";
+import { RiskCard } from "#src/editor/shared/risks/risk-card.tsx";
+import { useNodeRisks } from "#src/editor/shared/risks/use-risks.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./inspector.module.css";

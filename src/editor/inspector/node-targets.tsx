@@ -5,7 +5,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
 

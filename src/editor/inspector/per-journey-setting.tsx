@@ -3,8 +3,8 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { journeyName } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 

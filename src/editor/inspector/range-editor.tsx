@@ -5,9 +5,9 @@ import type { Unit } from "#src/core/design/setting-builders.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import styles from "./range-editor.module.css";
 

@@ -2,7 +2,7 @@ import type { JSX, ReactNode } from "react";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useLabelsWithDrafts } from "#src/editor/widgets/use-text-editing.ts";
+import { useLabelsWithDrafts } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { InspectorGroup } from "./inspector-group.tsx";
 import { summarizeSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";

@@ -1,5 +1,5 @@
 import { useCallback, useState } from "react";
-import { useRevalidation } from "#src/editor/widgets/field-store.ts";
+import { useRevalidation } from "#src/editor/widgets/fields/field-store.ts";
 
 /** A rejected input value and its error message, kept so that the user can correct it. */
 export interface RejectedEdit<Value> {

@@ -14,7 +14,7 @@ import {
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { LoadSlider } from "#src/editor/widgets/load-slider.tsx";
+import { LoadSlider } from "#src/editor/widgets/fields/load-slider.tsx";
 import styles from "./load-slider-bar.module.css";
 
 /** The load slider and the Simulate button. */

@@ -1,10 +1,10 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import { type ComponentEntry, searchComponents } from "#src/core/component-api/component-search.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./component-list.module.css";
 import { paletteGroups } from "./palette-groups.ts";

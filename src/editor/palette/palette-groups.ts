@@ -1,6 +1,6 @@
 import { type ComponentEntry, kindEntry } from "#src/core/component-api/component-search.ts";
 import type { Category, ComponentKind } from "#src/core/component-api/kind.ts";
-import { categoryTitles } from "#src/editor/shared/category-titles.ts";
+import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 
 export interface PaletteGroup {
   readonly category: Category;

@@ -10,8 +10,8 @@ import {
   useState,
 } from "react";
 import { catalog } from "#library/catalog.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
-import { pendingComponent } from "#src/editor/shared/node-creation.ts";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import {
   changePaneLayout,
   paneToggleAction,

@@ -1,7 +1,7 @@
 import { type PointerEvent, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import type { Position } from "#src/core/design/document.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

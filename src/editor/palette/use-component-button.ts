@@ -1,8 +1,8 @@
 import { type ComponentProps, useCallback } from "react";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Tool } from "#src/editor/session/session.ts";
-import { addToSelectedDatabase } from "#src/editor/shared/add-to-database.ts";
-import { pendingComponent, setDragData } from "#src/editor/shared/node-creation.ts";
+import { addToSelectedDatabase } from "#src/editor/shared/components/add-to-database.ts";
+import { pendingComponent, setDragData } from "#src/editor/shared/components/node-creation.ts";
 import { useActionStore, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 type ButtonProps = Pick<

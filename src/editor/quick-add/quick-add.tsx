@@ -3,7 +3,7 @@ import { flushSync } from "react-dom";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
@@ -14,7 +14,7 @@ import {
   useSessionCommands,
 } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { useDraftText } from "#src/editor/widgets/field-store.ts";
+import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/node-suggestions.ts";
+import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";

@@ -1,5 +1,5 @@
 import { useRef } from "react";
-import { useDraftText } from "#src/editor/widgets/field-store.ts";
+import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 
 const maxEntries = 20;
 

@@ -1,5 +1,5 @@
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { fieldUnit, formatInLargerUnit, toDisplayUnit, toFileUnit } from "./amount-units.ts";
 
 interface AmountFieldProps {

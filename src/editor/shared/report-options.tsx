@@ -1,7 +1,7 @@
 import { useStore } from "zustand";
 import { preferences, setReportPreferences } from "#src/editor/ui-store/preferences.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { paperSizes, paperTitles } from "#src/io/report/page-layout.ts";
 import styles from "./report-options.module.css";
 

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from "react";
+import { type FieldStore, FieldStoreContext } from "#src/editor/widgets/fields/field-store.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
-import { type FieldStore, FieldStoreContext } from "../widgets/field-store.ts";
 
 /**
  * Connects descendant fields to the open design. Each period of focus is one undo step, and drafts are stored in the

@@ -12,7 +12,7 @@ import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.t
 import { simulationBlockerSlice, simulationSetupSlice } from "../ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";
 import { useSession } from "../ui-store/use-session.ts";
-import { requestTraffic } from "./journey-actions.ts";
+import { requestTraffic } from "./journeys/journey-actions.ts";
 
 export interface SimulateOptions {
   /** A copy of the design with a fix applied. It runs in place of the design, which doesn't change. */

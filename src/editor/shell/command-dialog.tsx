@@ -4,14 +4,14 @@ import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { isCallable, selectedCaller } from "#src/editor/shared/node-creation.ts";
+import { isCallable, selectedCaller } from "#src/editor/shared/components/node-creation.ts";
 import {
   type NodeSuggestion,
   plainKind,
   searchAllSuggestions,
   suggestNextNodes,
-} from "#src/editor/shared/node-suggestions.ts";
+} from "#src/editor/shared/components/node-suggestions.ts";
+import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { openGuidePage, useGuideIndex } from "#src/editor/ui-store/guide-port.ts";
 import { useActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";

@@ -1,8 +1,8 @@
 import { Check, CircleHelp, CircleSlash, TriangleAlert, X } from "lucide-react";
 import type { ComponentType, ReactNode } from "react";
+import type { GaugeState } from "./charts/gauge.tsx";
 import styles from "./chip.module.css";
 import { classNames } from "./class-names.ts";
-import type { GaugeState } from "./gauge.tsx";
 import { VisuallyHidden } from "./visually-hidden.tsx";
 
 interface ChipProps {

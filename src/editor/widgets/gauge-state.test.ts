@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gaugeState } from "./gauge.tsx";
+import { gaugeState } from "./charts/gauge.tsx";
 
 test.each([
   [0, "ok"],

@@ -1,6 +1,6 @@
 import type { IncrementalReport, startRiskChecks } from "#src/core/analysis/full-report.ts";
 import { loadCurve, loadsAt, type PreparedAnalysis, reportInSteps } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";

@@ -1,6 +1,6 @@
 import { type PreparedAnalysis, reportInSteps } from "#src/core/compile/analyze.ts";
 import { type ModelGap, markEstimates } from "#src/core/compile/refinement/model-gap.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { PreparedDesign, ReportRefiner } from "./analysis-jobs.ts";
 

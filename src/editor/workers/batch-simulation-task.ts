@@ -1,5 +1,5 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { seriesPoints } from "#src/core/compile/results/simulation-series.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { seriesPoints } from "#src/core/compile/simulation/simulation-series.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import { Replications } from "#src/core/engine/simulation/results/replications.ts";
 import type { RunPhase } from "#src/core/engine/simulation/results/run-phases.ts";

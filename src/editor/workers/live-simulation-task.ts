@@ -1,6 +1,6 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
-import { seriesPoints, simulatedTrace, toSimulatedEvent } from "#src/core/compile/results/simulation-series.ts";
-import { timelineOf } from "#src/core/compile/simulation-timeline.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { seriesPoints, simulatedTrace, toSimulatedEvent } from "#src/core/compile/simulation/simulation-series.ts";
+import { timelineOf } from "#src/core/compile/simulation/simulation-timeline.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import type { ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";

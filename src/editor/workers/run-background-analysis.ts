@@ -3,7 +3,7 @@ import { runSupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import { analyzeAssumptions } from "#src/core/assumptions/analyze-assumptions.ts";
 import { analyzeSensitivity } from "#src/core/assumptions/sensitivity/analyze-sensitivity.ts";
 import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";

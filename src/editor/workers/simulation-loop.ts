@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { BatchSimulationTask } from "./batch-simulation-task.ts";

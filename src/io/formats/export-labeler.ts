@@ -5,8 +5,8 @@ import {
   indexReports,
 } from "#src/core/appearance/edge-appearance.ts";
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";

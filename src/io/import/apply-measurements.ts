@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
-import { meanCalls } from "#src/core/compile/call-plan.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { neutralSettings } from "#src/core/component-api/service-time-distribution.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { Design, DesignEdge, DesignNode, Scenario, Settings } from "#src/core/design/document.ts";

@@ -1,5 +1,5 @@
 import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";

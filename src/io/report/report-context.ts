@@ -3,7 +3,7 @@ import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
 import type { KeyAssumption } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";

@@ -9,7 +9,7 @@ import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts
 import { type EdgeState, indexReports, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";

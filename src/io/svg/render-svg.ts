@@ -4,7 +4,7 @@ import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";

@@ -1,7 +1,7 @@
 import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { headPaths, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";

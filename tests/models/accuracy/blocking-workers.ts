@@ -2,7 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import { layeredAccuracy } from "#src/core/engine/solve/pool-limited-delays.ts";
+import { layeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { blockingDesign } from "../blocking-workers/designs.ts";
 import simulated from "../tables/held-workers-simulated.json" with { type: "json" };

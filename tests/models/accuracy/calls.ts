@@ -5,8 +5,8 @@ import {
   slidingLogRejectionRate,
   tokenBucketRejectionRate,
 } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { searchRetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { searchRetryStability } from "#src/core/engine/solve/retry-stability.ts";
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";
 import { simulateBreaker, simulatePooledQueue, simulateSlidingCounter } from "../call-simulation.ts";
 import { client, present, reportOf, serves } from "../design-reports.ts";

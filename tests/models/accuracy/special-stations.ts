@@ -1,5 +1,5 @@
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { hashRingImbalance } from "#src/core/engine/queueing/hash-ring-imbalance.ts";
+import { hashRingImbalance } from "#src/core/engine/queueing/balancing/hash-ring-imbalance.ts";
 import { relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
 import { solvePhaseChain } from "../phase-type-queue.ts";
 import { simulateProcessorSharing } from "../processor-sharing-simulation.ts";

@@ -4,7 +4,7 @@ import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { groupCopies } from "#src/core/compile/copies.ts";
+import { groupCopies } from "#src/core/compile/resolve/copies.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { Result } from "#src/core/util/result.ts";

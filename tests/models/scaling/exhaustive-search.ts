@@ -1,9 +1,9 @@
 // A reference for the scaling plan. It must share no code with the plan's search or sizing.
 import { catalog } from "#library/catalog.ts";
 import { loadsAt, type PreparedAnalysis, prepareAnalysis, reportAt, solutionAt } from "#src/core/compile/analyze.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
-import { growthReport } from "#src/core/compile/results/growth-report.ts";
-import { costsAt } from "#src/core/compile/results/monthly-costs.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
+import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { loadsAt, prepareAnalysis } from "#src/core/compile/analyze.ts";
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";

@@ -1,7 +1,7 @@
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { elasticityFrom, elasticityPoints } from "#src/core/engine/uncertainty/elasticity.ts";
 import { rankCorrelation } from "#src/core/engine/uncertainty/rank-correlation.ts";

@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles, scalePercentilesToTiming } from "#src/core/design/service-percentiles.ts";
 import type { Factor } from "./sensitivity-result.ts";

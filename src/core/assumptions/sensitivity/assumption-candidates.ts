@@ -1,6 +1,6 @@
 import { isLinkedToRequirements } from "#src/core/compile/journey-rates.ts";
 import { requiredRates } from "#src/core/compile/requirement-estimates.ts";
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";

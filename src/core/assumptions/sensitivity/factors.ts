@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey, SettingRange } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { limits } from "#src/core/design/limits.ts";

@@ -1,5 +1,5 @@
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
-import { describeEdgeCalls, nameOf } from "../display-names.ts";
+import { describeEdgeCalls, nameOf } from "../resolve/display-names.ts";
 import {
   edgeWarnings,
   ignoredBurstsWarning,

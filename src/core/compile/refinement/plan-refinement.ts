@@ -5,9 +5,9 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { type CompiledDesign, compileDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
-import type { Catalog } from "../resolved-design.ts";
+import type { Catalog } from "../resolve/resolved-design.ts";
 import { JourneyGroups } from "../results/journey-groups.ts";
-import { simulationBehavior } from "../simulation-behavior.ts";
+import { simulationBehavior } from "../simulation/simulation-behavior.ts";
 import type { ModelGap } from "./model-gap.ts";
 
 const SEED = 1;

@@ -1,8 +1,8 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
-import { layeredAccuracy } from "#src/core/engine/solve/pool-limited-delays.ts";
+import { layeredAccuracy } from "#src/core/engine/solve/pools/pool-limited-delays.ts";
 import { throttledAccuracy } from "#src/core/engine/solve/throttled-station.ts";
-import { nameOf } from "../display-names.ts";
-import { competesForSessions } from "../pooler-stations.ts";
+import { nameOf } from "../resolve/display-names.ts";
+import { competesForSessions } from "../resolve/pooler-stations.ts";
 import type { GapCheck, ModelGap } from "./model-gap.ts";
 
 /** Calls that exceed a wait timeout more rarely than this don't change the error rate or the percentiles. */

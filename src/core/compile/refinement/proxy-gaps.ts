@@ -1,8 +1,8 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import { groupCallsByUpstream, type Upstream, type UpstreamTarget } from "#src/core/engine/model/upstream.ts";
-import { unqueuedTimeoutRatio } from "../connection-limits.ts";
-import { unhealthyFractionAt } from "../deep-health-checks.ts";
+import { unqueuedTimeoutRatio } from "../link/connection-limits.ts";
+import { unhealthyFractionAt } from "../link/deep-health-checks.ts";
 import type { GapCheck, GapContext, ModelGap } from "./model-gap.ts";
 
 /** Finds the proxy behaviors that depend on the state of single instances, which the formulas only approximate. */

@@ -1,6 +1,6 @@
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import { MAX_EJECTION_LOSS } from "#src/core/engine/solve/retry-stability.ts";
-import { BELOW_SATURATION } from "#src/core/engine/solve/slo-load-limit.ts";
+import { MAX_EJECTION_LOSS } from "#src/core/engine/solve/limits/retry-stability.ts";
+import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { correctionLine } from "#src/core/results/latency-correction.ts";

@@ -1,5 +1,5 @@
 import { TWO_MOMENT_SUFFIX } from "#src/core/engine/solve/service-shape.ts";
-import { nameOf } from "../display-names.ts";
+import { nameOf } from "../resolve/display-names.ts";
 import type { GapCheck } from "./model-gap.ts";
 
 /** Error of a queueing delay that's computed from two moments of a skewed service time. */

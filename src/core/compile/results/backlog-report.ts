@@ -13,7 +13,7 @@ import type { Solution, StationResult } from "#src/core/engine/model/solution.ts
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedEdge, ResolvedNode } from "../resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 
 const minuteMs = 60_000;
 

@@ -7,9 +7,9 @@ import { warmUpTime } from "#src/core/engine/caching/warm-up.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
-import { payloadsOf } from "../batches.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolved-design.ts";
+import { payloadsOf } from "../resolve/batches.ts";
+import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import type { OperationRates } from "./operation-rates.ts";
 
 /** A cache counts as warm at this fraction of its steady-state hit ratio. */

@@ -6,12 +6,12 @@ import type {
   LimitingResource,
   NodeReport,
 } from "#src/core/results/analysis-report.ts";
-import { effectiveMode, payloadsOf } from "../batches.ts";
-import { conditionFor } from "../call-conditions.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import { poolNeverQueues, transmissionMs } from "../edge-stations.ts";
-import type { CallCondition, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolved-design.ts";
-import type { Costs } from "./monthly-costs.ts";
+import { poolNeverQueues, transmissionMs } from "../link/edge-stations.ts";
+import { effectiveMode, payloadsOf } from "../resolve/batches.ts";
+import { conditionFor } from "../resolve/call-conditions.ts";
+import type { CallCondition, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import type { Costs } from "./cost/monthly-costs.ts";
 import { type SolvedDesign, stationResultOf } from "./solved-design.ts";
 
 function isShaper({ rateLimits }: CompiledDesign, station: number): boolean {

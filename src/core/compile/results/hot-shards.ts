@@ -1,7 +1,7 @@
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import { hasMultiplePartitions } from "../partitions.ts";
-import { shardsBehind } from "../shard-routes.ts";
+import { hasMultiplePartitions } from "../resolve/partitions.ts";
+import { shardsBehind } from "../resolve/shard-routes.ts";
 
 /** A shard is hot at this multiple of the mean load. A good hash function stays below it. */
 export const hotShardFactor = 1.25;

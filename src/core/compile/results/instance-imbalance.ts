@@ -1,7 +1,7 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
-import { hashRingImbalance } from "#src/core/engine/queueing/hash-ring-imbalance.ts";
+import { hashRingImbalance } from "#src/core/engine/queueing/balancing/hash-ring-imbalance.ts";
 import type { InstanceImbalance } from "#src/core/results/loads-report.ts";
-import type { ResolvedNode } from "../resolved-design.ts";
+import type { ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
  * Measures how unevenly a node's instances are loaded. Returns null if the load is even. A hash ring's layout is

@@ -2,8 +2,8 @@ import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
-import { containersOf, type ResolvedDesign } from "../resolved-design.ts";
-import { findSharedCoreUsage, type SharedCoreUsage } from "../shared-cores.ts";
+import { findSharedCoreUsage, type SharedCoreUsage } from "../link/shared-cores.ts";
+import { containersOf, type ResolvedDesign } from "../resolve/resolved-design.ts";
 
 /** Journeys that share nodes, directly or transitively. A change in one group can't affect another group. */
 interface JourneyGroup {

@@ -4,6 +4,7 @@ import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
+import type { Costs } from "./cost/monthly-costs.ts";
 import {
   hasRequests,
   isSaturated,
@@ -12,7 +13,6 @@ import {
   percentilesOf,
   successRatioOf,
 } from "./journey-latencies.ts";
-import type { Costs } from "./monthly-costs.ts";
 import type { ReportBudget } from "./report-budget.ts";
 import type { ReusedDetails } from "./reused-details.ts";
 import { journeySlos } from "./slo-verdict.ts";

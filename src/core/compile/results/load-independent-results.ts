@@ -1,16 +1,16 @@
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
-import { closedJourneyBounds } from "#src/core/engine/solve/closed-journey-bounds.ts";
-import { findRootCause, sortByRootCause } from "#src/core/engine/solve/downstream-bottleneck.ts";
+import { closedJourneyBounds } from "#src/core/engine/solve/limits/closed-journey-bounds.ts";
+import { findRootCause, sortByRootCause } from "#src/core/engine/solve/limits/downstream-bottleneck.ts";
+import { retryAmplification, retrySafeLoads } from "#src/core/engine/solve/limits/retry-stability.ts";
+import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { retryAmplification, retrySafeLoads } from "#src/core/engine/solve/retry-stability.ts";
-import type { SaturationLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
+import { outagesOfDesign } from "./availability/outages.ts";
 import { resourceOf } from "./edge-reports.ts";
 import { findHotShards } from "./hot-shards.ts";
-import { outagesOfDesign } from "./outages.ts";
 import { peakBacklogReporter } from "./peak-backlogs.ts";
 import type { LoadIndependent } from "./solved-design.ts";
 

@@ -1,5 +1,5 @@
-import type { RetryStability } from "#src/core/engine/solve/retry-stability.ts";
-import { BELOW_SATURATION, type LatencyLimit } from "#src/core/engine/solve/slo-load-limit.ts";
+import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
+import { BELOW_SATURATION, type LatencyLimit } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";

@@ -7,9 +7,9 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import { quotaSpeedup } from "../cpu-quotas.ts";
-import { findSharedCoreUsage } from "../shared-cores.ts";
-import { serviceDemandOf } from "../visit-request.ts";
+import { quotaSpeedup } from "../link/cpu-quotas.ts";
+import { findSharedCoreUsage } from "../link/shared-cores.ts";
+import { serviceDemandOf } from "../link/visit-request.ts";
 import { stationResultOf } from "./solved-design.ts";
 
 /**

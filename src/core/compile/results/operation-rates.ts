@@ -1,6 +1,6 @@
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedDesign } from "../resolved-design.ts";
+import type { ResolvedDesign } from "../resolve/resolved-design.ts";
 
 /** Incoming calls per second for each operation, by node index. Replicated writes count as writes. */
 export interface OperationRates {

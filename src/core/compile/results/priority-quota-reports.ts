@@ -2,7 +2,7 @@ import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { RankResult, Solution } from "#src/core/engine/model/solution.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import { prioritiesIn } from "../priorities.ts";
+import { prioritiesIn } from "../link/priorities.ts";
 
 /** Reports each priority that has traffic at a node, highest first. */
 export function priorityReports({ resolved }: CompiledDesign, ranks: readonly RankResult[]): readonly PriorityReport[] {

@@ -1,7 +1,7 @@
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedNode } from "../resolved-design.ts";
+import type { ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
  * Returns the replica instances, across all shards, needed to stay within the utilization target. Each instance applies

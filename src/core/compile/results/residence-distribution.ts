@@ -3,7 +3,7 @@ import { sequence } from "#src/core/engine/latency/sequence.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
-import type { ResolvedNode } from "../resolved-design.ts";
+import type { ResolvedNode } from "../resolve/resolved-design.ts";
 
 /** Returns the distribution of a node's own queueing, service, and delay time, excluding downstream calls. */
 export function residenceDistribution(

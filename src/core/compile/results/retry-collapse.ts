@@ -1,7 +1,7 @@
-import { collapseTimes } from "#src/core/engine/solve/collapse-times.ts";
+import { collapseTimes } from "#src/core/engine/solve/limits/collapse-times.ts";
+import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
+import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import type { RetryStability } from "#src/core/engine/solve/retry-stability.ts";
-import type { SaturationLoad } from "#src/core/engine/solve/saturation-loads.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";

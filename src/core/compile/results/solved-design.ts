@@ -3,8 +3,8 @@ import type { Solution, StationResult } from "#src/core/engine/model/solution.ts
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { UnmodeledSettings } from "../unmodeled-settings.ts";
+import type { Outages } from "./availability/outages.ts";
 import { busiestOverMean } from "./instance-imbalance.ts";
-import type { Outages } from "./outages.ts";
 
 /** A design and its solution at one load, which are the inputs to the report. */
 export interface SolvedDesign {

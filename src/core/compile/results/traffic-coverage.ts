@@ -1,7 +1,7 @@
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
-import type { ResolvedNode } from "../resolved-design.ts";
+import type { ResolvedNode } from "../resolve/resolved-design.ts";
 
 /** By convention, the results describe the whole design if traffic misses less than this fraction of its components. */
 const maxUnreachedFraction = 1 / 3;

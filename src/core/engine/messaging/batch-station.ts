@@ -6,7 +6,7 @@ import { uniformDistribution } from "../latency/uniform-distribution.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Batching } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import { groupQueuesByLoad } from "../queueing/group-queues-by-load.ts";
+import { groupQueuesByLoad } from "../queueing/balancing/group-queues-by-load.ts";
 import { conditionalWaitScv } from "../queueing/mg1.ts";
 import type { StationLoad, StationSolution } from "../queueing/solve-station.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";

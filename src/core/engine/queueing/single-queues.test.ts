@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { quantiles } from "../latency/quantile.ts";
 import { balancedHyperexponential, serviceMoments } from "../latency/service-moments.ts";
+import { meanFieldWaitTwoChoices } from "./balancing/power-of-two-choices.ts";
 import { waitProbabilityErlangM1 } from "./erlang-arrivals.ts";
 import { erlangB, erlangC, poissonProbability } from "./erlang-formulas.ts";
 import { conditionalWaitScv, meanWaitMG1, secondMomentOfWaitMG1 } from "./mg1.ts";
 import { waitDistributionMG1, waitTailMD1 } from "./mg1-wait-distribution.ts";
-import { meanFieldWaitTwoChoices } from "./power-of-two-choices.ts";
 import { waitRatioGG1 } from "./wait-approximations.ts";
 import { exponentialSojournDistribution } from "./wait-distribution.ts";
 

@@ -6,9 +6,9 @@ import { erlangArrivalsBlocking, waitProbabilityErlangM1, waitProbabilityErlangM
 import { erlangC, meanWaitMMc } from "./erlang-formulas.ts";
 import { conditionalWaitScv, meanWaitMG1 } from "./mg1.ts";
 import { departureWeights, solveMG1K } from "./mg1k.ts";
-import { conditionalScvOf, type NumericalMGc, solveMGcNumerically } from "./mgc-numerical.ts";
 import { solveWithEffectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
+import { conditionalScvOf, type NumericalMGc, solveMGcNumerically } from "./numerical/mgc-numerical.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 import { waitProbabilityGG1, waitRatioGG1, waitRatioGGc, waitRatioMGc } from "./wait-approximations.ts";
 

@@ -1,10 +1,14 @@
 import type { Accuracy } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
+import { withReplacement } from "./balancing/draws-with-replacement.ts";
+import { groupQueuesByLoad, type QueueLoadGroup } from "./balancing/group-queues-by-load.ts";
+import {
+  type BalancedQueues,
+  solveJoinShortestQueue,
+  solvePowerOfTwoChoices,
+} from "./balancing/load-balanced-queues.ts";
 import { blendQueues } from "./connection-limit.ts";
-import { withReplacement } from "./draws-with-replacement.ts";
 import { meanWaitMMc } from "./erlang-formulas.ts";
-import { groupQueuesByLoad, type QueueLoadGroup } from "./group-queues-by-load.ts";
-import { type BalancedQueues, solveJoinShortestQueue, solvePowerOfTwoChoices } from "./load-balanced-queues.ts";
 import { processorSharingDistributions } from "./processor-sharing-distributions.ts";
 import { fitQueueDistributions, type QueueDistributions, queueDistributions } from "./queue-distributions.ts";
 import { type QueueSolution, type QueueSpec, solveQueue } from "./solve-queue.ts";

@@ -2,7 +2,7 @@ import type { Accuracy } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
 import type { StationResult } from "../model/solution.ts";
 import { meanDurationMs } from "./closed-journeys.ts";
-import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
+import { meanOverBodies, meanTimeEstimator } from "./pools/pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import type { SolvedFlows } from "./solve-flows.ts";
 import type { StationState } from "./station-types.ts";

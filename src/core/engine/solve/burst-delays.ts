@@ -4,10 +4,10 @@ import { sequence } from "../latency/sequence.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Station } from "../model/analysis-model.ts";
 import { type MmppQueue, solveMmppQueue } from "../queueing/mmpp-queue.ts";
+import { stationsIn } from "./pools/worker-pools.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import type { StationBursts } from "./station-bursts.ts";
 import type { StationState } from "./station-types.ts";
-import { stationsIn } from "./worker-pools.ts";
 
 /** Larger pools and longer queues are scaled down to these sizes. The extra random noise is then subtracted. */
 const MAX_SERVERS = 512;

@@ -1,14 +1,14 @@
 import type { AnalysisModel, CircuitBreaker } from "../model/analysis-model.ts";
 import { type BreakerCycle, type BreakerLoad, circuitBreakerCycle } from "../rate-limiting/circuit-breaker.ts";
+import { callOutcome } from "./call-outcome.ts";
 import {
   type FractionEquations,
   JUMP_WIDTH,
   MIN_JUMP_RESIDUAL,
   searchFractionsBySteps,
   TOLERANCE,
-} from "./breaker-step-search.ts";
-import { BroydenSearch } from "./broyden.ts";
-import { callOutcome } from "./call-outcome.ts";
+} from "./convergence/breaker-step-search.ts";
+import { BroydenSearch } from "./convergence/broyden.ts";
 import { instantSuccess } from "./outcome.ts";
 import type { SolvedFlows } from "./solve-flows.ts";
 

@@ -11,7 +11,7 @@ import { solveUserPool } from "./closed-user-pool.ts";
 import { solveContendedWaits } from "./contended-waits.ts";
 import { Evaluation } from "./evaluation.ts";
 import type { Outcome } from "./outcome.ts";
-import { computePoolBounds } from "./pool-bounds.ts";
+import { computePoolBounds } from "./pools/pool-bounds.ts";
 import type { HoldStep, PreparedModel, StationWaits } from "./prepared-model.ts";
 import { queueGroupsOf } from "./queue-groups.ts";
 import { type SolvedFlows, solveFlows } from "./solve-flows.ts";

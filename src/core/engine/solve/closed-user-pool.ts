@@ -3,13 +3,13 @@ import { MAX_CUSTOMERS_PER_USER, solveClosedPool } from "../layered/fixed-users-
 import { type FlowEquivalentServer, MAX_POPULATION, throughputOf } from "../layered/flow-equivalent-server.ts";
 import { PoolNetwork } from "../layered/pool-network.ts";
 import { fitWaitDistribution } from "../queueing/wait-distribution.ts";
-import { findBlockingPaths } from "./blocking-paths.ts";
 import { Evaluation } from "./evaluation.ts";
 import { holdingTimeDistribution, instantSuccess } from "./outcome.ts";
-import { layeredAccuracy, layeredAccuracyAt, noWait, waitFromMetrics } from "./pool-limited-delays.ts";
-import { buildPoolProblem, type PoolProblem } from "./pool-network-input.ts";
+import { findBlockingPaths } from "./pools/blocking-paths.ts";
+import { layeredAccuracy, layeredAccuracyAt, noWait, waitFromMetrics } from "./pools/pool-limited-delays.ts";
+import { buildPoolProblem, type PoolProblem } from "./pools/pool-network-input.ts";
+import { buildWorkerPool, stationsIn, type WorkerPool } from "./pools/worker-pools.ts";
 import type { PreparedModel, StationWaits } from "./prepared-model.ts";
-import { buildWorkerPool, stationsIn, type WorkerPool } from "./worker-pools.ts";
 
 export interface UserPoolSolution {
   readonly cyclesPerMs: number;

@@ -2,7 +2,7 @@ import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { EjectionResult } from "../model/solution.ts";
 import { groupCallsByUpstream, type UpstreamCalls } from "../model/upstream.ts";
-import { estimateEjection, type InstanceQueue } from "../queueing/ejection-chain.ts";
+import { estimateEjection, type InstanceQueue } from "../queueing/balancing/ejection-chain.ts";
 import { solveStation } from "../queueing/solve-station.ts";
 import { failureRatio } from "./outcome.ts";
 import type { PreparedModel } from "./prepared-model.ts";

@@ -8,8 +8,6 @@ import type { Traffic } from "../flow/traffic-equations.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { beginDistributionRound } from "../latency/distribution-cache.ts";
 import type { Program } from "../model/analysis-model.ts";
-import { findMinInstances, instancesOf } from "./autoscaled-pools.ts";
-import { BlockingPoolSolver } from "./blocking-pool-solver.ts";
 import { type BranchCorrelation, branchCorrelation } from "./branch-correlation.ts";
 import { buildFlowVariability, roundRobinFlows } from "./build-flow-variability.ts";
 import { BurstDelays } from "./burst-delays.ts";
@@ -29,13 +27,15 @@ import {
   successAfter,
   withFallback,
 } from "./outcome.ts";
+import { findMinInstances, instancesOf } from "./pools/autoscaled-pools.ts";
+import { BlockingPoolSolver } from "./pools/blocking-pool-solver.ts";
+import { solvePoolWithQueue } from "./pools/queue-behind-pool.ts";
+import { stationsIn, type WorkerPool } from "./pools/worker-pools.ts";
 import type { PreparedModel, SolveStep } from "./prepared-model.ts";
-import { solvePoolWithQueue } from "./queue-behind-pool.ts";
 import { repeatedOutcome } from "./repeated-outcome.ts";
 import { findStationBursts } from "./station-bursts.ts";
 import { computeStationState, stateFor, visitOutcome } from "./station-state.ts";
 import type { Demand, StationState } from "./station-types.ts";
-import { stationsIn, type WorkerPool } from "./worker-pools.ts";
 
 /** Estimated compute cost, charged against the solver's work budget. */
 const STEPS_PER_CALL = 2000;

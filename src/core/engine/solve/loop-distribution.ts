@@ -2,7 +2,7 @@ import { once } from "#src/core/util/once.ts";
 import { memoizeTransform } from "../latency/laplace-transform.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
-import { LoopEquations } from "./loop-equations.ts";
+import { LoopEquations } from "./convergence/loop-equations.ts";
 import type { Outcome } from "./outcome.ts";
 
 /** Returns a placeholder distribution with the given mean and variance, for a request handler that isn't solved yet. */

@@ -1,5 +1,5 @@
 import { constantDistribution } from "../latency/basic-distributions.ts";
-import { AitkenExtrapolation } from "./aitken-extrapolation.ts";
+import { AitkenExtrapolation } from "./convergence/aitken-extrapolation.ts";
 import { momentPlaceholder } from "./loop-distribution.ts";
 import { instantSuccess, neverCompletesRatio, type Outcome } from "./outcome.ts";
 

@@ -13,12 +13,12 @@ import { stronglyConnectedComponents } from "../flow/strongly-connected-componen
 import { solveTraffic } from "../flow/traffic-equations.ts";
 import { distributionOfTime } from "../latency/service-time-distribution.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
-import { findAutoscaledPools } from "./autoscaled-pools.ts";
 import { withUncontendedRates } from "./closed-journeys.ts";
+import { findAutoscaledPools } from "./pools/autoscaled-pools.ts";
+import { queuesBehindPools } from "./pools/queue-behind-pool.ts";
+import { findPoolsAndSharedStations } from "./pools/shared-stations.ts";
+import { outermostPools } from "./pools/worker-pools.ts";
 import type { HoldStep, PreparedModel, SolveStep, StationUsage, WorkStep } from "./prepared-model.ts";
-import { queuesBehindPools } from "./queue-behind-pool.ts";
-import { findPoolsAndSharedStations } from "./shared-stations.ts";
-import { outermostPools } from "./worker-pools.ts";
 
 /** Compute cost of preparing one request handler or call, charged against the solver's work budget. */
 const STEPS_TO_COMPILE = 10_000;

@@ -8,8 +8,8 @@ import type { Traffic } from "../flow/traffic-equations.ts";
 import type { AnalysisModel, Program, TimeDistribution } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import type { ClosedWait, Wait } from "./closed-network.ts";
-import type { SharedStation } from "./shared-stations.ts";
-import type { WorkerPool } from "./worker-pools.ts";
+import type { SharedStation } from "./pools/shared-stations.ts";
+import type { WorkerPool } from "./pools/worker-pools.ts";
 
 /** A station's queueing delays under a fixed number of users, with a value per journey if there are several. */
 export interface StationWaits extends ClosedWait {

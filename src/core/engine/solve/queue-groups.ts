@@ -1,5 +1,5 @@
 import type { Station } from "../model/analysis-model.ts";
-import { groupQueuesByLoad } from "../queueing/group-queues-by-load.ts";
+import { groupQueuesByLoad } from "../queueing/balancing/group-queues-by-load.ts";
 import { usableServers } from "../queueing/universal-scalability.ts";
 import type { VisitedStation } from "./closed-network.ts";
 

@@ -15,8 +15,8 @@ import { quantiles } from "../latency/quantile.ts";
 import type { AnalysisModel, CallSite, Program } from "../model/analysis-model.ts";
 import type { Solution } from "../model/solution.ts";
 import { Evaluation } from "./evaluation.ts";
+import { computeSaturationLoads } from "./limits/saturation-loads.ts";
 import { prepareModel } from "./prepare-model.ts";
-import { computeSaturationLoads } from "./saturation-loads.ts";
 import { solveModel } from "./solve-model.ts";
 import { computeNextConditions } from "./update-outcome-probabilities.ts";
 

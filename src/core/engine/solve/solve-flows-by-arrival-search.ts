@@ -1,6 +1,6 @@
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { Program } from "../model/analysis-model.ts";
-import { ArrivalSearch } from "./arrival-search.ts";
+import { ArrivalSearch } from "./convergence/arrival-search.ts";
 import { Evaluation } from "./evaluation.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { allocateToLanes } from "./priority-ranks.ts";

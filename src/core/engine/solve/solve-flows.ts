@@ -7,11 +7,11 @@ import {
 } from "../flow/outcome-probabilities.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import type { EjectionResult } from "../model/solution.ts";
-import { AndersonMixing } from "./anderson-mixing.ts";
 import { type SolvedBreaker, solveBreakers } from "./circuit-breakers.ts";
+import { AndersonMixing } from "./convergence/anderson-mixing.ts";
+import { PoolAdmissionSearch } from "./convergence/pool-admission-search.ts";
 import { admittedByEjections, estimateEjections } from "./ejections.ts";
 import { Evaluation } from "./evaluation.ts";
-import { PoolAdmissionSearch } from "./pool-admission-search.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { solveByArrivals } from "./solve-flows-by-arrival-search.ts";
 import { computeNextConditions, initialConditions } from "./update-outcome-probabilities.ts";

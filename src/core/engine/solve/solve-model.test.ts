@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { choice, delay, ModelBuilder, sequence, work } from "#tests/support/engine/build-model.ts";
 import { quantiles } from "../latency/quantile.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
+import { findMaxLoad } from "./limits/saturation-loads.ts";
 import { prepareModel } from "./prepare-model.ts";
 import type { PreparedModel } from "./prepared-model.ts";
-import { findMaxLoad } from "./saturation-loads.ts";
 import { solveModel } from "./solve-model.ts";
 
 function prepareOrThrow(model: AnalysisModel): PreparedModel {

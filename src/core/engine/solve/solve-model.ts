@@ -1,7 +1,7 @@
 import type { Solution } from "../model/solution.ts";
 import { AccuracyCaveats } from "./accuracy-caveats.ts";
 import { solveClosedAtLoad } from "./closed-journeys.ts";
-import { computeJourneyTotals, type JourneyTotals, journeyResults } from "./journey-results.ts";
+import { computeJourneyTotals, type JourneyTotals, journeyResults } from "./journeys/journey-results.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { breakerResults, callResults, limiterResults, routineResults, stationResults } from "./solution-results.ts";
 import { type SolvedFlows, solveFlows, unthrottledFlows } from "./solve-flows.ts";

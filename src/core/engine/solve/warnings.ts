@@ -1,7 +1,7 @@
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StationResult } from "../model/solution.ts";
+import { computeStormFlows, isAmplified } from "./limits/retry-stability.ts";
 import type { PreparedModel } from "./prepared-model.ts";
-import { computeStormFlows, isAmplified } from "./retry-stability.ts";
 import type { SolvedFlows } from "./solve-flows.ts";
 
 /** Returns user-facing warnings about iterations that didn't converge and about metastable states. */

@@ -1,4 +1,4 @@
-import { priceOf } from "#src/core/compile/results/cost-items.ts";
+import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { resourceInSentence, resources } from "#src/core/component-api/prices/resources.ts";

@@ -1,4 +1,4 @@
-import { replicationEdge } from "#src/core/compile/replica-sets.ts";
+import { replicationEdge } from "#src/core/compile/resolve/replica-sets.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";

@@ -1,4 +1,4 @@
-import { nodeFailures } from "#src/core/compile/results/failure-components.ts";
+import { nodeFailures } from "#src/core/compile/results/availability/failure-components.ts";
 import type { ReliabilitySpec } from "#src/core/component-api/kind.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";

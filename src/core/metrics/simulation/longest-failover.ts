@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 
 /** Returns the longest time that a component taken down by the effects needs to fail over, or 0 if none can. */

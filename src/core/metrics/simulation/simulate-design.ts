@@ -1,13 +1,13 @@
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
-import { type Catalog, resolveNodes } from "#src/core/compile/resolved-design.ts";
+import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
-import { type RunDescription, simulationReport } from "#src/core/compile/results/simulation-report.ts";
-import { simulatedTrace } from "#src/core/compile/results/simulation-series.ts";
 import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
-import { planSimulation } from "#src/core/compile/simulation-plan.ts";
-import { withWhatIf } from "#src/core/compile/simulation-timeline.ts";
+import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { type RunDescription, simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
+import { simulatedTrace } from "#src/core/compile/simulation/simulation-series.ts";
+import { withWhatIf } from "#src/core/compile/simulation/simulation-timeline.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";

@@ -1,5 +1,5 @@
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
-import { type Catalog, resolveNodes } from "#src/core/compile/resolved-design.ts";
+import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";

@@ -1,5 +1,5 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
-import { priceOf } from "#src/core/compile/results/cost-items.ts";
+import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import { meanPrice } from "#src/core/component-api/prices/price.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import type { Requirements } from "#src/core/design/document.ts";

@@ -1,6 +1,6 @@
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { classifyNodesForPlanning, type ScalableNode } from "#src/core/sizing/scalable-nodes.ts";

@@ -1,6 +1,6 @@
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { defaultHeadroom } from "../instances/instance-plan.ts";

@@ -1,5 +1,5 @@
-import { instancesPerShardOf, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { instancesPerShardOf, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { currentMachineSize } from "#src/core/sizing/machine-size.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";

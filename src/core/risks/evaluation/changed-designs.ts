@@ -1,5 +1,5 @@
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import { applyEffects, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
@@ -8,7 +8,7 @@ import type { ChangedDesign } from "#src/core/component-api/rules/rule-facts.ts"
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { computeSaturationLoads } from "#src/core/engine/solve/saturation-loads.ts";
+import { computeSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";

@@ -1,7 +1,7 @@
 import { type PreparedAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
-import { callerWaits } from "#src/core/compile/caller-waits.ts";
-import { primaryOf } from "#src/core/compile/replica-reads.ts";
-import { containersOf, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
+import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
+import { containersOf, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type {
   CallFacts,
   DesignFacts,

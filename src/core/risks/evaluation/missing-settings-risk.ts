@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { KindRule, MissingSettingsResult } from "#src/core/component-api/rules/failure-rule.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";

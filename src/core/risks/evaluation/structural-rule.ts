@@ -1,5 +1,5 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { FailureRule, Finding, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";

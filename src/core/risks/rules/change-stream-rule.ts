@@ -1,4 +1,4 @@
-import { peakFactorOf } from "#src/core/compile/results/monthly-usage.ts";
+import { peakFactorOf } from "#src/core/compile/results/cost/monthly-usage.ts";
 import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";

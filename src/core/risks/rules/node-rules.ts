@@ -1,4 +1,4 @@
-import type { ResolvedEdge } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { optimalConcurrency, relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";

@@ -1,4 +1,4 @@
-import { missingFileFraction } from "#src/core/compile/missing-file-fraction.ts";
+import { missingFileFraction } from "#src/core/compile/link/missing-file-fraction.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatCount, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";

@@ -1,4 +1,4 @@
-import type { SinglePoint } from "#src/core/compile/results/single-points-of-failure.ts";
+import type { SinglePoint } from "#src/core/compile/results/availability/single-points-of-failure.ts";
 import {
   expectedDowntimeMinutes,
   failureMinutesPerYear,

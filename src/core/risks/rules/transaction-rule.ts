@@ -1,4 +1,4 @@
-import { meanCalls } from "#src/core/compile/call-plan.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { downstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";

@@ -1,5 +1,5 @@
-import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/replica-sets.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { replicaSetNode, replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { ComponentKind, Failover, ReliabilitySpec } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";

@@ -10,8 +10,8 @@ import { summarizeDesignCapacity } from "#src/core/planning/estimates/design-cap
 import type { EstimateGroup, EstimateRow } from "#src/core/planning/estimates/estimate-row.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { GuideLinks } from "#src/editor/shared/guide-links.tsx";
-import { findLikelySource } from "#src/editor/shared/journey-actions.ts";
-import { RateLink } from "#src/editor/shared/rate-link.tsx";
+import { findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
+import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
 import { RequirementFields } from "#src/editor/shared/requirement-fields.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";

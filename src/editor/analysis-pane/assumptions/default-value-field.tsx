@@ -7,8 +7,8 @@ import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { InlineField } from "../inline-field.tsx";
 import type { DescribedDefault } from "./use-assumptions.ts";
 

@@ -9,7 +9,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { InlineField } from "../inline-field.tsx";

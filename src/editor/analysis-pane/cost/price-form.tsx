@@ -1,4 +1,4 @@
-import { priceOf } from "#src/core/compile/results/cost-items.ts";
+import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import type { Price } from "#src/core/component-api/prices/price.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { resourceInSentence, resources } from "#src/core/component-api/prices/resources.ts";
@@ -9,8 +9,8 @@ import { describeCostBasis } from "#src/core/metrics/cost-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatNumber } from "#src/core/util/format.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { CompactNumberField } from "#src/editor/widgets/compact-number-field.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { InlineField } from "../inline-field.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
 import styles from "./cost.module.css";

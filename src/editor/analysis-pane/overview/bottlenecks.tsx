@@ -12,7 +12,7 @@ import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { Gauge } from "#src/editor/widgets/gauge.tsx";
+import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { useHasRanges } from "../assumptions/use-sensitivity.ts";

@@ -7,8 +7,8 @@ import { formatDurationMs, formatNumber, formatRate, formatRateOf } from "#src/c
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { LineChart } from "#src/editor/widgets/line-chart.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import { Fact, FactList } from "./fact-list.tsx";

@@ -6,8 +6,8 @@ import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-m
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { LineChart } from "#src/editor/widgets/line-chart.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { PaneSection } from "../pane-section.tsx";
 import { Fact, FactList } from "./fact-list.tsx";
 import styles from "./performance.module.css";

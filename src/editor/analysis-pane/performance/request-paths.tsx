@@ -5,11 +5,11 @@ import { metricHeading } from "#src/core/metrics/definitions/metric-definition.t
 import { hopMetrics, pathMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatCompactDuration, formatCompactPercent } from "#src/core/util/format.ts";
+import { usePaths } from "#src/editor/shared/journeys/use-paths.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
-import { usePaths } from "#src/editor/shared/use-paths.ts";
+import { Waterfall } from "#src/editor/widgets/charts/waterfall.tsx";
 import { Table } from "#src/editor/widgets/table.tsx";
-import { Waterfall } from "#src/editor/widgets/waterfall.tsx";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import { useHighlight } from "../use-highlight.ts";
 import type { JourneyViewProps } from "./journey-view.ts";

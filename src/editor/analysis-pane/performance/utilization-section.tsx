@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { replicatedShards } from "#src/core/compile/replica-topology.ts";
+import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -11,8 +11,8 @@ import { formatCount } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { Gauge } from "#src/editor/widgets/gauge.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { ComponentLabel } from "../component-label.tsx";
 import { PaneSection } from "../pane-section.tsx";

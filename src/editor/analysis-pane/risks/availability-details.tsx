@@ -12,8 +12,8 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import { AvailabilityTable, ImportanceBars, ImprovementList } from "./availability-tables.tsx";
 import { CutSetList } from "./cut-set-list.tsx";

@@ -6,7 +6,7 @@ import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
-import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
+import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

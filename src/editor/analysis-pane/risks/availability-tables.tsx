@@ -15,7 +15,7 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
-import { RiskDisclosure } from "#src/editor/shared/risk-disclosure.tsx";
+import { RiskDisclosure } from "#src/editor/shared/risks/risk-disclosure.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { PaneNote } from "../pane-text.tsx";

@@ -1,5 +1,5 @@
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import styles from "./risk-row.module.css";
 

@@ -1,8 +1,8 @@
 import { ChevronRight } from "lucide-react";
 import type { Severity } from "#src/core/results/finding.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { SeverityBadge } from "#src/editor/shared/severity-badge.tsx";
-import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
+import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";

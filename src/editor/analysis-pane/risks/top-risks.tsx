@@ -1,6 +1,6 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import { formatRiskCount } from "#src/core/risks/open-risks.ts";
-import { useOpenRisks } from "#src/editor/shared/use-risks.ts";
+import { useOpenRisks } from "#src/editor/shared/risks/use-risks.ts";
 import { showFindingsOf, showRisk } from "#src/editor/ui-store/pane-slices.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";

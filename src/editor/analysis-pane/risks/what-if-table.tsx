@@ -4,8 +4,8 @@ import { capitalize, formatDurationMs, formatRate, formatUtilization } from "#sr
 import { formatOutageName, formatOutageVerdict, formatSlowestP99 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
+import type { GaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { Chip } from "#src/editor/widgets/chip.tsx";
-import type { GaugeState } from "#src/editor/widgets/gauge.tsx";
 import type { Column } from "#src/editor/widgets/table.tsx";
 import tables from "./risk-tables.module.css";
 

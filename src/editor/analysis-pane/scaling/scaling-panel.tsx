@@ -14,9 +14,9 @@ import {
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { PaneNote } from "../pane-text.tsx";
 import { CapacityResult } from "./capacity-result.tsx";
 import { PlanStatus } from "./plan-status.tsx";

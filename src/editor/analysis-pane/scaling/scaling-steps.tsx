@@ -13,8 +13,8 @@ import {
 } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { LineChart } from "#src/editor/widgets/line-chart.tsx";
-import { logTicks, roundToTwoDigits } from "#src/editor/widgets/slider-scale.ts";
+import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
+import { logTicks, roundToTwoDigits } from "#src/editor/widgets/fields/slider-scale.ts";
 import { PlanStatus } from "./plan-status.tsx";
 import styles from "./scaling.module.css";
 import { StepItem } from "./step-item.tsx";

@@ -2,7 +2,7 @@ import { memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { edgeWidths, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -8,7 +8,7 @@ import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-dec
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
 import {
   blastRadiusSlice,
   comparisonSlice,

@@ -6,7 +6,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
-import { isCallable } from "#src/editor/shared/node-creation.ts";
+import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /**

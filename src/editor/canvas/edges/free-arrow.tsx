@@ -5,7 +5,7 @@ import { updateAnnotation } from "#src/core/design/commands/annotation-commands.
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
-import { useIsUnchanged } from "#src/editor/shared/journey-highlight.ts";
+import { useIsUnchanged } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";

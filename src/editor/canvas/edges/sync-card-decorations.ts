@@ -1,13 +1,13 @@
 import { catalog } from "#library/catalog.ts";
 import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";

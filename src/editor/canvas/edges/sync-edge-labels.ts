@@ -12,7 +12,7 @@ import { formatRateOf } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups } from "#src/editor/shared/displayed-groups.ts";
-import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

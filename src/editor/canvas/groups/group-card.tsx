@@ -18,9 +18,9 @@ import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
-import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
-import { findingsSlice } from "#src/editor/shared/use-risks.ts";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import {
   blastRadiusSlice,
   comparisonSlice,

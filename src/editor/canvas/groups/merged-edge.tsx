@@ -8,7 +8,7 @@ import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-dec
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

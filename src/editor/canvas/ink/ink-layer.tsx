@@ -7,7 +7,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
-import { ColorPicker } from "#src/editor/widgets/color-picker.tsx";
+import { ColorPicker } from "#src/editor/widgets/fields/color-picker.tsx";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
 import { drawArea, findEnclosedNodes } from "../insert/draw-area.ts";
 import { dropLocationAt } from "../insert/drop-positions.ts";

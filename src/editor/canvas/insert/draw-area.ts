@@ -1,7 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
-import { pendingComponent } from "#src/editor/shared/node-creation.ts";
-import { plainKind } from "#src/editor/shared/node-suggestions.ts";
+import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";

@@ -1,7 +1,7 @@
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { overlaps } from "#src/core/design/geometry/box.ts";
-import { addToDatabase, databaseAddition } from "#src/editor/shared/add-to-database.ts";
+import { addToDatabase, databaseAddition } from "#src/editor/shared/components/add-to-database.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
 import { insertNewNode } from "./insert-node.ts";

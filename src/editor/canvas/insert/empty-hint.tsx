@@ -1,8 +1,8 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
-import { DraggedTile } from "#src/editor/shared/dragged-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { DraggedTile } from "#src/editor/shared/components/dragged-tile.tsx";
 import { previewSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

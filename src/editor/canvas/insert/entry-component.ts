@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { isCallable } from "#src/editor/shared/node-creation.ts";
+import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 
 /**
  * Returns the component that a new client should call: among those that nothing calls, the one that reaches the most

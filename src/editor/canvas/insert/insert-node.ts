@@ -4,8 +4,8 @@ import { insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { isCallable } from "#src/editor/shared/node-creation.ts";
-import type { NodeSuggestion } from "#src/editor/shared/node-suggestions.ts";
+import { isCallable } from "#src/editor/shared/components/node-creation.ts";
+import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import {
   addBetween,

@@ -1,10 +1,10 @@
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
-import { createNode, hasDefaultName } from "#src/editor/shared/node-creation.ts";
-import { NodeSuggestionList } from "#src/editor/shared/node-suggestion-list.tsx";
-import { suggestNextNodes } from "#src/editor/shared/node-suggestions.ts";
-import { applyPreset } from "#src/editor/shared/product-commands.ts";
+import { createNode, hasDefaultName } from "#src/editor/shared/components/node-creation.ts";
+import { NodeSuggestionList } from "#src/editor/shared/components/node-suggestion-list.tsx";
+import { suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
+import { applyPreset } from "#src/editor/shared/components/product-commands.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";

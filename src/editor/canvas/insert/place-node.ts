@@ -8,7 +8,7 @@ import type { Annotation, Color, DesignNode, Position } from "#src/core/design/d
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/node-creation.ts";
+import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";

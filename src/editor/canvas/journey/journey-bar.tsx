@@ -1,8 +1,8 @@
 import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
-import { selectJourney } from "#src/editor/shared/journey-actions.ts";
-import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

@@ -1,6 +1,6 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { EdgeLabelPortal } from "../portals.tsx";

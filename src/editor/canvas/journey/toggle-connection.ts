@@ -5,7 +5,7 @@ import {
   planConnectionToggle,
 } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 

@@ -1,8 +1,8 @@
 import { useMemo } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { selectJourney } from "#src/editor/shared/journey-actions.ts";
-import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";

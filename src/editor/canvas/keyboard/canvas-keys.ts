@@ -1,6 +1,6 @@
 import { useLayoutEffect } from "react";
+import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
-import { pendingComponent } from "#src/editor/shared/node-creation.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { itemIdAt } from "../focus.ts";

@@ -1,6 +1,6 @@
 import type { Action } from "#src/editor/session/actions.ts";
-import { selectedCaller } from "#src/editor/shared/node-creation.ts";
-import { plainKind } from "#src/editor/shared/node-suggestions.ts";
+import { selectedCaller } from "#src/editor/shared/components/node-creation.ts";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { handleArrowKey } from "./arrow-keys.ts";

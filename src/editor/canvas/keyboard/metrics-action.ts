@@ -1,7 +1,7 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage, shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { requestTraffic } from "#src/editor/shared/journey-actions.ts";
+import { requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 /** Toggles the metrics on the canvas. If the design has no traffic yet, asks for a client or its request rate. */

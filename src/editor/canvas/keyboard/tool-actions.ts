@@ -1,5 +1,5 @@
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
-import { plainKind } from "#src/editor/shared/node-suggestions.ts";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { chooseImages } from "../images/insert-images.ts";
 import { singleLetterKeys } from "./canvas-preferences.ts";

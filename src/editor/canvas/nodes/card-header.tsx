@@ -4,7 +4,7 @@ import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { NameEditor } from "../text/name-editor.tsx";
 import styles from "./card.module.css";
 import { RiskIcon } from "./risk-icon.tsx";

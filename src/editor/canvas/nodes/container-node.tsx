@@ -6,7 +6,7 @@ import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts"
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { useWorstSeverity } from "#src/editor/shared/use-risks.ts";
+import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";

@@ -2,7 +2,7 @@ import { ChevronLeft, ChevronRight, ListOrdered, X } from "lucide-react";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
-import { slideJourneySlice } from "#src/editor/shared/journey-highlight.ts";
+import { slideJourneySlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice, setPresentation } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

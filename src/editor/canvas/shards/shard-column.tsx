@@ -3,7 +3,7 @@ import type { JSX } from "react";
 import type { ShardColumn, ShardTier } from "#src/core/metrics/shard-diagram.ts";
 import { type ShardDiagramLayout, shardDiagramSizes, type Topology } from "#src/core/metrics/shard-diagram-layout.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
-import { type GaugeState, gaugeState } from "#src/editor/widgets/gauge.tsx";
+import { type GaugeState, gaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "./shard-diagram.module.css";
 

@@ -16,7 +16,7 @@ import {
 import { layoutShardDiagram, shardDiagramSizes, topologyOf } from "#src/core/metrics/shard-diagram-layout.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { ComponentTile } from "#src/editor/shared/component-tile.tsx";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { toggleExpanded } from "#src/editor/shared/shard-view.ts";
 import { useDetails } from "#src/editor/shared/use-details.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";

@@ -6,7 +6,7 @@ import type { Annotation } from "#src/core/design/document.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
-import { useIsDimmed } from "#src/editor/shared/journey-highlight.ts";
+import { useIsDimmed } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";

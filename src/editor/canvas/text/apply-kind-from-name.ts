@@ -5,7 +5,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { plainKind } from "#src/editor/shared/node-suggestions.ts";
+import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import { inferKindFromName } from "#src/io/text-syntax/plan-name.ts";
 
 /** Changes a node's kind and name in one command. */

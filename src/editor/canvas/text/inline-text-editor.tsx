@@ -6,8 +6,8 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Annotation } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { useTextEditing } from "#src/editor/widgets/use-text-editing.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 

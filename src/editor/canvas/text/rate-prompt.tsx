@@ -7,7 +7,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { promptForRateSlice } from "#src/editor/shared/journey-actions.ts";
+import { promptForRateSlice } from "#src/editor/shared/journeys/journey-actions.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

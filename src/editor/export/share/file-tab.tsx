@@ -2,7 +2,7 @@ import { useMemo, useState } from "react";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { TextPreview } from "./previews.tsx";
 import styles from "./share.module.css";

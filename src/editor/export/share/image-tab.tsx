@@ -1,12 +1,12 @@
 import { useStore } from "zustand";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { journeyHighlightSlice } from "#src/editor/shared/journey-highlight.ts";
+import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { preferences, setImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { copyPng, downloadPng, downloadSvg } from "../export-files.ts";
 import { DiagramPreview } from "./previews.tsx";

@@ -1,5 +1,6 @@
 import { useMemo, useState } from "react";
 import { formatCount } from "#src/core/util/format.ts";
+import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { RemoteSetupLink } from "#src/editor/shared/public-link.tsx";
 import {
   isLocalhost,
@@ -8,11 +9,10 @@ import {
   readTeamUrl,
   useConfiguredUrl,
 } from "#src/editor/shared/team-url.ts";
-import { showLogos } from "#src/editor/shared/use-logo.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { linkLimits, packDesign, withoutNotes } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
 import { escapeXml } from "#src/io/svg/svg-text.ts";

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import type { JourneyHighlight } from "#src/editor/shared/journey-highlight.ts";
+import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -5,7 +5,7 @@ import type { DesignMetadata } from "#src/core/design/design-metadata.ts";
 import { ReportOptions } from "#src/editor/shared/report-options.tsx";
 import { preferences } from "#src/editor/ui-store/preferences.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { copySummary, downloadHtmlReport, downloadMarkdownReport, printReport } from "../export-report.ts";
 import { isReportPending, startReportAnalyses } from "../report-context.ts";
 import { DiagramPreview } from "./previews.tsx";

@@ -6,7 +6,7 @@ import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { formats, type TableName, tableNames } from "#src/io/formats/formats.ts";
 import { toFencedBlock } from "#src/io/formats/mermaid/write.ts";
 import { describeExportError } from "../describe-export-error.ts";

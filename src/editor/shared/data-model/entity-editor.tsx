@@ -8,7 +8,7 @@ import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { OwnerField } from "./owner-field.tsx";
 import { entityExample, parseEntity, splitFields } from "./parse-entity.ts";
 import { RecordList } from "./record-list.tsx";

@@ -2,7 +2,7 @@ import type { JSX } from "react";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { OwnerFit } from "#src/core/inference/owner-kinds.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 
 interface OwnerFieldProps {
   readonly label: string;

@@ -3,9 +3,9 @@ import { type JSX, type ReactNode, type Ref, type SubmitEvent, useRef, useState 
 import type { Result } from "#src/core/util/result.ts";
 import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import fieldStyles from "#src/editor/widgets/field.module.css";
-import { Field } from "#src/editor/widgets/field.tsx";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import fieldStyles from "#src/editor/widgets/fields/field.module.css";
+import { Field } from "#src/editor/widgets/fields/field.tsx";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";

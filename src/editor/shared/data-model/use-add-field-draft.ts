@@ -1,6 +1,6 @@
 import { useContext } from "react";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 
 export type RecordNoun = "entity" | "endpoint";
 

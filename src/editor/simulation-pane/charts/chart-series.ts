@@ -1,6 +1,6 @@
 import { type FailureCause, failureCauses } from "#src/core/engine/simulation/replication-record.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import type { LineSeries } from "#src/editor/widgets/line-chart-spec.ts";
+import type { LineSeries } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { failureCauseLabels } from "../simulation-text.ts";
 
 /** Time series with one value per bucket. `x` is in simulated seconds. */

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
-import type { LineChartSpec } from "#src/editor/widgets/line-chart-spec.ts";
+import type { LineChartSpec } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { formatEventGroupLabel, groupEvents, isInjectedEvent } from "../event-text.ts";
 
 type Markers = NonNullable<LineChartSpec["markers"]>;

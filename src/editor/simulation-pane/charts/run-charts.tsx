@@ -5,7 +5,7 @@ import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
-import { LineChart, type Playhead } from "#src/editor/widgets/line-chart.tsx";
+import { LineChart, type Playhead } from "#src/editor/widgets/charts/line-chart.tsx";
 import styles from "../results.module.css";
 import { formatSimulatedTime } from "../simulation-text.ts";
 import { errorSeries, latencySeries, nodeSeries, throughputSeries } from "./chart-series.ts";

@@ -1,7 +1,7 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { requestTraffic } from "#src/editor/shared/journey-actions.ts";
+import { requestTraffic } from "#src/editor/shared/journeys/journey-actions.ts";
 import { playbackCommands } from "#src/editor/ui-store/playback.ts";
 import {
   type SimulationSetup,

@@ -8,7 +8,7 @@ import type { SimulationRun } from "#src/editor/session/simulation-controller.ts
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import styles from "../results.module.css";

@@ -3,7 +3,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import styles from "../results.module.css";
 import { formatSimulatedTime } from "../simulation-text.ts";

@@ -11,8 +11,8 @@ import { availableUntilMs, isInProgress, playbackSlice, usePlaybackCommands } fr
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useActions, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { describeEventGroup, groupEvents, isInjectedEvent } from "../event-text.ts";

@@ -1,6 +1,6 @@
 import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { Slider } from "#src/editor/widgets/slider.tsx";
+import { Slider } from "#src/editor/widgets/fields/slider.tsx";
 import { formatSimulatedTime } from "../simulation-text.ts";
 import type { FailurePeriod } from "./failure-periods.ts";
 import styles from "./player.module.css";

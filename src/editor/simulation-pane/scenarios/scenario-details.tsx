@@ -6,9 +6,9 @@ import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document
 import { describeEffect, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { FieldScope } from "#src/editor/widgets/field-store.ts";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
 import { EffectForm } from "./effect-form.tsx";
 import { scenarioName, withEffect, withNewEffect, withoutEffect } from "./scenario-edits.ts";
 import { ScenarioTimeline } from "./scenario-timeline.tsx";

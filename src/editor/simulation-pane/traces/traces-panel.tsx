@@ -11,7 +11,7 @@ import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import styles from "../results.module.css";
 import { failureCauseLabels } from "../simulation-text.ts";

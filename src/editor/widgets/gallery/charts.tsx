@@ -8,15 +8,15 @@ import {
   formatPercent,
   formatRate,
 } from "#src/core/util/format.ts";
+import { Gauge, type GaugeState, gaugeState } from "../charts/gauge.tsx";
+import { LineChart } from "../charts/line-chart.tsx";
+import { Sparkline } from "../charts/sparkline.tsx";
+import { Waterfall } from "../charts/waterfall.tsx";
 import { Chip } from "../chip.tsx";
-import { Gauge, type GaugeState, gaugeState } from "../gauge.tsx";
-import { LineChart } from "../line-chart.tsx";
-import { LoadSlider } from "../load-slider.tsx";
+import { LoadSlider } from "../fields/load-slider.tsx";
 import { MetricValue } from "../metric-value.tsx";
 import { Popover } from "../popover.tsx";
-import { Sparkline } from "../sparkline.tsx";
 import { Table } from "../table.tsx";
-import { Waterfall } from "../waterfall.tsx";
 import { Card } from "./card.tsx";
 import styles from "./gallery.module.css";
 

@@ -1,18 +1,18 @@
 import { Copy, Download, Grid2x2, List, Moon, PanelRight, Play, Plus, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { Button } from "../button.tsx";
+import { NumberField } from "../fields/number-field.tsx";
+import { SearchField } from "../fields/search-field.tsx";
+import { SegmentedControl } from "../fields/segmented-control.tsx";
+import { SelectField } from "../fields/select-field.tsx";
+import { Slider } from "../fields/slider.tsx";
+import { SwitchField } from "../fields/switch-field.tsx";
+import { TextField } from "../fields/text-field.tsx";
 import { IconButton } from "../icon-button.tsx";
 import { ContextMenu, Menu, MenuAtPoint, type MenuEntry } from "../menu.tsx";
-import { NumberField } from "../number-field.tsx";
 import { Popover } from "../popover.tsx";
 import { ResizablePane } from "../resizable-pane.tsx";
-import { SearchField } from "../search-field.tsx";
-import { SegmentedControl } from "../segmented-control.tsx";
-import { SelectField } from "../select-field.tsx";
-import { Slider } from "../slider.tsx";
-import { SwitchField } from "../switch-field.tsx";
 import { Tabs } from "../tabs.tsx";
-import { TextField } from "../text-field.tsx";
 import { Card } from "./card.tsx";
 import styles from "./gallery.module.css";
 

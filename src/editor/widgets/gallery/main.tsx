@@ -1,9 +1,9 @@
 import { StrictMode, useState } from "react";
 import { createRoot } from "react-dom/client";
 import "../base.css";
+import { SegmentedControl } from "../fields/segmented-control.tsx";
 import { PlimsollMark } from "../plimsoll-mark.tsx";
 import { PortalContainer } from "../portal-container.tsx";
-import { SegmentedControl } from "../segmented-control.tsx";
 import { applyTheme, type ThemeChoice } from "../theme.ts";
 import { ToastProvider } from "../toast.tsx";
 import { Charts } from "./charts.tsx";

@@ -10,8 +10,8 @@ import { LocalLinkWarning, RemoteSetupLink, usePublicLinks } from "#src/editor/s
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { type AccessLevel, maxNameLength } from "#src/features/collaboration/model/messages.ts";
 import { type Collaboration, collaborationSlice, inviterSlice } from "./collaboration-slice.ts";
 import { accessOptions } from "./participant-display.ts";

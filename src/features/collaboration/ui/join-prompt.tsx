@@ -2,7 +2,7 @@ import { Users } from "lucide-react";
 import { useState } from "react";
 import { loadDisplayName, saveDisplayName } from "#src/editor/shared/display-name.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { maxNameLength } from "#src/features/collaboration/model/messages.ts";
 import styles from "./collaboration-slice.module.css";
 

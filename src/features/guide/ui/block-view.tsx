@@ -1,6 +1,6 @@
 import { createContext, useContext, useState } from "react";
-import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/field-store.ts";
-import { NumberField } from "#src/editor/widgets/number-field.tsx";
+import { FieldStoreContext, pageFieldStore } from "#src/editor/widgets/fields/field-store.ts";
+import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import type { Block, ClaimList } from "#src/features/guide/model/page.ts";
 import type { SourceId } from "#src/features/guide/model/sources.ts";
 import { type WorkedExample, type WorkedExampleId, workedExamples } from "#src/features/guide/model/worked-examples.ts";

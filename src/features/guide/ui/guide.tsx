@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { chapters, findGuidePage } from "#src/features/guide/model/contents.ts";
 import { searchGuide } from "#src/features/guide/model/search-guide.ts";

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { formatCount } from "#src/core/util/format.ts";
-import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import styles from "./drill.module.css";
 
 interface Choice {

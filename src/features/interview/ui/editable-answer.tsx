@@ -3,9 +3,9 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { type FailureQuestion, setFailureAnswer } from "#src/core/design/commands/decision-commands.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
 import styles from "./drill.module.css";
 
 interface EditableAnswerProps {

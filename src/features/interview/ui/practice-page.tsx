@@ -8,7 +8,7 @@ import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
-import { TextField } from "#src/editor/widgets/text-field.tsx";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import {
   advancePractice,
   currentQuestion,

@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import type { DesignComparison } from "#src/core/comparison/compare-designs.ts";
 import type { ChangeLine } from "#src/core/comparison/design-change.ts";
 import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
-import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/finding-diff-list.tsx";
+import { FindingDiffList, hasFindingChanges } from "#src/editor/shared/risks/finding-diff-list.tsx";
 import { comparisonFocusSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-import { FieldsLocked } from "#src/editor/widgets/field-store.ts";
+import { FieldsLocked } from "#src/editor/widgets/fields/field-store.ts";
 import styles from "./versions.module.css";
 
 /** Makes the settings inside it read-only. Typing is blocked with an explanation, and choice controls are disabled. */

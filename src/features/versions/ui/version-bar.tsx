@@ -1,7 +1,7 @@
 import { Undo2 } from "lucide-react";
 import { useStore } from "zustand";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import type { ShownSide } from "#src/features/versions/state/version-history.ts";
 import { ChangeIcon } from "./change-icon.tsx";
 import styles from "./versions.module.css";

@@ -1,5 +1,5 @@
 import { indexReports } from "#src/core/appearance/edge-appearance.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf } from "#src/core/design/queries.ts";

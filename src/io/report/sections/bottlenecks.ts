@@ -1,5 +1,5 @@
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
-import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/replica-topology.ts";
+import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";

@@ -1,4 +1,4 @@
-import { priceOf } from "#src/core/compile/results/cost-items.ts";
+import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import { resources } from "#src/core/component-api/prices/resources.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import {

@@ -1,6 +1,6 @@
 import { tagOf } from "#src/core/appearance/card-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";

@@ -1,5 +1,5 @@
 import { compileDesign } from "#src/core/compile/compile-design.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";

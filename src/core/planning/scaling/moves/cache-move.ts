@@ -1,4 +1,4 @@
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import {
   accessEdges,

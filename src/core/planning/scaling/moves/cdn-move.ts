@@ -1,4 +1,4 @@
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
 import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "#src/core/sizing/move-context.ts";

@@ -1,6 +1,6 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { readReplicasOver } from "#src/core/compile/replica-reads.ts";
-import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { isSingleThreaded } from "#src/core/sizing/data-access.ts";

@@ -1,5 +1,5 @@
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { accessEdges, isDatabase, isSingleThreaded, isUsageBilled } from "#src/core/sizing/data-access.ts";
 import { isEventual, isRead, journeysOf, type Propose, recordsPerSecond } from "#src/core/sizing/move-context.ts";
 import { formatPercent } from "#src/core/util/format.ts";

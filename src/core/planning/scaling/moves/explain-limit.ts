@@ -1,6 +1,6 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
-import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { findSharedCoreUsage } from "#src/core/compile/link/shared-cores.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxShards } from "#src/core/component-api/sharding.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";

@@ -1,5 +1,5 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { type Move, moveTypes, type RuledOutMove } from "#src/core/sizing/move.ts";

@@ -1,5 +1,5 @@
-import { meanCalls } from "#src/core/compile/call-plan.ts";
-import type { ResolvedEdge } from "#src/core/compile/resolved-design.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";

@@ -1,4 +1,4 @@
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { redundantSettings } from "#src/core/component-api/rules/fixes.ts";
 import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
 import type { Propose } from "#src/core/sizing/move-context.ts";

@@ -1,5 +1,5 @@
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
 import {

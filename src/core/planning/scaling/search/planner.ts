@@ -1,5 +1,5 @@
 import { autoSizeRule, withAutoSizes } from "#src/core/compile/auto-size.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Move, MoveType, RuledOutMove } from "#src/core/sizing/move.ts";
 import { findMoves } from "../moves/find-moves.ts";

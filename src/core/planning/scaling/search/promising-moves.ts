@@ -1,4 +1,4 @@
-import type { ResolvedDesign } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Move } from "#src/core/sizing/move.ts";
 import type { Bottleneck } from "../scaling-plan.ts";

@@ -1,5 +1,5 @@
-import { isShardReplica } from "#src/core/compile/replica-sets.ts";
-import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { type Move, moveTypes } from "#src/core/sizing/move.ts";

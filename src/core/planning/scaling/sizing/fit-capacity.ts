@@ -1,4 +1,4 @@
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Architecture } from "./architecture.ts";
 import { rounding, type Scaler, type SizeBounds, type SizeValues } from "./scaler.ts";
 import { createTrial, modelOf, type Trial, type Usage, type Usages } from "./trial.ts";

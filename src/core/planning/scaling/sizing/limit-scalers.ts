@@ -1,4 +1,4 @@
-import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { serverPoolSize } from "#src/core/component-api/pooling.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { ConnectionUsage } from "../moves/connection-limits.ts";

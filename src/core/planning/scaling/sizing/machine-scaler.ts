@@ -1,7 +1,7 @@
-import { primaryOf } from "#src/core/compile/replica-reads.ts";
-import { instancesPerShardOf, isShardReplica } from "#src/core/compile/replica-sets.ts";
-import type { ResolvedNode } from "#src/core/compile/resolved-design.ts";
-import { findSharedCoreUsage } from "#src/core/compile/shared-cores.ts";
+import { findSharedCoreUsage } from "#src/core/compile/link/shared-cores.ts";
+import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
+import { instancesPerShardOf, isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";

@@ -1,5 +1,5 @@
-import { primaryOf } from "#src/core/compile/replica-reads.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";

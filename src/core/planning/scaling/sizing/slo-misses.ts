@@ -1,13 +1,13 @@
+import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import { hasRequests, isSaturated, successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
-import { outagesOfDesign } from "#src/core/compile/results/outages.ts";
 import { retryCollapse } from "#src/core/compile/results/retry-collapse.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { retrySafeLoads } from "#src/core/engine/solve/retry-stability.ts";
-import { computeSaturationLoads } from "#src/core/engine/solve/saturation-loads.ts";
+import { retrySafeLoads } from "#src/core/engine/solve/limits/retry-stability.ts";
+import { computeSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
 import type { Bottleneck } from "../scaling-plan.ts";
 import type { Model } from "./trial.ts";

@@ -1,11 +1,11 @@
 import { minimumUtilizations } from "#src/core/compile/auto-size-counts.ts";
 import { type CompiledDesign, compileDesign } from "#src/core/compile/compile-design.ts";
 import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
-import type { Catalog } from "#src/core/compile/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
+import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import { resourceOf } from "#src/core/compile/results/edge-reports.ts";
-import { growthReport } from "#src/core/compile/results/growth-report.ts";
 import { busiestOverMean } from "#src/core/compile/results/instance-imbalance.ts";
-import { costsAt } from "#src/core/compile/results/monthly-costs.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";

@@ -1,4 +1,4 @@
-import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";

@@ -1,6 +1,6 @@
 import { loadsAt, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { replicasOf } from "#src/core/compile/replica-reads.ts";
-import type { Catalog, ResolvedNode } from "#src/core/compile/resolved-design.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";

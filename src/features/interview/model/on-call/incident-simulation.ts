@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { seriesPoints } from "#src/core/compile/results/simulation-series.ts";
-import { planSimulation } from "#src/core/compile/simulation-plan.ts";
-import { timelineOf } from "#src/core/compile/simulation-timeline.ts";
+import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { seriesPoints } from "#src/core/compile/simulation/simulation-series.ts";
+import { timelineOf } from "#src/core/compile/simulation/simulation-timeline.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import type { NodeRecord, ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";

@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import { findDesignHints } from "#src/features/interview/model/hints/design-hints.ts";
 import type { Phase } from "#src/features/interview/model/questions/question.ts";

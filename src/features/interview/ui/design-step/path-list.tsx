@@ -1,7 +1,7 @@
 import { type ReactElement, useRef } from "react";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
-import { selectJourney } from "#src/editor/shared/journey-actions.ts";
+import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -2,7 +2,7 @@ import { type SubmitEvent, useEffect, useRef, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import type { Goal } from "#src/features/interview/model/goals/goals.ts";
 import type { EstimateUnit } from "#src/features/interview/model/round/estimates.ts";
 import { parseEstimate } from "#src/features/interview/model/steps/parse-estimate.ts";

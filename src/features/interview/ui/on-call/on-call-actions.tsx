@@ -5,8 +5,8 @@ import { catalog } from "#library/catalog.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
 import { onCallMetricDisplays } from "#src/features/interview/model/on-call/metric-readings.ts";
 import {
   type OnCallAction,

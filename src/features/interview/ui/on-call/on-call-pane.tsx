@@ -5,7 +5,7 @@ import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { nodeNotesSlice, useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { Sparkline } from "#src/editor/widgets/sparkline.tsx";
+import { Sparkline } from "#src/editor/widgets/charts/sparkline.tsx";
 import { onCallMetricDisplays } from "#src/features/interview/model/on-call/metric-readings.ts";
 import {
   formatClockTime,

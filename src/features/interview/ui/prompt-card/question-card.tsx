@@ -3,8 +3,8 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
 import { questionItemId } from "#src/features/interview/model/follow-ups/assess-follow-ups.ts";
 import {
   formatAnswerFeedback,

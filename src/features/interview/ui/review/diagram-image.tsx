@@ -2,7 +2,7 @@ import { type ReactElement, useCallback } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { showLogos } from "#src/editor/shared/use-logo.ts";
+import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
 import type { CompactDiagram } from "#src/features/interview/model/report/compact-diagram.ts";

@@ -1,7 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { useStore } from "zustand";
 import { capitalize } from "#src/core/util/format.ts";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { deepDiveFields, deepDivesOf } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
 import type { DeepDive } from "#src/features/interview/model/questions/model-answer.ts";
 import type { Question } from "#src/features/interview/model/questions/question.ts";

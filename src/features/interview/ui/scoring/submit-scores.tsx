@@ -2,7 +2,7 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { limits } from "#src/core/design/limits.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SwitchField } from "#src/editor/widgets/switch-field.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { dimensions } from "#src/features/interview/model/questions/question.ts";
 import { dimensionRubrics } from "#src/features/interview/model/rubric/rubric.ts";
 import { scorerOf } from "#src/features/interview/model/rubric/scorers.ts";

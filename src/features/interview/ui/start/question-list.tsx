@@ -2,7 +2,7 @@ import { FolderOpen } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { capitalize } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SearchField } from "#src/editor/widgets/search-field.tsx";
+import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import type { Question } from "#src/features/interview/model/questions/question.ts";
 import {
   type QuestionMatch,

@@ -2,7 +2,7 @@ import { type ReactElement, useRef } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
 import { capitalize } from "#src/core/util/format.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { hasStep } from "#src/features/interview/model/round/phases.ts";
 import { entryText } from "#src/features/interview/model/round/step-state.ts";
 import { dueAnswer } from "#src/features/interview/model/steps/due-answer.ts";

@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { SegmentedControl } from "#src/editor/widgets/segmented-control.tsx";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import type { ModelAnswer } from "#src/features/interview/model/questions/model-answer.ts";
 import { checklistItemId } from "#src/features/interview/model/round/step-state.ts";
 import { withheldPlaceholder } from "#src/features/interview/model/round/topics.ts";

@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import {
   assessFeatures,
   enteredFeatures,

@@ -5,7 +5,7 @@ import { catalog } from "#library/catalog.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { SelectField } from "#src/editor/widgets/select-field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { closingQuestions } from "#src/features/interview/model/round/phases.ts";
 import { entryText } from "#src/features/interview/model/round/step-state.ts";
 import {

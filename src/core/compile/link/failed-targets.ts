@@ -1,0 +1,92 @@
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { dependsOnCacheOutcome } from "../resolve/call-conditions.ts";
+import { meanCalls } from "../resolve/call-plan.ts";
+import { callerWaits } from "../resolve/caller-waits.ts";
+import { withoutCaches } from "../resolve/calls-without-cache.ts";
+import { hasCopy, isRoutedByJourney } from "../resolve/copies.ts";
+import { operationOver, operationsAt } from "../resolve/read-write-operations.ts";
+import type { ResolvedDesign, ResolvedEdge } from "../resolve/resolved-design.ts";
+import type { ScenarioState } from "../scenario.ts";
+import { unhealthyFraction } from "./deep-health-checks.ts";
+
+/**
+ * Removes the calls to failed nodes that callers can avoid. A router skips a failed target if the journey can use a
+ * copy of it. A caller bypasses a failed cache-aside cache and treats every read as a
+ * miss. All other calls to a failed node remain and fail.
+ */
+export function routeAroundFailures(resolved: ResolvedDesign, state: ScenarioState): ResolvedDesign {
+  const unhealthy = new Set(resolved.edges.filter((edge) => unhealthyFraction(resolved, state, edge) > 0.5));
+  if (state.down.size === 0 && state.cutEdges.size === 0 && unhealthy.size === 0) return resolved;
+  const isFailed = (edge: ResolvedEdge): boolean =>
+    state.down.has(edge.target.node.id) || state.cutEdges.has(edge.edge.id) || unhealthy.has(edge);
+  const outgoing = resolved.outgoing.map((edges) => {
+    const isRouter = edges[0]?.source.kind.role === "router";
+    if (isRouter)
+      return edges.flatMap((edge) =>
+        isFailed(edge) ? keepForStrandedJourneys(resolved.design, edge, edges, isFailed) : [edge],
+      );
+    const bypassed = new Set(
+      edges.filter((edge) => isFailed(edge) && isBypassable(edge, edges)).map((edge) => edge.target.node.id),
+    );
+    const marked = edges.map(
+      (edge): ResolvedEdge => (isFailed(edge) && hasCopy(edge, edges) ? { ...edge, isAvoided: true } : edge),
+    );
+    if (bypassed.size === 0) return marked;
+    return marked
+      .filter((edge) => !bypassed.has(edge.target.node.id))
+      .flatMap((edge) => withoutCaches(resolved.design, edge, edges, bypassed) ?? []);
+  });
+  return { ...resolved, outgoing };
+}
+
+/** Whether an edge leads to a cache-aside cache, which the caller can skip by calling the origin itself. */
+export function isBypassable({ target }: ResolvedEdge, callerEdges: readonly ResolvedEdge[]): boolean {
+  return target.kind.role === "cache" && callerEdges.some((other) => dependsOnCacheOutcome(other, target.node.id));
+}
+
+/** Keeps a router's edge to a failed target only for journeys that have no alternative. Their calls fail. */
+function keepForStrandedJourneys(
+  design: Design,
+  edge: ResolvedEdge,
+  edges: readonly ResolvedEdge[],
+  isFailed: (edge: ResolvedEdge) => boolean,
+): readonly ResolvedEdge[] {
+  const stranded = journeysWithoutAlternative(design, edge, edges, isFailed);
+  if (stranded.length === 0) return [];
+  const coversAllJourneys = [...design.journeys.keys()].every(
+    (id) => meanCalls(edge, id) === 0 || stranded.includes(id),
+  );
+  return [
+    coversAllJourneys ? edge : { ...edge, calls: Object.fromEntries(stranded.map((id) => [id, meanCalls(edge, id)])) },
+  ];
+}
+
+/** Returns the journeys that a router sends over this edge and that have no healthy alternative. */
+export function journeysWithoutAlternative(
+  design: Design,
+  edge: ResolvedEdge,
+  edges: readonly ResolvedEdge[],
+  isFailed: (edge: ResolvedEdge) => boolean,
+): readonly string[] {
+  const alternatives = edges.filter(
+    (other) =>
+      other.copyGroup === edge.copyGroup && !isFailed(other) && (isRoutedByJourney(other) || !isRoutedByJourney(edge)),
+  );
+  return [...design.journeys.values()]
+    .filter((journey) =>
+      operationsAt(design, journey, edge.source.node.id).some((operation) => {
+        const visit = { ...journey, operation };
+        return canRoute(edge, visit) && !alternatives.some((other) => canRoute(other, visit));
+      }),
+    )
+    .map(({ id }) => id);
+}
+
+/** Whether a journey's requests can use an edge. A router's async calls are side calls, not routes. */
+function canRoute(edge: ResolvedEdge, { id, operation = "read" }: Journey): boolean {
+  const { condition, target } = edge;
+  if (condition === "fallback" || condition === "hit" || meanCalls(edge, id) === 0) return false;
+  if ((condition === "read" || condition === "write") && condition !== operation) return false;
+  if (operationOver(edge, operation) === "write" && target.kind.role === "replica") return false;
+  return callerWaits(edge) || edge.source.kind.role !== "router";
+}

@@ -1,0 +1,113 @@
+import type { ServingSettings } from "#src/core/component-api/kind.ts";
+import { serviceTimeMs, sharedBatchMs } from "#src/core/component-api/serving-settings.ts";
+import { reshape } from "#src/core/engine/latency/time-shapes.ts";
+import type { Routine, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
+import { batchSize } from "../resolve/batches.ts";
+import { scaleCalls } from "../resolve/call-plan.ts";
+import type { LoopProgress, Loops } from "../resolve/loops.ts";
+import type { KeyRange } from "../resolve/partitions.ts";
+import { type Operation, operationOver } from "../resolve/read-write-operations.ts";
+import { isShardReplica } from "../resolve/replica-sets.ts";
+import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+
+/** A request as one node receives it: its journey, operation, and amount of work. */
+export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work" | "records">, LoopProgress {
+  readonly operation: Operation;
+  /** Set for a scatter-gather read, which queries every partition. */
+  readonly isScatter?: true;
+  /** The key range that the request targets. Set only while instances of a partitioned node are down. */
+  readonly keys?: KeyRange;
+  /** At a pooler: the index of the edge whose server connection the caller already has. */
+  readonly pinnedEdge?: number;
+}
+
+/**
+ * Returns a lookup key suffix that distinguishes a journey's requests by size, key range, and position in a call loop.
+ * Empty for the default request.
+ */
+export function requestVariantKey({
+  calls,
+  work,
+  isScatter,
+  keys,
+  records,
+  isLastRound,
+  origin,
+  pinnedEdge,
+}: VisitRequest): string {
+  const size = calls === undefined && work === undefined ? "" : ` ${calls ?? 1}×${work ?? 1}`;
+  const range = keys === undefined ? "" : ` ${keys.firstShard}-${keys.endShard}@${keys.unavailableAt}`;
+  const batch = records === undefined ? "" : ` batch ${records}`;
+  const progress = `${isLastRound === true ? " last" : ""}${origin === undefined ? "" : ` from ${origin}`}`;
+  const pinned = pinnedEdge === undefined ? "" : ` over ${pinnedEdge}`;
+  return `${size}${isScatter === true ? " scatter" : ""}${range}${batch}${progress}${pinned}`;
+}
+
+/**
+ * Returns the request that the edge's target receives if `calls` calls share one round trip. A router passes on the
+ * request's work multiplier.
+ */
+export function requestOverEdge(
+  edge: ResolvedEdge,
+  from: VisitRequest,
+  journeyId: string,
+  calls: number,
+  loops: Loops,
+): VisitRequest {
+  const edgeWork =
+    typeof edge.work === "number" ? edge.work : Object.hasOwn(edge.work, journeyId) ? edge.work[journeyId] : 1;
+  const isForwarded = edgeWork === 1 && edge.source.kind.role === "router" && !edge.isAdmissionCheck;
+  const work = (isForwarded ? from.work : edgeWork) ?? 1;
+  const [size, incomingRecords] = [batchSize(edge, from.operation), from.records ?? 1];
+  // In a loop, don't multiply batch sizes. They would grow every round, and each size needs its own compiled request
+  // handler.
+  const records = loops.contains(edge) ? Math.max(size, incomingRecords) : size * incomingRecords;
+  const request: VisitRequest = {
+    journey: from.journey,
+    operation: operationOver(edge, from.operation),
+    ...(edge.isScatter === true && { isScatter: true }),
+    ...(edge.pinnedEdge !== undefined && { pinnedEdge: edge.pinnedEdge }),
+    // Pass on the key range, so that a write reaches only the replicas of its shard.
+    ...(from.keys !== undefined && edge.mode === "replication" && isShardReplica(edge.target) && { keys: from.keys }),
+    ...(records > 1 && { records }),
+    ...loops.after(edge, from),
+  };
+  return calls === 1 && work === 1
+    ? request
+    : { ...request, ...(calls !== 1 && { calls }), ...(work !== 1 && { work }) };
+}
+
+/**
+ * Returns a request's processing time: the sum of one independent time per call in its round trip. A router handles the
+ * round trip as one call. `kindWorkFactor` is the component type's multiplier for this request.
+ */
+export function serviceDemandOf(
+  { kind }: ResolvedNode,
+  serving: ServingSettings,
+  request: Pick<VisitRequest, "calls" | "work">,
+  kindWorkFactor = 1,
+): TimeDistribution {
+  const { calls = 1, work = 1 } = kind.role === "router" ? {} : request;
+  return {
+    meanMs: calls * work * kindWorkFactor * serviceTimeMs(serving) + sharedBatchMs(serving),
+    ...reshape(serving.shape, serving.variability / Math.sqrt(calls)),
+  };
+}
+
+/**
+ * If several calls arrived in one round trip, multiplies the outgoing calls to match. Routed and replicated calls still
+ * share one round trip. Auth and rate limit checks run only once.
+ */
+export function edgesForRequest(
+  edges: readonly ResolvedEdge[],
+  { calls = 1 }: VisitRequest,
+  journeyId: string,
+): readonly ResolvedEdge[] {
+  if (calls === 1) return edges;
+  return edges.flatMap((edge) => {
+    if (edge.isAdmissionCheck) return [edge];
+    const staysTogether = edge.source.kind.role === "router" || edge.mode === "replication";
+    const callsPerTrip = staysTogether ? Math.max(calls, edge.callsPerTrip) : edge.callsPerTrip;
+    return scaleCalls([{ ...edge, callsPerTrip }], calls, journeyId);
+  });
+}

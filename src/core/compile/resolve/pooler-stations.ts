@@ -1,0 +1,59 @@
+import { serverPoolSize } from "#src/core/component-api/pooling.ts";
+import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import type { Solver } from "../compiled-design.ts";
+import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+
+/** Returns the server connections per instance from a pooler to a target. Null if the source isn't a pooler. */
+export function poolerConnections({ expectations, serving }: ResolvedNode, { settings }: ResolvedNode): number | null {
+  const { pooling } = expectations;
+  if (pooling === undefined) return null;
+  const size = serverPoolSize(pooling, serving?.instances ?? 1, settings) * Number(settings["shards"] ?? 1);
+  return Math.min(size, pooling.maxClientConnections ?? size);
+}
+
+/** Applies the limits of poolers and transactions to an edge's connection pool. */
+export function withPoolLimits(pool: Station, edge: ResolvedEdge, resolved: ResolvedDesign, solver: Solver): Station {
+  const { pooling } = edge.source.expectations;
+  // A transaction gets its connection before its first call, so the call's own timeout doesn't cover that wait.
+  const maxWaitMs = pooling?.waitTimeoutMs ?? (edge.transaction ? edge.timeoutMs : null);
+  const maxClients = pooling?.maxClientConnections ?? Number.POSITIVE_INFINITY;
+  const rejectsClients = pooling !== undefined && clientConnections(resolved, edge.source) > maxClients * pool.queues;
+  return {
+    ...pool,
+    ...(maxWaitMs !== null && { maxWaitMs }),
+    ...(rejectsClients && { queueLimit: pool.queueLimit ?? Math.max(0, maxClients - pool.servers) }),
+    ...(competesForSessions(resolved, edge) &&
+      (solver === "simulator"
+        ? { sessions: { idleTimeoutMs: edge.idleTimeoutMs } }
+        : { servers: Math.max(1, Math.floor(pool.servers * sessionFraction(resolved, edge.target))) })),
+  };
+}
+
+/** Whether an edge's pooled connections keep server connections that other clients of the pooler may need. */
+export function competesForSessions(resolved: ResolvedDesign, { connectionPool, target }: ResolvedEdge): boolean {
+  if (connectionPool === null || target.expectations.pooling?.poolMode !== "session") return false;
+  return clientConnections(resolved, target) > pooledConnections(resolved.outgoing[target.index]);
+}
+
+/** Returns the fraction of pooled client connections that can have a server connection at the same time. */
+function sessionFraction({ incoming, outgoing }: ResolvedDesign, { index }: ResolvedNode): number {
+  const servers = pooledConnections(outgoing[index]);
+  return servers === 0 ? 1 : Math.min(1, (servers + 1e-9) / pooledConnections(incoming[index]));
+}
+
+function pooledConnections(edges: readonly ResolvedEdge[] = []): number {
+  return edges.reduce((sum, edge) => sum + (edge.connectionPool ?? 0) * maxInstancesOf(edge), 0);
+}
+
+/** Returns the most connections that a pooler's callers can open. Infinite if one has no pool and doesn't block. */
+function clientConnections({ incoming }: ResolvedDesign, { index }: ResolvedNode): number {
+  return (incoming[index] ?? []).reduce((sum, edge) => {
+    const { serving } = edge.source;
+    const threads = serving?.holdsWorkerWhileWaiting === true ? serving.concurrency : Number.POSITIVE_INFINITY;
+    return sum + (edge.connectionPool ?? threads * edge.concurrentCalls) * maxInstancesOf(edge);
+  }, 0);
+}
+
+function maxInstancesOf({ source: { serving } }: ResolvedEdge): number {
+  return serving?.autoscaling?.maxInstances ?? serving?.instances ?? 1;
+}

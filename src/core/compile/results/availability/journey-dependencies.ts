@@ -1,0 +1,263 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
+import { fanOutOf } from "#src/core/compile/resolve/partitions.ts";
+import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
+import { containersOf, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { partitionCount } from "#src/core/component-api/partitioning.ts";
+import { calleesFirst } from "#src/core/engine/flow/callees-first.ts";
+import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import type { CallSite, Program, RouteOption, Routine } from "#src/core/engine/model/analysis-model.ts";
+import { type Dependency, DependencyGraph } from "#src/core/engine/reliability/dependency.ts";
+import { RequestFailures } from "#src/core/engine/reliability/request-failures.ts";
+import type { OutageSources } from "./outage-sources.ts";
+import type { OutageComponent } from "./replica-failovers.ts";
+
+export interface JourneyDependency {
+  readonly needs: Dependency;
+  readonly failures: RequestFailures;
+  /** The sources of outages. If a request reaches only one shard of a node, the node's entries cover only that shard. */
+  readonly components: readonly OutageComponent[];
+  /** The entries that cover all shards, because a request can reach several. `needs` weights their outages. */
+  readonly multiKeyComponents: ReadonlySet<number>;
+}
+
+/**
+ * Returns the needs of each journey's requests:
+ * - A request needs the sync calls on the path that it takes, and the shards that store its keys.
+ * - A router avoids the copies that fail its health check.
+ * - A fallback can replace its call, and a replica can replace a node after failover.
+ * - A cache-aside cache can fail if its origin is up. A cache that serves stale data can replace its origin.
+ * - Retries and later rounds of a call loop change nothing.
+ */
+export function journeyDependencies(compiled: CompiledDesign, sources: OutageSources): readonly JourneyDependency[] {
+  const builder = new DependencyBuilder(compiled, sources);
+  return compiled.model.journeys.map(({ routine }) => builder.ofJourney(routine));
+}
+
+class DependencyBuilder {
+  private readonly graph = new DependencyGraph();
+  private readonly compiled: CompiledDesign;
+  private readonly sources: OutageSources;
+  private readonly byNode = new Map<number, Dependency>();
+  private readonly byRoutine = new Map<number, Dependency>();
+  private multiKeyCalls: ReadonlyMap<number, MultiKeyCall> = new Map();
+
+  constructor(compiled: CompiledDesign, sources: OutageSources) {
+    this.compiled = compiled;
+    this.sources = sources;
+    const { graph } = this;
+    sources.failovers.forEach(({ node, replicas }, offset) => {
+      const candidates = graph.any([node, ...replicas].map(({ index }) => this.ofInstances(index)));
+      this.byNode.set(node.index, graph.all([graph.component(compiled.resolved.nodes.length + offset), candidates]));
+    });
+  }
+
+  ofJourney(start: number): JourneyDependency {
+    const { graph, compiled, sources } = this;
+    const routines = calleesFirst(compiled.model, start);
+    this.multiKeyCalls = findMultiKeyCalls(compiled, sources, routines);
+    for (const index of routines) {
+      const routine = compiled.model.routines[index];
+      if (routine === undefined) throw new Error(`No routine ${index}`);
+      // A sync write to a replica requires all of its instances.
+      const everyInstance = routine.operation === "write" ? sources.anyKey[routine.node]?.everyInstance : undefined;
+      const needs = graph.all([
+        routine.edge === null ? this.ofNode(routine.node) : graph.always,
+        everyInstance === undefined ? graph.always : graph.component(everyInstance),
+        this.canServeStale(routine) ? graph.always : this.ofProgram(routine.program),
+      ]);
+      this.byRoutine.set(index, needs);
+    }
+    const multiKey = new Set([...this.multiKeyCalls.values()].flatMap(({ components }) => components));
+    const needs = this.byRoutine.get(start) ?? graph.always;
+    return {
+      needs,
+      failures: new RequestFailures(needs),
+      multiKeyComponents: multiKey,
+      components:
+        multiKey.size === 0
+          ? sources.oneKey
+          : sources.oneKey.map((oneKey, index) => (multiKey.has(index) ? (sources.anyKey[index] ?? oneKey) : oneKey)),
+    };
+  }
+
+  /** A node needs its instances, its containers (such as its zone), and no failure that it shares with its copies. */
+  private ofInstances(index: number): Dependency {
+    const { nodes, design, nodeById } = this.compiled.resolved;
+    const node = nodes[index]?.node;
+    if (node === undefined) throw new Error(`No node ${index}`);
+    const containers = containersOf(design.nodes, node).map(({ id }) => nodeById.get(id)?.index);
+    const components = [index, this.sources.anyKey[index]?.commonCauseIndex, ...containers];
+    return this.graph.all(components.filter((each) => each !== undefined).map((each) => this.graph.component(each)));
+  }
+
+  private ofNode(index: number): Dependency {
+    const needs = this.byNode.get(index) ?? this.ofInstances(index);
+    this.byNode.set(index, needs);
+    return needs;
+  }
+
+  private ofCall(call: number): Dependency {
+    const { graph } = this;
+    const site = this.compiled.model.calls[call];
+    if (site === undefined) throw new Error(`No call site ${call}`);
+    // A callee that hasn't been processed yet is part of a call loop.
+    let needs = this.byRoutine.get(site.routine) ?? graph.always;
+    const multiKey = this.multiKeyCalls.get(call);
+    if (multiKey !== undefined) {
+      const shards = multiKey.components.map((component) => graph.component(component));
+      needs = graph.sometimes(multiKey.shardFraction, needs, graph.assumingUp(needs, shards));
+    }
+    // Unless the proxy fails open, every request needs what the health check needs.
+    return site.proxy?.upstream.failOpenThreshold === null ? graph.all([needs, this.ofDeepCheck(site)]) : needs;
+  }
+
+  private ofDeepCheck({ proxy, edge }: CallSite): Dependency {
+    const checked = proxy?.upstream.targets.find((target) => target.edge === edge)?.dependencies ?? [];
+    return this.graph.all(checked.map(({ node }) => this.ofNode(node)));
+  }
+
+  private ofProgram(program: Program): Dependency {
+    const { graph } = this;
+    const ofEach = (steps: readonly Program[]): Dependency[] => steps.map((step) => this.ofProgram(step));
+    switch (program.op) {
+      case "work":
+      case "delay":
+      case "send":
+      case "limit":
+        return graph.always;
+      case "reject":
+        return program.probability < 1 ? graph.always : graph.never;
+      case "call":
+        return this.ofCall(program.call);
+      case "hold":
+        return this.ofProgram(program.body);
+      case "repeat":
+        return graph.repeat(program.meanCalls, this.ofProgram(program.step));
+      case "sequence":
+        return graph.all(ofEach(program.steps));
+      case "parallel":
+        return graph.atLeast(program.needed ?? program.branches.length, ofEach(program.branches));
+      case "choice":
+        return graph.mix(
+          program.options.map(({ probability, step }) => ({ weight: probability, needs: this.ofProgram(step) })),
+        );
+      case "route":
+        return this.ofRoute(program);
+      case "fallback":
+        return graph.any(ofEach([program.attempt, program.otherwise]));
+      case "lookup":
+        return this.ofLookup(program);
+    }
+  }
+
+  private ofRoute({ options, isByKey }: Pick<Program & { op: "route" }, "options" | "isByKey">): Dependency {
+    const { graph } = this;
+    const targets = options
+      .filter(({ fraction }) => fraction > 0)
+      .map((option) => ({ option, weight: option.fraction, needs: this.ofProgram(option.step) }));
+    if (isByKey === true || options.length === 1 || targets.every(({ needs }) => needs === graph.always))
+      return graph.mix(targets);
+    const copies = targets.map((target) => ({ ...target, ...this.healthCheckOf(target.option) }));
+    const spares = options.flatMap(({ isSpare, ...option }) => (isSpare === true ? [{ ...option, fraction: 1 }] : []));
+    if (spares.length > 0) return graph.balance(copies, this.ofRoute({ options: spares }));
+    return graph.balance(
+      copies,
+      copies.some(({ canSucceedUnhealthy }) => canSucceedUnhealthy) ? graph.mix(targets) : graph.never,
+    );
+  }
+
+  /** A router can tell that a copy is down. It notices the copy's dependencies only if its health check calls them. */
+  private healthCheckOf({ step, target }: RouteOption): { check: Dependency; canSucceedUnhealthy: boolean } {
+    const { graph, compiled } = this;
+    const site = compiled.model.calls[firstSyncCallOf(step) ?? -1];
+    const node = target ?? compiled.resolved.edges[site?.edge ?? -1]?.target.index;
+    if (site === undefined || node === undefined) return { check: graph.always, canSucceedUnhealthy: false };
+    const deepCheck = this.ofDeepCheck(site);
+    return {
+      check: graph.all([this.ofNode(node), deepCheck]),
+      canSucceedUnhealthy: deepCheck !== graph.always || step.op !== "call",
+    };
+  }
+
+  private ofLookup(lookup: Extract<Program, { op: "lookup" }>): Dependency {
+    const { graph, compiled } = this;
+    const [cacheOnHit, cacheOnMiss] = [this.ofCall(lookup.callOnHit), this.ofCall(lookup.callOnMiss)];
+    const [hit, miss] = [this.ofProgram(lookup.hit), this.ofProgram(lookup.miss)];
+    if (firstSyncCallOf(lookup.miss) === undefined)
+      return graph.sometimes(lookup.hitRatio, graph.all([cacheOnHit, hit]), graph.all([cacheOnMiss, miss]));
+    const cache = compiled.model.routines[compiled.model.calls[lookup.callOnMiss]?.routine ?? -1];
+    const cached = graph.all([hit, graph.any([cacheOnHit, miss])]);
+    return cache !== undefined && this.canServeStale(cache) ? cached : graph.sometimes(lookup.hitRatio, cached, miss);
+  }
+
+  /** Whether the request is a read at a cache that can serve stale data while its origin is down. */
+  private canServeStale({ edge, node, operation }: Routine): boolean {
+    return (
+      edge === null && operation !== "write" && this.compiled.resolved.nodes[node]?.expectations.servesStale === true
+    );
+  }
+}
+
+function firstSyncCallOf(program: Program): number | undefined {
+  let first: number | undefined;
+  forEachStep(program, (step) => {
+    first ??= callsOf(step).find(({ isSync }) => isSync)?.call;
+  });
+  return first;
+}
+
+/** A call to a partitioned node at which one request can need several shards. */
+export interface MultiKeyCall {
+  /** The probability that the call needs a given shard. */
+  readonly shardFraction: number;
+  /** The sources of outages that take down one of the node's shards. */
+  readonly components: readonly number[];
+}
+
+/**
+ * Finds a journey's calls, by index, to the partitioned nodes that it reaches with a scatter-gather read or a repeated
+ * call. As in the simulator, all other calls of a request use the same key.
+ * @param routines The journey's request handlers, callees first.
+ */
+function findMultiKeyCalls(
+  { model, resolved, partitions }: CompiledDesign,
+  { anyKey, oneKey }: OutageSources,
+  routines: readonly number[],
+): ReadonlyMap<number, MultiKeyCall> {
+  if (anyKey === oneKey) return new Map();
+  const repeated = new Set<number>();
+  const multiKeyNodes = new Set<ResolvedNode>();
+  const calls: { call: number; target: ResolvedNode; shardFraction: number }[] = [];
+  for (const index of routines.toReversed()) {
+    const caller = model.routines[index];
+    if (caller === undefined) continue;
+    const inLoops = new Set<Program>();
+    forEachStep(caller.program, (step) => {
+      if (step.op === "repeat" && step.meanCalls > 1) forEachStep(step.step, (inner) => void inLoops.add(inner));
+      const isInLoop = repeated.has(index) || inLoops.has(step);
+      for (const { call, isSync } of callsOf(step)) {
+        const { edge: edgeIndex = -1, routine = -1 } = model.calls[call] ?? {};
+        const [edge, callee] = [resolved.edges[edgeIndex], model.routines[routine]];
+        if (!isSync || edge === undefined || callee === undefined) continue;
+        if (isInLoop || meanCalls(edge, model.journeyIds[caller.journey] ?? "") > 1) repeated.add(routine);
+        const { target } = edge;
+        const partitioning = partitions.get(target.index)?.partitioning;
+        if (partitioning === undefined || caller.edge !== null || target.kind.role === "replica") continue;
+        const fanOut = fanOutOf(target, partitioning, callee);
+        if (fanOut > 1 || repeated.has(routine)) multiKeyNodes.add(target);
+        calls.push({ call, target, shardFraction: Math.min(1, fanOut / partitionCount(partitioning)) });
+      }
+    });
+  }
+  const found = new Map<number, MultiKeyCall>();
+  for (const node of multiKeyNodes) {
+    const ids = new Set([node, ...replicasOf(resolved, node)].map((each) => each.node.id));
+    const components = anyKey.flatMap(({ id, affectedNodeIds = [id] }, index) =>
+      affectedNodeIds.every((each) => ids.has(each)) ? [index] : [],
+    );
+    for (const { call, target, shardFraction } of calls)
+      if (target === node) found.set(call, { shardFraction, components });
+  }
+  return found;
+}

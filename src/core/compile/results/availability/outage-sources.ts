@@ -1,0 +1,67 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { isSyncReplication } from "#src/core/compile/resolve/batches.ts";
+import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
+import { withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
+import { inSeries, kOfNFailureMetrics } from "#src/core/engine/reliability/repairable-units.ts";
+import { failureComponentOf, failureComponents, type KeyScope, unitReliabilityOf } from "./failure-components.ts";
+import { commonCauseFailuresOf, findRedundancyGroups, withRedundancyGroups } from "./redundancy-groups.ts";
+import {
+  type OutageComponent,
+  type ReplicaFailover,
+  replicaFailoversOf,
+  withReplicaFailovers,
+} from "./replica-failovers.ts";
+
+/** A design's independent sources of outages: its nodes, then its failovers, then failures that involve several copies. */
+export interface OutageSources {
+  /** Each node's failures, regardless of its copies. */
+  readonly nodes: readonly FailureComponent[];
+  readonly failovers: readonly ReplicaFailover[];
+  readonly anyKey: readonly OutageComponent[];
+  /** The same sources, counting only the shard that stores a given key. It's `anyKey` if nothing is partitioned. */
+  readonly oneKey: readonly OutageComponent[];
+}
+
+export function outageSourcesOf(compiled: CompiledDesign): OutageSources {
+  const { resolved, state } = compiled;
+  const failovers = replicaFailoversOf(resolved, state.down);
+  const groups = findRedundancyGroups(compiled, failovers);
+  const withCopies = (own: readonly FailureComponent[], scope: KeyScope): readonly OutageComponent[] => {
+    const withFailovers = withReplicaFailovers(own, failovers, resolved, scope);
+    return withSynchronousReplicas(withRedundancyGroups(withFailovers, groups, scope), compiled, scope);
+  };
+  const nodes = failureComponents(resolved, state.down, "any-key");
+  const anyKey = withCopies(nodes, "any-key");
+  const isPartitioned = resolved.nodes.some(({ kind, rawSettings }) => kind.partitioning(rawSettings) !== null);
+  const oneKey = isPartitioned ? withCopies(failureComponents(resolved, state.down, "one-key"), "one-key") : anyKey;
+  return { nodes, failovers, anyKey, oneKey };
+}
+
+/**
+ * Adds a source of downtime for each synchronous replica with several instances, because any one failed instance can
+ * block writes.
+ */
+function withSynchronousReplicas(
+  components: readonly OutageComponent[],
+  { resolved }: CompiledDesign,
+  scope: KeyScope,
+): readonly OutageComponent[] {
+  const all = [...components];
+  for (const { target } of resolved.edges.filter(isSyncReplication)) {
+    const instances = target.serving?.instances ?? 1;
+    const own = all[target.index];
+    if (target.kind.role !== "replica" || instances === 1 || own === undefined) continue;
+    const reliability = target.kind.reliability(target.rawSettings);
+    // An SLA covers the whole cluster.
+    if (reliability.basis === "service-level") continue;
+    const unit = kOfNFailureMetrics({ ...unitReliabilityOf(reliability), units: 1, needed: 1 });
+    // Subtract one if the replica's own availability already covers exactly one instance.
+    const count = (scope === "any-key" ? instances : reliability.units) - (reliability.units === 1 ? 1 : 0);
+    // Exclude common-cause failures, which are already counted.
+    const common = commonCauseFailuresOf(target);
+    const independent = common === null ? unit : withoutCommon(unit, common);
+    all[target.index] = { ...own, everyInstance: all.length };
+    all.push({ ...failureComponentOf(target.node.id, inSeries(independent, count)), failover: null });
+  }
+  return all;
+}

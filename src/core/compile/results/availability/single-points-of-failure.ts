@@ -1,0 +1,53 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { hasMultiplePartitions, isBackedCache, splitByFailure } from "#src/core/compile/resolve/partitions.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import type { JourneyDependency } from "./journey-dependencies.ts";
+
+/** A node where the failure of one instance fails requests until it's repaired. */
+export interface SinglePoint {
+  readonly node: string;
+  readonly journeys: readonly string[];
+  /** The fraction of each affected journey's requests that fail, by journey ID. */
+  readonly errorRates: ReadonlyMap<string, number>;
+}
+
+export function singlePointsOfFailure(
+  compiled: CompiledDesign,
+  journeys: readonly JourneyDependency[],
+): readonly SinglePoint[] {
+  const { model, resolved, partitions, state } = compiled;
+  const candidates = resolved.nodes
+    .filter(({ kind, node }) => kind.role !== "source" && !state.down.has(node.id))
+    .map((node) => ({ node, isRedundant: hasSpareInstance(compiled, node) }));
+  const ratesByNode = new Map<string, Map<string, number>>();
+  journeys.forEach(({ failures, components, multiKeyComponents }, journey) => {
+    for (const { node, isRedundant } of candidates) {
+      const { unavailability = 0, commonCauseIndex, everyInstance } = components[node.index] ?? {};
+      const source = isRedundant ? everyInstance : node.index;
+      if (source === undefined || (unavailability === 0 && commonCauseIndex === undefined)) continue;
+      let errorRate = failures.whileDown([source]) - failures.baseline;
+      const partition = partitions.get(node.index);
+      if (errorRate > 0 && partition !== undefined && !multiKeyComponents.has(source)) {
+        const keysLost = (["read", "write"] as const).map((operation) =>
+          splitByFailure({ ...partition, failed: 1 }, operation, 1).reduce(
+            (sum, { probability, keys }) => sum + (keys.unavailableAt === null ? 0 : probability),
+            0,
+          ),
+        );
+        errorRate *= Math.min(1, Math.max(...keysLost));
+      }
+      if (errorRate <= minErrorRate) continue;
+      const rates = ratesByNode.get(node.node.id) ?? new Map<string, number>();
+      ratesByNode.set(node.node.id, rates.set(model.journeyIds[journey] ?? "", errorRate));
+    }
+  });
+  return [...ratesByNode].map(([node, errorRates]) => ({ node, journeys: [...errorRates.keys()], errorRates }));
+}
+
+function hasSpareInstance({ resolved }: CompiledDesign, node: ResolvedNode): boolean {
+  const { units, unitsNeeded } = node.kind.reliability(node.rawSettings);
+  if (units > unitsNeeded) return true;
+  // The other instances of a cache fetch the lost keys from its origin.
+  return isBackedCache(resolved, node) && hasMultiplePartitions(node.kind.partitioning(node.rawSettings));
+}

@@ -1,0 +1,160 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
+import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
+import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
+import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
+import { type JourneyReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
+import type { GrowthReport } from "#src/core/results/data-store-report.ts";
+import { once } from "#src/core/util/once.ts";
+import type { Improvement } from "../availability/outage-reports.ts";
+import { instancesInUse } from "../node-reports.ts";
+import { stationResultOf } from "../solved-design.ts";
+import { createVolumePricer, nodeCostItems, pricedCostItem, sumCosts, sumCostsOrZero } from "./cost-items.ts";
+import {
+  addRate,
+  instancesPaidFor,
+  type JourneyRates,
+  monthlyUsageByNode,
+  peakFactorOf,
+  visitsByJourney,
+} from "./monthly-usage.ts";
+import { edgeCostItems } from "./traffic-costs.ts";
+
+/** A design's monthly cost, in total and per node, edge, and journey. */
+export interface Costs {
+  readonly report: CostReport;
+  ofNode(index: number): number | null;
+  ofEdge(index: number): number | null;
+  ofJourney(index: number): Pick<JourneyReport, "monthlyCost" | "costPerMillionRequests">;
+  /** Extra monthly cost of adding one instance or standby. */
+  ofImprovement(improvement: Improvement): number | null;
+}
+
+/** With `reused`, copies the cost at twice the traffic instead of computing it. */
+export function costsAt(
+  compiled: CompiledDesign,
+  solution: Solution,
+  growth: GrowthReport,
+  reused?: CostReport,
+): Costs {
+  const { design } = compiled.resolved;
+  const { prices } = design;
+  const peakFactor = peakFactorOf(design);
+  const visits = visitsByJourney(compiled, solution);
+  const usageByNode = monthlyUsageByNode(compiled, solution, growth, visits, peakFactor);
+  const costOfMonth = (node: ResolvedNode, month: MonthlyUsage) => nodeCostItems(prices, node, month);
+
+  const listNodeItems = usageByNode.map(({ node, month }) => costOfMonth(node, month));
+  const listEdgeItems = edgeCostItems(compiled, solution, peakFactor);
+  const applyVolumePrice = createVolumePricer(prices, [...listNodeItems, ...listEdgeItems].flat());
+  const nodeItems = listNodeItems.map((items) => items.map(applyVolumePrice));
+  const edgeItems = listEdgeItems.map((items) => items.map(applyVolumePrice));
+  const lines = [...nodeItems, ...edgeItems].flat();
+  const monthlyTotal = sumCosts(lines);
+  const doubledTotal = (): number => {
+    const doubled = usageByNode.flatMap(({ node, month }) =>
+      costOfMonth(node, doubledUsage(node, month, stationResultOf(compiled, solution, node.index))),
+    );
+    for (const { resource, quantity, ...item } of listEdgeItems.flat()) {
+      if (resource !== null && quantity !== null)
+        doubled.push(pricedCostItem(prices, item, { ...item, resource, quantity: 2 * quantity }));
+    }
+    return sumCosts(doubled.map(createVolumePricer(prices, doubled))) ?? 0;
+  };
+  const costByJourney = once(() => journeyCosts(compiled, solution, visits, nodeItems, edgeItems));
+
+  return {
+    report: {
+      priceList: prices?.list ?? defaultPriceList,
+      monthlyTotal,
+      monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
+      peakFactor,
+      doubledMonthlyTotal: monthlyTotal === null ? null : (reused?.doubledMonthlyTotal ?? doubledTotal()),
+      lines,
+    },
+    ofNode: (index) => sumCostsOrZero(nodeItems[index] ?? []),
+    ofEdge: (index) => sumCostsOrZero(edgeItems[index] ?? []),
+    ofJourney: (index) => {
+      const monthlyCost = monthlyTotal === null ? null : (costByJourney()[index] ?? 0);
+      const rate = solution.journeys[index]?.offeredPerSecond ?? 0;
+      const millions = (rate * secondsPerMonth) / peakFactor / 1e6;
+      return {
+        monthlyCost,
+        costPerMillionRequests: monthlyCost === null || millions === 0 ? null : monthlyCost / millions,
+      };
+    },
+    ofImprovement: ({ node: id, setting, count }) => {
+      const found = usageByNode.find(({ node }) => node.node.id === id);
+      if (found === undefined || found.node.node.monthlyCost !== undefined) return null;
+      const { node, month } = found;
+      const rawSettings = { ...node.node.settings, [setting]: count };
+      const upgradedUsage = setting === "instances" ? { ...month, instances: Math.max(month.instances, count) } : month;
+      const after = sumCosts(costOfMonth({ ...node, rawSettings }, upgradedUsage));
+      const before = sumCosts(listNodeItems[node.index] ?? []);
+      return after === null || before === null ? null : after - before;
+    },
+  };
+}
+
+/** Returns the monthly usage at twice the traffic, with enough instances to stay within the utilization target. */
+function doubledUsage(node: ResolvedNode, month: MonthlyUsage, station: StationResult | undefined): MonthlyUsage {
+  const instances = station === undefined ? 0 : (instancesInUse(node, station) ?? 0);
+  const needed = Math.ceil((2 * (station?.offeredUtilization ?? 0) * instances) / utilizationTarget - 1e-9);
+  const canGrow = node.kind.fixedInstances === undefined && Number.isFinite(needed);
+  const isScaling = node.serving?.autoscaling !== undefined;
+  const scaled = instancesPaidFor(node, (2 * month.busySeconds) / secondsPerMonth);
+  return {
+    instances: isScaling ? scaled : canGrow ? Math.max(month.instances, needed) : month.instances,
+    reads: 2 * month.reads,
+    writes: 2 * month.writes,
+    bytes: month.bytes === null ? null : 2 * month.bytes,
+    busySeconds: 2 * month.busySeconds,
+    storedBytes: month.storedBytes,
+  };
+}
+
+const paidByReads: ReadonlySet<PricedResource | null> = new Set(["table-read", "object-read", "warehouse-scan"]);
+const paidByWrites: ReadonlySet<PricedResource | null> = new Set(["table-write", "object-write"]);
+
+/**
+ * Allocates costs to journeys, by journey index. Each item is split by request rate, except that only reads pay for
+ * read charges and only writes for write charges. Items with no traffic stay unallocated.
+ * @param visits Request rates by node index.
+ */
+function journeyCosts(
+  { model, callsOfEdge }: CompiledDesign,
+  solution: Solution,
+  visits: readonly JourneyRates[],
+  nodeItems: readonly (readonly CostLine[])[],
+  edgeItems: readonly (readonly CostLine[])[],
+): readonly number[] {
+  const costs = model.journeyIds.map(() => 0);
+  const pays = ({ resource }: CostLine, isWrite: boolean): boolean =>
+    !(isWrite ? paidByReads : paidByWrites).has(resource);
+
+  function allocate(items: readonly CostLine[], rates: JourneyRates): void {
+    for (const item of items) {
+      const paying = rates.filter(({ isWrite }) => pays(item, isWrite));
+      const total = paying.reduce((sum, { perSecond }) => sum + perSecond, 0);
+      if (total <= 0) continue;
+      for (const { journey, perSecond } of paying)
+        costs[journey] = (costs[journey] ?? 0) + ((item.monthlyCost ?? 0) * perSecond) / total;
+    }
+  }
+
+  nodeItems.forEach((items, node) => {
+    allocate(items, visits[node] ?? []);
+  });
+  edgeItems.forEach((items, edge) => {
+    if (items.length === 0) return;
+    const rates: JourneyRates = [];
+    for (const call of callsOfEdge[edge] ?? []) {
+      const routine = model.routines[model.calls[call]?.routine ?? -1];
+      if (routine !== undefined) addRate(rates, routine, solution.calls[call]?.attemptsPerSecond ?? 0);
+    }
+    allocate(items, rates);
+  });
+  return costs;
+}

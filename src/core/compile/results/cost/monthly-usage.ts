@@ -1,0 +1,135 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { requiredRates } from "#src/core/compile/requirement-estimates.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
+import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { defaultRequirements } from "#src/core/design/requirements.ts";
+import type { Routine } from "#src/core/engine/model/analysis-model.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import type { GrowthReport } from "#src/core/results/data-store-report.ts";
+import { edgePayloadRate } from "../edge-reports.ts";
+import { instancesInUse } from "../node-reports.ts";
+import { stationResultOf } from "../solved-design.ts";
+import { bytesOfCall } from "./traffic-costs.ts";
+
+/**
+ * Returns peak traffic divided by mean monthly traffic. It's 1 unless the requirements set a peak factor or daily
+ * users.
+ */
+export function peakFactorOf(design: Pick<Design, "requirements">): number {
+  const { peakFactor } = design.requirements;
+  return Math.max(1, peakFactor ?? (requiredRates(design.requirements) === null ? 1 : defaultRequirements.peakFactor));
+}
+
+/** One node's read and write rates. Lists only the journeys that reach the node, which are usually few. */
+export type JourneyRates = { readonly journey: number; readonly isWrite: boolean; perSecond: number }[];
+
+/** Adds a request handler's call rate to the entry for its journey and operation. */
+export function addRate(
+  rates: JourneyRates,
+  { journey, operation, calls = 1 }: Routine,
+  visitsPerSecond: number,
+): void {
+  const perSecond = calls * visitsPerSecond;
+  const isWrite = operation === "write";
+  const existing = rates.findLast((rate) => rate.journey === journey && rate.isWrite === isWrite);
+  if (existing === undefined) rates.push({ journey, isWrite, perSecond });
+  else existing.perSecond += perSecond;
+}
+
+/** Returns each node's read and write rates per journey, by node index. */
+export function visitsByJourney(
+  { model, unreachable, resolved }: CompiledDesign,
+  solution: Solution,
+): readonly JourneyRates[] {
+  const visits = resolved.nodes.map((): JourneyRates => []);
+  model.routines.forEach((routine, index) => {
+    const ofNode = visits[routine.node];
+    if (routine.edge !== null || ofNode === undefined || unreachable.has(index)) return;
+    addRate(ofNode, routine, solution.routines[index]?.visitsPerSecond ?? 0);
+  });
+  return visits;
+}
+
+export interface NodeMonthlyUsage {
+  readonly node: ResolvedNode;
+  readonly month: MonthlyUsage;
+}
+
+/**
+ * Returns each node's monthly usage by node index, treating this load as the month's peak.
+ * @param visits Request rates by node index.
+ */
+export function monthlyUsageByNode(
+  compiled: CompiledDesign,
+  solution: Solution,
+  growth: GrowthReport,
+  visits: readonly JourneyRates[],
+  peakFactor: number,
+): readonly NodeMonthlyUsage[] {
+  const { resolved } = compiled;
+  const seconds = secondsPerMonth / peakFactor;
+  const bytes = bytesPerSecondInto(compiled, solution);
+  return resolved.nodes.map((node) => {
+    const requests = (write: boolean): number => {
+      let sum = 0;
+      for (const { isWrite, perSecond } of visits[node.index] ?? []) if (isWrite === write) sum += perSecond;
+      return seconds * sum;
+    };
+    const station = stationResultOf(compiled, solution, node.index);
+    const instances = station === undefined ? null : instancesInUse(node, station);
+    const busyServers = (station?.utilization ?? 0) * (instances ?? 0) * (node.serving?.concurrency ?? 0);
+    const inboundBytes = bytes[node.index] ?? null;
+    const month = {
+      instances: instancesPaidFor(node, busyServers / peakFactor),
+      reads: requests(false),
+      writes: requests(true),
+      bytes: inboundBytes === null ? null : seconds * inboundBytes,
+      busySeconds: seconds * busyServers,
+      storedBytes: storedBytesOf(node, growth),
+    };
+    return { node, month };
+  });
+}
+
+/**
+ * Returns inbound bytes per second by node index. Null if a node gets calls but no incoming edge has a payload size.
+ */
+function bytesPerSecondInto(compiled: CompiledDesign, solution: Solution): readonly (number | null)[] {
+  const { design, nodes, edges } = compiled.resolved;
+  const sums = nodes.map(() => 0);
+  const isSized = nodes.map(() => false);
+  const isCalled = nodes.map(() => false);
+  for (const edge of edges) {
+    const { index } = edge.target;
+    const calls = edgePayloadRate(compiled, solution, edge.index);
+    const bytes = bytesOfCall(design, edge);
+    isCalled[index] ||= calls > 0;
+    isSized[index] ||= bytes !== null;
+    sums[index] = (sums[index] ?? 0) + calls * (bytes ?? 0);
+  }
+  return sums.map((sum, index) => (isCalled[index] === true && isSized[index] !== true ? null : sum));
+}
+
+/** Returns the billed instance count: all instances, or the average needed for `busyServers` if the node autoscales. */
+export function instancesPaidFor({ serving }: ResolvedNode, busyServers: number): number {
+  if (serving === null) return 1;
+  const { autoscaling, instances, concurrency } = serving;
+  if (autoscaling === undefined) return instances;
+  const { minInstances, maxInstances, targetUtilization } = autoscaling;
+  const needed = Math.ceil(busyServers / (concurrency * targetUtilization) - 1e-9);
+  return Math.min(maxInstances, Math.max(minInstances, needed));
+}
+
+/**
+ * Returns the billed storage: total disk capacity, or else the data size at the end of the planning horizon, which the
+ * budget must cover. Null if neither is known.
+ */
+function storedBytesOf({ node, kind, rawSettings, serving }: ResolvedNode, growth: GrowthReport): number | null {
+  const data = kind.data(rawSettings);
+  if (data === null) return null;
+  if (data.diskBytes !== null) return data.diskBytes * (serving?.instances ?? 1);
+  const projectedBytes = growth.stores.find((store) => store.node === node.id)?.bytesAtHorizon ?? null;
+  return projectedBytes ?? (data.storedBytes === null ? null : data.storedBytes * data.replicas);
+}

@@ -1,0 +1,202 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { defaultRequirements } from "#src/core/design/requirements.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import {
+  daysUntilGrown,
+  daysUntilStored,
+  type StorageGrowth,
+  storedAfter,
+} from "#src/core/engine/sizing/storage-growth.ts";
+import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { type OperationRates, operationRates } from "../operation-rates.ts";
+
+const secondsPerDay = 86_400;
+const daysPerYear = 365;
+/** Usage fraction that triggers a warning. Disk alerts commonly start at 80%. */
+const warnFraction = 0.8;
+
+/**
+ * Projects when data stores and servers run out of capacity, from this load and the growth rate in the requirements.
+ */
+export function growthReport(
+  compiled: CompiledDesign,
+  solution: Solution,
+  saturationLoads: readonly SaturationPointReport[],
+): GrowthReport {
+  const { resolved } = compiled;
+  const rates = operationRates(compiled, solution);
+  const { growthPerYear = 0, planningYears = defaultRequirements.planningYears } = resolved.design.requirements;
+  const horizonDays = planningYears * daysPerYear;
+  const storedData = resolved.nodes.flatMap((node) => storedDataOf(compiled, solution, rates, node) ?? []);
+  const limits = [
+    ...storedData.flatMap((store) => limitsOf(store, resolved)),
+    ...saturationLoads.flatMap(({ node, load, resource }): readonly GrowthLimitReport[] => {
+      if (resource !== "servers" || solution.load <= 0) return [];
+      const headroomFactor = load / solution.load;
+      return limitAt(node, "capacity", 1 / headroomFactor, (fraction) =>
+        daysUntilGrown(fraction * headroomFactor, growthPerYear),
+      );
+    }),
+  ];
+  return {
+    horizonDays,
+    growthPerYear,
+    stores: storedData.map(({ report, growth }) => ({
+      ...report,
+      bytesAtHorizon: growth === null ? null : finiteOrNull(storedAfter(growth, horizonDays)),
+    })),
+    limits: limits.sort((first, second) => first.warnAfterDays - second.warnAfterDays),
+  };
+}
+
+/** Extreme growth over many years can overflow to infinity. */
+function finiteOrNull(bytes: number): number | null {
+  return Number.isFinite(bytes) ? bytes : null;
+}
+
+function limitAt(
+  node: string,
+  resource: GrowthLimitReport["resource"],
+  used: number,
+  daysUntil: (fraction: number) => number | null,
+): readonly GrowthLimitReport[] {
+  const warnAfterDays = daysUntil(warnFraction);
+  return warnAfterDays === null ? [] : [{ node, resource, used, warnAfterDays, fullAfterDays: daysUntil(1) }];
+}
+
+interface StoredData {
+  readonly node: ResolvedNode;
+  readonly report: Omit<StoreGrowthReport, "bytesAtHorizon">;
+  /** Null if the record size is unknown. */
+  readonly growth: StorageGrowth | null;
+  /** Memory across all instances. */
+  readonly memoryBytes: number | null;
+  readonly instances: number;
+  readonly isSharded: boolean;
+}
+
+function storedDataOf(
+  compiled: CompiledDesign,
+  solution: Solution,
+  rates: OperationRates,
+  node: ResolvedNode,
+): StoredData | null {
+  const { resolved } = compiled;
+  const ownData = node.kind.data(node.rawSettings);
+  if (ownData === null) return null;
+  const primary = primaryOf(resolved, node);
+  const data = primary.kind.data(primary.rawSettings) ?? ownData;
+  const { requirements } = resolved.design;
+  const recordBytes =
+    ownData.recordBytes ??
+    data.recordBytes ??
+    requirements.recordBytes ??
+    meanPayloadBytes(compiled, solution, node) ??
+    meanPayloadBytes(compiled, solution, primary);
+  const recordsPerDay =
+    ownData.replicas * newRecordsPerDay(resolved, rates, solution.load, primary, data.newRecordRatio);
+  const storedBytes = ownData.replicas * (ownData.storedBytes ?? data.storedBytes ?? 0);
+  const retentionDays = ownData.retentionDays ?? data.retentionDays ?? requirements.retentionDays ?? null;
+  const instances = node.serving?.instances ?? 1;
+  const growthPerYear = requirements.growthPerYear ?? 0;
+  const bytesPerDay = recordBytes === null ? null : recordsPerDay * recordBytes;
+  if (recordsPerDay === 0 && storedBytes === 0) return null;
+  const diskBytes = ownData.diskBytes === null ? null : ownData.diskBytes * instances;
+  const missing: StoreGrowthReport["missing"][number][] = [];
+  if (recordBytes === null) missing.push("recordBytes");
+  if (ownData.hasLimit && diskBytes === null) missing.push("diskBytes");
+  return {
+    node,
+    report: {
+      node: node.node.id,
+      recordsPerDay,
+      recordBytes,
+      bytesPerDay,
+      storedBytes,
+      retentionDays: retentionDays === 0 ? null : retentionDays,
+      diskBytes,
+      missing,
+    },
+    growth:
+      bytesPerDay === null
+        ? null
+        : { storedBytes, bytesPerDay, growthPerYear, retentionDays: retentionDays === 0 ? null : retentionDays },
+    memoryBytes: ownData.memoryBytes === null ? null : ownData.memoryBytes * instances,
+    instances,
+    isSharded: ownData.keyPlacement !== null && ownData.replicas < instances,
+  };
+}
+
+/** Follows replication edges back to the primary. Returns the node itself if it isn't a replica. */
+function primaryOf({ incoming }: ResolvedDesign, node: ResolvedNode): ResolvedNode {
+  const seen = new Set([node.index]);
+  let primary = node;
+  for (;;) {
+    const upstream = incoming[primary.index]?.find(({ mode }) => mode === "replication")?.source;
+    if (upstream === undefined || seen.has(upstream.index)) return primary;
+    seen.add(upstream.index);
+    primary = upstream;
+  }
+}
+
+/**
+ * Returns new records per day, before replication.
+ *
+ * If the requirements set a daily total, split it by the fraction of data-writing requests that write to this store.
+ * Each request counts once, unless an explicit `newRecordRatio` gives more. With no total, the count comes from the
+ * store's peak write rate divided by the peak factor.
+ */
+function newRecordsPerDay(
+  { design }: ResolvedDesign,
+  { records, firstWrites, storedPerSecond }: OperationRates,
+  load: number,
+  node: ResolvedNode,
+  newRecordRatio: number,
+): number {
+  const { recordsPerDay, peakFactor = defaultRequirements.peakFactor } = design.requirements;
+  const written = records[node.index] ?? 0;
+  if (written === 0) return 0;
+  if (recordsPerDay === undefined) return (written * newRecordRatio * secondsPerDay) / Math.max(1, peakFactor);
+  const explicitNewRecords = node.node.settings?.["newRecordRatio"] === undefined ? 0 : written * newRecordRatio;
+  return (recordsPerDay * load * Math.max(firstWrites[node.index] ?? 0, explicitNewRecords)) / storedPerSecond;
+}
+
+/** Returns the mean payload size of the calls to a node, or null if no edge sets one. */
+function meanPayloadBytes(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): number | null {
+  let calls = 0;
+  let bytes = 0;
+  for (const edge of compiled.resolved.incoming[node.index] ?? []) {
+    if (edge.payloadBytes === 0) continue;
+    for (const call of compiled.callsOfEdge[edge.index] ?? []) {
+      const { records = 1 } = compiled.model.routines[compiled.model.calls[call]?.routine ?? -1] ?? {};
+      const rate = records * (solution.calls[call]?.attemptsPerSecond ?? 0);
+      calls += rate;
+      bytes += rate * edge.payloadBytes;
+    }
+  }
+  return calls > 0 ? bytes / calls : null;
+}
+
+function limitsOf(
+  { node, growth, report, memoryBytes, instances, isSharded }: StoredData,
+  { design }: ResolvedDesign,
+): readonly GrowthLimitReport[] {
+  if (growth === null) return [];
+  const { hotDataShare = defaultRequirements.hotDataShare, shardBytes } = design.requirements;
+  const limit = (resource: GrowthLimitReport["resource"], bytes: number | null) =>
+    bytes === null || bytes <= 0
+      ? []
+      : limitAt(node.node.id, resource, growth.storedBytes / bytes, (fraction) =>
+          daysUntilStored(growth, fraction * bytes),
+        );
+  return [
+    ...limit("disk", report.diskBytes),
+    ...limit("memory", memoryBytes === null || hotDataShare === 0 ? null : memoryBytes / hotDataShare),
+    ...limit(
+      "shard",
+      shardBytes === undefined || !(isSharded || node.kind.id === "shard") ? null : shardBytes * instances,
+    ),
+  ];
+}

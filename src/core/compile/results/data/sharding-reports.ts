@@ -1,0 +1,128 @@
+import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { mixture } from "#src/core/engine/latency/mixture.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
+import { slowestQuantile } from "#src/core/engine/latency/slowest-quantile.ts";
+import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
+import type { Solution } from "#src/core/engine/model/solution.ts";
+import { movedByModulo, movedOnRing } from "#src/core/engine/sizing/key-rebalancing.ts";
+import type { ShardingReport } from "#src/core/results/data-store-report.ts";
+import type { OperationRates } from "../operation-rates.ts";
+import { residenceDistribution } from "../residence-distribution.ts";
+import { stationResultOf } from "../solved-design.ts";
+import { type ShardContext, shardReports } from "./shard-reports.ts";
+
+const dataRoles = new Set(["store", "cache"]);
+
+/**
+ * Reports each set of shards: the targets of a key-based router, or the instances of a data store that has no such
+ * router.
+ */
+export function shardingReports(context: ShardContext, rates: OperationRates): readonly ShardingReport[] {
+  const { nodes, outgoing } = context.compiled.resolved;
+  const routed = new Set<number>();
+  const behindRouters = nodes.flatMap((node) => {
+    const placement = placementOf(node);
+    if (placement === null) return [];
+    const targets = [...new Set((outgoing[node.index] ?? []).map(({ primary }) => primary))];
+    if (targets.length === 0 || !targets.every(({ kind }) => dataRoles.has(kind.role))) return [];
+    for (const target of targets) routed.add(target.index);
+    return reportShardSet(context, rates, { node, targets, placement });
+  });
+  const inStores = nodes.flatMap((node) => {
+    const data = node.kind.role === "store" ? node.kind.data(node.rawSettings) : null;
+    if (data === null || data.keyPlacement === null || data.replicas >= (node.serving?.instances ?? 1)) return [];
+    if (routed.has(node.index)) return [];
+    return reportShardSet(context, rates, { node, targets: [node], placement: data.keyPlacement });
+  });
+  return [...behindRouters, ...inStores];
+}
+
+/** Returns null if the node doesn't route by key. */
+function placementOf(node: ResolvedNode): ShardingReport["placement"] | null {
+  if (node.kind.role !== "router" || node.expectations.pooling !== undefined) return null;
+  // Any router that uses hash routing is modeled as a hash ring.
+  return node.kind.keyPlacement(node.rawSettings) ?? (node.kind.routing(node.rawSettings) === "hash" ? "slots" : null);
+}
+
+interface ShardSet {
+  readonly node: ResolvedNode;
+  readonly targets: readonly ResolvedNode[];
+  readonly placement: ShardingReport["placement"];
+}
+
+function reportShardSet(context: ShardContext, rates: OperationRates, shardSet: ShardSet): readonly ShardingReport[] {
+  const { compiled, solution } = context;
+  const { node, targets, placement } = shardSet;
+  const [only] = targets;
+  const hasSingleTarget = targets.length === 1;
+  const shardsIn = (target: ResolvedNode): number => {
+    const configured = Number(target.settings["shards"] ?? 1);
+    return configured > 1
+      ? configured
+      : hasSingleTarget || target.kind.id === "shard"
+        ? (target.serving?.instances ?? 1)
+        : 1;
+  };
+  const shards = targets.reduce((sum, target) => sum + shardsIn(target), 0);
+  if (shards < 2) return [];
+  const perShard = targets.flatMap((target) => shardReports(context, target, shardsIn(target)));
+  // A shard's load is that of its busiest instance, which can be a replica.
+  const loads = perShard.map(({ utilization, replicaUtilization }) =>
+    Math.max(utilization ?? 0, replicaUtilization ?? 0),
+  );
+  const meanUtilization = perShard.reduce((sum, { count }, index) => sum + count * (loads[index] ?? 0), 0) / shards;
+  const hottestUtilization = loads.reduce((max, load) => Math.max(max, load), 0);
+  const key = targets
+    .map(({ settings }) => settings["shardKey"])
+    .find((label) => typeof label === "string" && label !== "");
+  return [
+    {
+      node: node.node.id,
+      shards,
+      shardKey: typeof key === "string" ? key : null,
+      perShard,
+      hottest: hasSingleTarget ? null : (perShard[loads.indexOf(hottestUtilization)]?.node ?? null),
+      hottestOverMean:
+        meanUtilization > 0
+          ? hottestUtilization / meanUtilization
+          : (context.nodes[only?.index ?? -1]?.imbalance?.busiestOverMean ?? 1),
+      hottestUtilization,
+      meanUtilization,
+      placement,
+      movedByModulo: movedByModulo(shards),
+      movedBySlots: movedOnRing(shards),
+      scattered: scatterGatherReport(compiled, solution, rates, shardSet, shards),
+    },
+  ];
+}
+
+function scatterGatherReport(
+  compiled: CompiledDesign,
+  solution: Solution,
+  rates: OperationRates,
+  { node, targets }: ShardSet,
+  shards: number,
+): ShardingReport["scattered"] {
+  const scattered = node.kind.scatteredReads(node.rawSettings);
+  if (scattered === null) return null;
+  const shardsAsked = Math.min(shards, scattered.shardsAsked ?? shards);
+  if (scattered.shareOfReads === 0 || shardsAsked < 2) return null;
+  const distributions = targets.map((target) =>
+    residenceDistribution(target, stationResultOf(compiled, solution, target.index)),
+  );
+  const steady = distributions.filter((distribution) => distribution !== null);
+  const [first] = steady;
+  const isSteady = first !== undefined && steady.length === distributions.length;
+  const queried =
+    steady.length === 1 && first !== undefined ? new Array<LatencyDistribution>(shardsAsked).fill(first) : steady;
+  return {
+    shareOfReads: scattered.shareOfReads,
+    shardsAsked,
+    extraPerSecond: (rates.reads[node.index] ?? 0) * scattered.shareOfReads * (shardsAsked - 1),
+    oneP99Ms: isSteady
+      ? quantile(mixture(steady.map((distribution) => ({ probability: 1 / steady.length, distribution }))), 0.99)
+      : null,
+    slowestP99Ms: isSteady ? slowestQuantile(queried, 0.99) : null,
+  };
+}

@@ -1,0 +1,124 @@
+import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
+import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
+import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
+import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
+import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { withAutoSizes } from "../auto-size.ts";
+import { baselineState } from "../baseline-state.ts";
+import { type CompiledDesign, compileDesign } from "../compile-design.ts";
+import { journeyRatePerSecond } from "../journey-rates.ts";
+import type { Catalog } from "../resolve/resolved-design.ts";
+import { unboundedLoopError } from "../unbounded-loops.ts";
+import { simulationBehavior } from "./simulation-behavior.ts";
+import { timelineOf, withWhatIf } from "./simulation-timeline.ts";
+
+export interface SimulationOptions {
+  /** Positive multiplier for the configured rates and user counts. */
+  readonly load: number;
+  readonly seed: number;
+  /** Measurement duration, excluding the warm-up. */
+  readonly durationMs: number;
+  readonly warmUpMs: number | "found";
+  readonly scenario: string | null;
+  /** Effects that apply from the start of the run, in addition to the scenario. */
+  readonly whatIf?: readonly ScenarioEffect[];
+  /** Time series interval. Defaults to about 1/300 of the run. */
+  readonly intervalMs?: number;
+  /** Number of requests to trace per journey. */
+  readonly tracedRequests?: number;
+  /** Whether caches can be flushed during the run, outside the scenario. Defaults to false. */
+  readonly mayEmptyCaches?: boolean;
+}
+
+interface PlannedSimulation {
+  readonly compiled: CompiledDesign;
+  readonly plan: SimulationPlan;
+}
+
+const defaultTracedRequests = 100;
+
+/**
+ * Compiles a design into a simulation plan. The model is the baseline design, and the scenario's effects go in the
+ * timeline. Fails on a compile error, an unknown scenario, or an unknown effect target.
+ */
+export function planSimulation(
+  design: Design,
+  catalog: Catalog,
+  options: SimulationOptions,
+): Result<PlannedSimulation, readonly Problem[]> {
+  const scenario = options.scenario === null ? null : design.scenarios.get(options.scenario);
+  if (scenario === undefined) {
+    return fail([
+      {
+        code: "missing-reference",
+        path: "$.scenarios",
+        message: `Scenario "${options.scenario ?? ""}" doesn't exist.`,
+        expected: "the ID of a scenario in this design",
+      },
+    ]);
+  }
+  const sized = withAutoSizes(design, catalog);
+  const compiled = compileDesign(sized, catalog, baselineState(sized), "simulator");
+  if (!compiled.ok) return compiled;
+  const { model, resolved } = compiled.value;
+  const loops = findCallLoops(model);
+  if (!loops.ok) return fail([unboundedLoopError(resolved, loops.problem.nodeIds)]);
+  const timeline = timelineOf(resolved, withWhatIf(scenario, options.whatIf));
+  if (!timeline.ok) return timeline;
+  return succeed({
+    compiled: compiled.value,
+    plan: {
+      model: withStartInstances(atMeanRates(compiled.value), options.load),
+      behavior: simulationBehavior(compiled.value, timeline.value, options.mayEmptyCaches ?? false),
+      load: options.load,
+      seed: options.seed,
+      durationMs: options.durationMs,
+      warmUpMs: options.warmUpMs,
+      timeline: timeline.value,
+      intervalMs: options.intervalMs ?? defaultIntervalMs(options),
+      tracedRequests: options.tracedRequests ?? defaultTracedRequests,
+    },
+  });
+}
+
+/** Uses mean rates, because the simulator's arrival patterns generate the peaks. */
+function atMeanRates({ model, resolved: { design } }: CompiledDesign): AnalysisModel {
+  const journeys = model.journeys.map((entry, index) => {
+    const journey = design.journeys.get(model.journeyIds[index] ?? "");
+    return journey === undefined ? entry : { ...entry, ratePerSecond: journeyRatePerSecond(design, journey) };
+  });
+  return { ...model, journeys };
+}
+
+/**
+ * Starts autoscaled components at the count that this load needs. From the minimum, a high load would overload them for
+ * minutes, and the run would measure a cold start.
+ */
+function withStartInstances(model: AnalysisModel, load: number): AnalysisModel {
+  if (model.stations.every(({ autoscaling }) => autoscaling === undefined)) return model;
+  const prepared = prepareModel(model);
+  if (!prepared.ok) return model;
+  const { solution } = solveWithinBudget({ ...prepared.value, usesMoments: true }, load);
+  const stations = model.stations.map((station, index) => {
+    const { autoscaling } = station;
+    if (autoscaling === undefined) return station;
+    const { minInstances, maxInstances, instanceServers } = autoscaling;
+    const running = Math.round((solution.stations[index]?.servers ?? 0) / instanceServers);
+    const startInstances = Math.min(maxInstances, Math.max(minInstances, running));
+    return { ...station, autoscaling: { ...autoscaling, startInstances } };
+  });
+  return { ...model, stations };
+}
+
+const maxIntervals = 300;
+const roundWidthsMs = [1, 2, 5];
+
+/** Returns the smallest of 1, 2, 5, 10, … ms that covers the run in at most 300 intervals. */
+function defaultIntervalMs({ durationMs, warmUpMs }: SimulationOptions): number {
+  const runMs = durationMs + (warmUpMs === "found" ? durationMs : warmUpMs);
+  for (let unitMs = 1; ; unitMs *= 10) {
+    for (const width of roundWidthsMs) if (width * unitMs * maxIntervals >= runMs) return width * unitMs;
+  }
+}

@@ -1,0 +1,187 @@
+import {
+  type FailureCause,
+  failureCauses,
+  type ReplicationTimeSeries,
+  type RequestTrace,
+  type SeriesRecord,
+  type SimulationLogEvent,
+} from "#src/core/engine/simulation/replication-record.ts";
+import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import type { CompiledDesign } from "../compile-design.ts";
+import { busiestOverMean } from "../results/instance-imbalance.ts";
+
+/** Returns the nonzero values by failure cause. `valueAt` takes an index into `failureCauses`. */
+export function byCause(valueAt: (cause: number) => number): ByCause {
+  const values: Partial<Record<FailureCause, number>> = {};
+  failureCauses.forEach((name, cause) => {
+    const value = valueAt(cause);
+    if (value !== 0) values[name] = value;
+  });
+  return values;
+}
+
+/**
+ * Returns time series points averaged over the replications, from interval `first` to the last interval that all have
+ * completed. If the run ends mid-interval, that interval's rates use its actual length.
+ */
+export function seriesPoints(
+  compiled: CompiledDesign,
+  records: readonly ReplicationTimeSeries[],
+  first: number,
+): readonly SeriesPoint[] {
+  const [firstRecord] = records;
+  if (firstRecord === undefined) return [];
+  const { intervalMs } = firstRecord.series;
+  const intervals = Math.min(...records.map(({ series }) => series.intervals));
+  const endMs = firstRecord.warmUpMs + firstRecord.measuredMs;
+  const all = records.map(({ series }) => series);
+  const nodeStations = stationsByNode(compiled);
+  const points: SeriesPoint[] = [];
+  for (let intervalIndex = first; intervalIndex < intervals; intervalIndex++) {
+    const startMs = intervalIndex * intervalMs;
+    const widthMs = Math.min(intervalMs, endMs - startMs);
+    if (!(widthMs > 0)) break;
+    points.push({
+      second: startMs / 1000,
+      isWarmUp: startMs < firstRecord.warmUpMs,
+      journeys: compiled.model.journeyIds.map((id, index) => journeyPoint(all, id, index, intervalIndex, widthMs)),
+      nodes: compiled.resolved.nodes.map(({ node, index }) =>
+        nodePoint(nodeStations[index], all, node.id, index, intervalIndex, widthMs),
+      ),
+      edges: compiled.model.edgeIds.map((id, index) => ({
+        id,
+        callsPerSecond:
+          (meanOf(all.map(({ edgeAttempts }) => edgeAttempts[index]?.[intervalIndex] ?? 0)) * 1000) / widthMs,
+      })),
+    });
+  }
+  return points;
+}
+
+function journeyPoint(
+  all: readonly SeriesRecord[],
+  id: string,
+  index: number,
+  intervalIndex: number,
+  widthMs: number,
+): SeriesPoint["journeys"][number] {
+  type OfJourney = SeriesRecord["journeys"][number];
+  const journeyRuns = all.flatMap(({ journeys }) => journeys[index] ?? []);
+  const rate = (counts: (journey: OfJourney) => Float64Array | undefined): number =>
+    (meanOf(journeyRuns.map((journey) => counts(journey)?.[intervalIndex] ?? 0)) * 1000) / widthMs;
+  const time = (times: (journey: OfJourney) => Float64Array): number | null =>
+    meanOfFinite(journeyRuns.map((journey) => times(journey)[intervalIndex] ?? Number.NaN));
+  const failedPerSecondByCause = byCause((cause) => rate(({ failedByCause }) => failedByCause[cause]));
+  return {
+    id,
+    offeredPerSecond: rate(({ offered }) => offered),
+    completedPerSecond: rate(({ completed }) => completed),
+    failedPerSecond: Object.values(failedPerSecondByCause).reduce((sum, causeRate) => sum + causeRate, 0),
+    failedPerSecondByCause,
+    latencyMs: {
+      mean: time(({ meanMs }) => meanMs),
+      p50: time(({ p50Ms }) => p50Ms),
+      p99: time(({ p99Ms }) => p99Ms),
+    },
+  };
+}
+
+interface NodeStations {
+  readonly servers: number | null;
+  /** Indices of the resources where the node's requests can queue, including its rate limit. */
+  readonly queues: readonly number[];
+  /** The busiest instance's configured traffic relative to the mean, such as for a hot shard. */
+  readonly imbalance: number;
+}
+
+function stationsByNode({ model, resolved, stationOfNode }: CompiledDesign): readonly NodeStations[] {
+  const queues = resolved.nodes.map((): number[] => []);
+  model.stations.forEach(({ node, edge }, station) => {
+    if (edge === null) queues[node]?.push(station);
+  });
+  return queues.map((stations, node) => {
+    const servers = stationOfNode[node] ?? null;
+    const station = model.stations[servers ?? -1];
+    const imbalance = station === undefined || station.autoscaling !== undefined ? 1 : busiestOverMean(station);
+    return { servers, queues: stations, imbalance };
+  });
+}
+
+/** From this utilization, servers that have no queue reject a notable fraction of their requests. */
+const minLimitedUtilization = 0.9;
+
+function nodePoint(
+  nodeStations: NodeStations | undefined,
+  all: readonly SeriesRecord[],
+  id: string,
+  index: number,
+  intervalIndex: number,
+  widthMs: number,
+): SeriesPoint["nodes"][number] {
+  const atStation = (station: number, metric: keyof SeriesRecord["stations"][number]): number =>
+    meanOf(all.map(({ stations }) => stations[station]?.[metric][intervalIndex] ?? 0));
+  const atServers = (metric: keyof SeriesRecord["stations"][number]): number =>
+    atStation(nodeStations?.servers ?? -1, metric);
+  const atNode = (metric: keyof SeriesRecord["nodes"][number]): number =>
+    meanOf(all.map(({ nodes }) => nodes[index]?.[metric][intervalIndex] ?? 0));
+  const servers = atServers("servers");
+  const utilization = servers > 0 ? atServers("busy") / servers : 0;
+  const [arrivals, departures] = [atServers("arrivals"), atServers("departures")];
+  // Busy servers can't show an overload, so scale them by the requests that arrive for each one that's served.
+  const isLimited = atServers("waiting") >= 1 || utilization >= minLimitedUtilization;
+  const excess = isLimited && departures > 0 ? Math.max(1, arrivals / departures) : 1;
+  // The measured imbalance includes sampling noise, and the configured one ignores that a hot shard can be down.
+  const imbalance = Math.max(1, Math.min(nodeStations?.imbalance ?? 1, atServers("imbalance")));
+  const [completed, failed] = [atNode("completed"), atNode("failed")];
+  return {
+    id,
+    arrivalsPerSecond: (atNode("arrivals") * 1000) / widthMs,
+    errorRate: failed === 0 ? 0 : failed / (completed + failed),
+    queueLength: (nodeStations?.queues ?? []).reduce((sum, station) => sum + atStation(station, "waiting"), 0),
+    utilization,
+    offeredUtilization: servers > 0 ? utilization * excess * imbalance : null,
+    servers,
+    instancesUp: atNode("instancesUp"),
+    instancesDown: atNode("instancesDown"),
+    hitRatio: meanOfFinite(all.map(({ hitRatios }) => hitRatios[index]?.[intervalIndex] ?? Number.NaN)),
+  };
+}
+
+function meanOf(values: readonly number[]): number {
+  return values.length === 0 ? 0 : values.reduce((sum, value) => sum + value, 0) / values.length;
+}
+
+function meanOfFinite(values: readonly number[]): number | null {
+  const known = values.filter((value) => Number.isFinite(value));
+  return known.length === 0 ? null : meanOf(known);
+}
+
+export function toSimulatedEvent({ model }: CompiledDesign, event: SimulationLogEvent): SimulationLogEntry {
+  const { atMs, type, node, edge, amount } = event;
+  return {
+    atSeconds: atMs / 1000,
+    type,
+    node: node === null ? null : (model.nodeIds[node] ?? null),
+    edge: edge === null ? null : (model.edgeIds[edge] ?? null),
+    amount,
+  };
+}
+
+export function simulatedTrace({ model }: CompiledDesign, trace: RequestTrace): SimulatedTrace {
+  const { arrivedMs, endedMs, outcome } = trace;
+  return {
+    journey: model.journeyIds[trace.journey] ?? "",
+    arrivedMs,
+    endedMs,
+    outcome,
+    spans: trace.spans.map(({ parent, type, node, edge, startMs, endMs: spanEndMs, failed }) => ({
+      parent,
+      type,
+      node: model.nodeIds[node] ?? "",
+      edge: edge < 0 ? null : (model.edgeIds[edge] ?? null),
+      startMs,
+      endMs: spanEndMs,
+      failed,
+    })),
+  };
+}

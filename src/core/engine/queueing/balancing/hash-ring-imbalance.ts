@@ -1,0 +1,81 @@
+import { logGamma, upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-gamma.ts";
+
+/** Random load imbalance among the n targets of a consistent hash ring. Loads are multiples of the mean load. */
+export interface HashRingImbalance {
+  /** Coefficient of variation of one target's load: √((n − 1)/(nv + 1)) for n targets with v virtual nodes each. */
+  readonly variation: number;
+  /** Expected load of the busiest target. */
+  readonly expectedLargest: number;
+  /** The range that contains a target's load with 99% probability (p0.5 to p99.5). */
+  readonly range99: readonly [low: number, high: number];
+}
+
+/**
+ * Computes the imbalance of n equal targets with v virtual nodes each. A target's fraction of the ring is exactly
+ * Beta(v, (n − 1)v) (Karger et al. 1997). The fractions are gamma variables of shape v divided by their sum, which is
+ * independent of them. The expected maximum therefore follows from the maximum of n gamma variables.
+ * @param targets n, an integer of 1 or more
+ * @param pointsPerTarget v, an integer of 1 or more
+ */
+export function hashRingImbalance(targets: number, pointsPerTarget: number): HashRingImbalance {
+  if (targets === 1) return { variation: 0, expectedLargest: 1, range99: [1, 1] };
+  const v = pointsPerTarget;
+  const others = (targets - 1) * v;
+  return {
+    variation: Math.sqrt((targets - 1) / (targets * v + 1)),
+    expectedLargest: largestGamma(targets, v) / v,
+    range99: [targets * betaQuantile(v, others, 0.005), targets * betaQuantile(v, others, 0.995)],
+  };
+}
+
+const STEPS = 2000;
+
+/** Expected maximum of `count` gamma-distributed values with CDF F: ∫ 1 − F(x)^count dx, by Simpson's rule. */
+function largestGamma(count: number, shape: number): number {
+  const spread = Math.sqrt(shape);
+  const low = Math.max(0, shape - 9 * spread);
+  const high = shape + (9 + Math.sqrt(2 * Math.log(count))) * spread + 2 * Math.log(count) + 40;
+  const step = (high - low) / STEPS;
+  let sum = 0;
+  for (let k = 0; k <= STEPS; k += 1) {
+    const tail = upperIncompleteGammaRatio(shape, low + k * step);
+    const weight = k === 0 || k === STEPS ? 1 : k % 2 === 1 ? 4 : 2;
+    sum += weight * -Math.expm1(count * Math.log1p(-Math.min(1, tail)));
+  }
+  return low + (sum * step) / 3;
+}
+
+function betaQuantile(a: number, b: number, probability: number): number {
+  let low = 0;
+  let high = 1;
+  for (let step = 0; step < 60; step += 1) {
+    const middle = (low + high) / 2;
+    if (betaCdf(a, b, middle) < probability) low = middle;
+    else high = middle;
+  }
+  return (low + high) / 2;
+}
+
+/** CDF of the beta distribution, by its continued fraction (Abramowitz and Stegun 26.5.8) and Lentz's method. */
+function betaCdf(a: number, b: number, x: number): number {
+  if (x <= 0) return 0;
+  if (x >= 1) return 1;
+  if (x > (a + 1) / (a + b + 2)) return 1 - betaCdf(b, a, 1 - x);
+  const front = Math.exp(logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x)) / a;
+  const tiny = 1e-300;
+  let c = 1;
+  let d = 1 / Math.max(tiny, 1 - ((a + b) * x) / (a + 1));
+  let fraction = d;
+  for (let m = 1; m <= 20_000; m += 1) {
+    const even = (m * (b - m) * x) / ((a + 2 * m - 1) * (a + 2 * m));
+    d = 1 / (1 + even * d);
+    c = 1 + even / c;
+    fraction *= d * c;
+    const odd = (-(a + m) * (a + b + m) * x) / ((a + 2 * m) * (a + 2 * m + 1));
+    d = 1 / (1 + odd * d);
+    c = 1 + odd / c;
+    fraction *= d * c;
+    if (Math.abs(d * c - 1) < 1e-15) break;
+  }
+  return front * fraction;
+}

@@ -1,0 +1,227 @@
+import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
+import type { StationResult } from "#src/core/engine/model/solution.ts";
+import { layeredAccuracy } from "../pools/pool-limited-delays.ts";
+import type { PreparedModel } from "../prepared-model.ts";
+import type { SolvedFlows } from "../solve-flows.ts";
+
+const jackson: Accuracy = {
+  kind: "approximation",
+  model: "Jackson network, assuming independent sojourn times",
+  source: "Jackson 1957; Reich 1963",
+  typicalErrorPercent: 0.3,
+};
+const decomposition: Accuracy = {
+  kind: "approximation",
+  model: "Queueing Network Analyzer (two-moment decomposition)",
+  source: "Whitt 1983",
+  typicalErrorPercent: 4,
+};
+/** The model overestimates burstiness after constant service times and for requests that reuse a resource. */
+const coarseDecomposition: Accuracy = { ...decomposition, typicalErrorPercent: 12 };
+/** Below this service time variability (variance / mean²), outgoing traffic is smoother than the model assumes. */
+const NEAR_DETERMINISTIC_SCV = 0.2;
+const BUSY_WAIT_PROBABILITY = 0.05;
+const closedNetwork: Accuracy = {
+  kind: "approximation",
+  model: "Closed network, assuming independent queueing delays",
+  source: "Lavenberg and Reiser 1980",
+  typicalErrorPercent: 1,
+};
+const mixedDemands: Accuracy = {
+  kind: "approximation",
+  model: "Two-moment approximation for a queue with mixed service times",
+  source: "Pollaczek 1930; Khinchine 1932",
+  typicalErrorPercent: 3,
+};
+const methodOfLayers: Accuracy = {
+  kind: "approximation",
+  model: "Method of layers for blocking I/O",
+  source: "Rolia and Sevcik 1995",
+  typicalErrorPercent: 4,
+};
+const forkJoin: Accuracy = {
+  kind: "approximation",
+  model: "Fork-join queues with synchronized arrivals",
+  source: "Nelson and Tantawi 1988",
+  typicalErrorPercent: 5,
+};
+const correlatedQuorum: Accuracy = {
+  kind: "approximation",
+  model: "Quorum of replicas with shared arrivals",
+  source: "one-factor Gaussian copula",
+  typicalErrorPercent: 4,
+};
+const correlatedVisits: Accuracy = {
+  kind: "approximation",
+  model: "Repeated visits with correlated queueing delays",
+  source: "gamma fit to the variance of their sum",
+  typicalErrorPercent: 6,
+};
+const independentAttempts: Accuracy = {
+  kind: "approximation",
+  model: "Retries and hedged requests, assuming independent attempts",
+  source: "Dean and Barroso 2013",
+  typicalErrorPercent: 5,
+};
+const averagedCycle: Accuracy = {
+  kind: "approximation",
+  model: "Circuit breaker averaged over its open-close cycle",
+  source: "Smith 1955",
+  typicalErrorPercent: 8,
+};
+const exact: Accuracy = {
+  kind: "exact",
+  model: "Independent sojourn times along an overtake-free path",
+  source: "Burke 1956; Reich 1957",
+  typicalErrorPercent: null,
+};
+
+/**
+ * Determines the accuracy of a journey's latency distribution. It's exact if the journey queues at one exactly solved
+ * resource, or in a tree of simple single-server (M/M/1) queues. Otherwise, it's that of the least accurate model that
+ * the journey uses.
+ */
+export class JourneyAccuracy {
+  private readonly prepared: PreparedModel;
+  private readonly flows: SolvedFlows;
+  private readonly stations: readonly StationResult[];
+  private readonly featuresByJourney: readonly JourneyFeatures[];
+  /** Journeys that visit each station. */
+  private readonly journeysAt = new Map<number, number[]>();
+
+  constructor(prepared: PreparedModel, flows: SolvedFlows, stations: readonly StationResult[]) {
+    this.prepared = prepared;
+    this.flows = flows;
+    this.stations = stations;
+    this.featuresByJourney = prepared.model.journeys.map((_, journey) => collectFeatures(prepared, flows, journey));
+    for (const [journey, features] of this.featuresByJourney.entries()) {
+      for (const station of features.stations.keys()) {
+        const list = this.journeysAt.get(station);
+        if (list === undefined) this.journeysAt.set(station, [journey]);
+        else list.push(journey);
+      }
+    }
+  }
+
+  forJourney(journey: number): Accuracy {
+    const features = this.featuresByJourney[journey];
+    if (features === undefined) return exact;
+    const causes: Accuracy[] = [];
+    for (const station of features.stations.keys()) {
+      const result = this.stations[station];
+      const shaped = this.flows.evaluation.variability.isNonPoisson(station);
+      if (result !== undefined && result.accuracy.kind !== "exact" && !shaped) causes.push(result.accuracy);
+      if (result?.accuracy === layeredAccuracy) causes.push(layeredAccuracy);
+      else if ((this.prepared.stations[station]?.holds.length ?? 0) > 0) causes.push(methodOfLayers);
+      else if (this.prepared.stations[station]?.uniformDemand === null && !this.prepared.stations[station].hasShape)
+        causes.push(mixedDemands);
+    }
+    if (features.joins) causes.push(forkJoin);
+    if (features.quorums) causes.push(correlatedQuorum);
+    if (features.revisitsBusyStation) causes.push(correlatedVisits);
+    if (features.attempts) causes.push(independentAttempts);
+    if (features.breakers) causes.push(averagedCycle);
+    const composition = this.compositionAccuracy(journey, features);
+    if (composition.kind !== "exact") causes.push(composition);
+    const [first, ...rest] = causes;
+    if (first === undefined) {
+      const [only] = features.stations.keys();
+      return features.stations.size === 1 && only !== undefined ? (this.stations[only]?.accuracy ?? exact) : exact;
+    }
+    return rest.reduce((worst, next) => (errorOf(next) > errorOf(worst) ? next : worst), first);
+  }
+
+  private compositionAccuracy(journey: number, features: JourneyFeatures): Accuracy {
+    const related = new Set<number>(features.stations.keys());
+    const others = new Set([...related].flatMap((station) => this.journeysAt.get(station) ?? []));
+    others.delete(journey);
+    for (const other of others) {
+      for (const station of this.featuresByJourney[other]?.stations.keys() ?? []) related.add(station);
+    }
+    const hasRepeatVisits =
+      features.hasRepeatVisits || [...others].some((other) => this.featuresByJourney[other]?.hasRepeatVisits === true);
+    if (related.size <= 1 && !hasRepeatVisits) return exact;
+    if ([...related].some((station) => this.prepared.closedWaits.has(station))) return closedNetwork;
+    if (![...related].every((station) => isMarkovian(this.prepared, station))) {
+      const isNearDeterministic = (station: number): boolean =>
+        (this.flows.evaluation.stations[station]?.serviceScv ?? 1) < NEAR_DETERMINISTIC_SCV;
+      return hasRepeatVisits || [...related].some(isNearDeterministic) ? coarseDecomposition : decomposition;
+    }
+    const allSingleServer = [...features.stations.keys()].every((index) => {
+      const station = this.prepared.model.stations[index];
+      return station !== undefined && station.servers === 1 && (station.queues === 1 || station.dispatch === "random");
+    });
+    return others.size === 0 && allSingleServer && !hasRepeatVisits ? exact : jackson;
+  }
+}
+
+function errorOf(accuracy: Accuracy): number {
+  return accuracy.typicalErrorPercent ?? 0;
+}
+
+interface JourneyFeatures {
+  /** Maps each visited station to the number of steps that visit it. */
+  readonly stations: ReadonlyMap<number, number>;
+  /** `joins` is true if a fork requires all its branches, and `quorums` is true if it requires fewer. */
+  readonly joins: boolean;
+  readonly quorums: boolean;
+  readonly attempts: boolean;
+  /** True if a circuit breaker is sometimes open. */
+  readonly breakers: boolean;
+  /** True if a request handler is called from several steps, repeatedly, or in a loop. */
+  readonly hasRepeatVisits: boolean;
+  /** True if a request returns to a station where requests often queue. */
+  readonly revisitsBusyStation: boolean;
+}
+
+function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: number): JourneyFeatures {
+  const { model } = prepared;
+  const stations = new Map<number, number>();
+  const callers = new Map<number, number>();
+  let joins = false;
+  let quorums = false;
+  let attempts = false;
+  let breakers = false;
+  let repeats = false;
+  let revisitsBusyStation = false;
+  for (const routine of prepared.routinesOfJourney[journey] ?? []) {
+    const program = model.routines[routine]?.program;
+    if (program === undefined || (flows.traffic.visits[routine] ?? 0) === 0) continue;
+    forEachStep(program, (step) => {
+      if (step.op === "work" || step.op === "hold") stations.set(step.station, (stations.get(step.station) ?? 0) + 1);
+      if (step.op === "parallel" && step.branches.length > 1) {
+        if (step.needed === null || step.needed >= step.branches.length) joins = true;
+        else quorums = true;
+      }
+      if (step.op === "repeat" && step.meanCalls > 1) repeats = true;
+      for (const { station } of prepared.repeatedVisits.byStep.get(step) ?? [])
+        revisitsBusyStation ||=
+          (flows.evaluation.stations[station]?.solution?.waitProbability ?? 0) > BUSY_WAIT_PROBABILITY;
+      for (const { call } of callsOf(step)) {
+        const site = model.calls[call];
+        if (site === undefined) continue;
+        callers.set(site.routine, (callers.get(site.routine) ?? 0) + 1);
+        const admitted = flows.conditions.admitted[call] ?? 1;
+        if (admitted < 1) breakers = true;
+        if ((flows.evaluation.calls[call]?.attempts ?? 1) > admitted * (1 + 1e-9)) attempts = true;
+      }
+    });
+  }
+  const hasRepeatVisits =
+    repeats || [...callers.values()].some((count) => count > 1) || [...stations.values()].some((count) => count > 1);
+  return { stations, joins, quorums, attempts, breakers, hasRepeatVisits, revisitsBusyStation };
+}
+
+/**
+ * Returns true for an unbounded queue with Poisson arrivals and exponential service, whose departures are Poisson
+ * (Burke 1956).
+ */
+function isMarkovian(prepared: PreparedModel, index: number): boolean {
+  const station = prepared.model.stations[index];
+  const usage = prepared.stations[index];
+  if (station === undefined || usage === undefined || station.queueLimit !== null) return false;
+  if (station.patienceMs !== null || station.scalability !== null) return false;
+  const splitAtRandom = station.queues === 1 || station.dispatch === "shared-queue" || station.dispatch === "random";
+  return splitAtRandom && usage.uniformDemand?.variability === 1 && usage.roundRobin.length === 0;
+}

@@ -1,0 +1,287 @@
+import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
+import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { Evaluation } from "../evaluation.ts";
+import { findMinInstances } from "../pools/autoscaled-pools.ts";
+import { outermostPools, stationsIn } from "../pools/worker-pools.ts";
+import type { PreparedModel, SolveStep } from "../prepared-model.ts";
+import { findDownstreamBottleneck, saturationUpperBound, type UncontendedLimits } from "./downstream-bottleneck.ts";
+
+/** The load at which a node, its limiter, or one of its outgoing edges reaches 100% utilization. */
+export interface SaturationLoad {
+  /** Index in `AnalysisModel.nodeIds`. */
+  readonly node: number;
+  /** Multiple of peak load. Positive and finite. */
+  readonly load: number;
+  /** Index of the edge whose connection pool or link saturates. Null if the node itself does. */
+  readonly edge: number | null;
+  /** Index of the station that saturates, or null if it's a rate limiter. */
+  readonly station: number | null;
+  /**
+   * The downstream node that saturates this node by blocking its servers, or null if this node is the bottleneck.
+   * `busyServers` is the number of busy servers at peak load without downstream queueing.
+   */
+  readonly blockedBy: { readonly node: number; readonly busyServers: number } | null;
+  /**
+   * Set if the analysis ignores this pool's limit on downstream concurrency. The true value is between `load` and this.
+   */
+  readonly upperBound?: number;
+}
+
+/**
+ * Returns the multiple of peak load at which each node reaches 100% utilization, in ascending order. Assumes that no
+ * other node saturates, and uses a node's busiest queue. Nodes that never saturate are omitted.
+ */
+export function computeSaturationLoads(prepared: PreparedModel): readonly SaturationLoad[] {
+  const byNode = new Map<number, SaturationLoad>();
+  const { loads, uncontended } = stationSaturationLoads(prepared);
+  prepared.model.stations.forEach((station, index) => {
+    const load = loads[index] ?? Number.POSITIVE_INFINITY;
+    const lowestLoad = byNode.get(station.node)?.load ?? Number.POSITIVE_INFINITY;
+    if (load >= lowestLoad) return;
+    const { node, edge } = station;
+    const limits = uncontended.get(index);
+    const upperBound =
+      limits === undefined || edge !== null ? null : saturationUpperBound(load, limits, boundedBy(prepared, index));
+    const blocker = findBlocker(prepared, index, load, uncontended);
+    byNode.set(node, {
+      node,
+      load,
+      edge,
+      station: index,
+      blockedBy: blocker,
+      ...(upperBound !== null && { upperBound }),
+    });
+  });
+  prepared.model.limiters.forEach((limiter, index) => {
+    const offered = prepared.unthrottled.limiterArrivals[index] ?? 0;
+    const load = offered > 0 ? limitPerSecond(limiter) / offered : Number.POSITIVE_INFINITY;
+    const lowestLoad = byNode.get(limiter.node)?.load ?? Number.POSITIVE_INFINITY;
+    if (load < lowestLoad)
+      byNode.set(limiter.node, { node: limiter.node, load, edge: null, station: null, blockedBy: null });
+  });
+  const sorted = [...byNode.values()].sort(
+    (a, b) =>
+      roundForTies(a.load) - roundForTies(b.load) ||
+      Number(a.edge !== null) - Number(b.edge !== null) ||
+      a.node - b.node,
+  );
+  let last = 0;
+  return sorted.map((entry) => {
+    last = Math.max(last, entry.load);
+    return { ...entry, load: last };
+  });
+}
+
+/**
+ * Rounds a load so that near-equal loads tie. A pool as large as its callee saturates with it, and the callee must sort
+ * first.
+ */
+function roundForTies(load: number): number {
+  return Number(load.toPrecision(9));
+}
+
+/** Returns the lowest saturation load, or null if the load is unlimited. */
+export function findMaxLoad(prepared: PreparedModel): number | null {
+  return computeSaturationLoads(prepared)[0]?.load ?? null;
+}
+
+/**
+ * Returns a test for whether the pool `root` limits a resource's concurrency. A pool that other callers share fails the
+ * test, because its callees see unlimited concurrency.
+ */
+function boundedBy({ workerPools, stations }: PreparedModel, root: number): (station: number) => boolean {
+  const pools = workerPools.filter((pool) => pool.station === root || stationsIn(pool).includes(root));
+  const shared = pools.flatMap((pool) => pool.shared.map(({ station }) => station));
+  const bounded = new Set([
+    ...pools.flatMap(stationsIn),
+    ...shared.filter((entry) => stations[entry]?.holds.length === 0),
+  ]);
+  return (station) => bounded.has(station);
+}
+
+function findBlocker(
+  { model }: PreparedModel,
+  station: number,
+  load: number,
+  limitsByStation: ReadonlyMap<number, UncontendedLimits>,
+): SaturationLoad["blockedBy"] {
+  const uncontended = limitsByStation.get(station);
+  const { node, servers = 0, queues = 0 } = model.stations[station] ?? {};
+  const bottleneck = uncontended === undefined ? null : findDownstreamBottleneck(load, uncontended);
+  let other = model.stations[bottleneck ?? -1]?.node;
+  // The node's own connection pool can fill up only because its calls wait for a pooler's.
+  const ownPool = other === node ? limitsByStation.get(bottleneck ?? -1) : undefined;
+  const behind = ownPool === undefined ? undefined : model.stations[findDownstreamBottleneck(load, ownPool) ?? -1];
+  if (behind !== undefined && behind.edge !== null) other = behind.node;
+  if (uncontended === undefined || other === undefined || other === node) return null;
+  return { node: other, busyServers: (servers * queues) / uncontended.load };
+}
+
+/**
+ * Returns each station's saturation load (infinite if idle). For blocking stations, also returns it without downstream
+ * queueing.
+ */
+function stationSaturationLoads(prepared: PreparedModel): {
+  readonly loads: readonly number[];
+  readonly uncontended: ReadonlyMap<number, UncontendedLimits>;
+} {
+  const uncontended = new Map<number, UncontendedLimits>();
+  const { model, unthrottled } = prepared;
+  const loads = model.stations.map((station, index) => {
+    if ((prepared.stations[index]?.holds.length ?? 0) > 0) return Number.POSITIVE_INFINITY;
+    const works = prepared.stations[index]?.works ?? [];
+    const workMs = works.reduce(
+      (sum, step) => sum + (unthrottled.arrivalsByStep.get(step) ?? 0) * step.demand.meanMs,
+      0,
+    );
+    return workMs > 0 ? (effectiveServers(station) * 1000) / workMs : Number.POSITIVE_INFINITY;
+  });
+  for (const [stepIndex, step] of prepared.steps.entries()) {
+    for (const station of step.blockingStations) {
+      const dependencies = collectDependencies(prepared, stepIndex);
+      const capacityAt = autoscaledPoolCapacity(
+        prepared,
+        station,
+        loads,
+        blockingCapacity(prepared, station, dependencies),
+      );
+      const inner = prepared.workerPools.filter((pool) => pool.station === station).flatMap(stationsIn);
+      const innerPools = inner.filter((other) => dependencies.blockingStations.has(other));
+      // Exclude nested pools. They're solved with the outer pool, so they can't saturate before it.
+      const blockingStations = new Set(
+        [...dependencies.blockingStations].filter((other) => !innerPools.includes(other)),
+      );
+      const load = blockingSaturationLoad(capacityAt, station, { ...dependencies, blockingStations }, loads);
+      loads[station] = load;
+      for (const other of innerPools) loads[other] = Math.max(load, loads[other] ?? load);
+      const others = [...dependencies.nonBlockingStations, ...dependencies.blockingStations].filter(
+        (other) => other !== station,
+      );
+      const downstream = others.map((other) => ({ station: other, load: loads[other] ?? Number.POSITIVE_INFINITY }));
+      uncontended.set(station, { load: capacityAt(0), downstream });
+    }
+  }
+  return { loads, uncontended };
+}
+
+/**
+ * Returns the effective server count, reduced so that an unevenly loaded resource saturates when its busiest queue
+ * does.
+ */
+function effectiveServers(station: PreparedModel["model"]["stations"][number]): number {
+  const all = sustainedServers(station);
+  if (station.queueFractions === null || station.dispatch === "shared-queue") return all;
+  const total = station.queueFractions.reduce((sum, fraction) => sum + fraction, 0);
+  return total > 0 ? ((all / station.queues) * total) / Math.max(...station.queueFractions) : all;
+}
+
+/** Relative tolerance for the saturation load of a resource that blocks on calls. */
+const TOLERANCE = 1e-10;
+const MAX_ITERATIONS = 200;
+
+/** Returns a function from load to a blocking station's capacity at that load. Both are multiples of peak load. */
+function blockingCapacity(
+  prepared: PreparedModel,
+  station: number,
+  dependencies: StepDependencies,
+): (load: number) => number {
+  const model = prepared.model.stations[station];
+  const arrivals = prepared.unthrottled.arrivals[station] ?? 0;
+  if (model === undefined || arrivals === 0) return () => Number.POSITIVE_INFINITY;
+  const pools = outermostPools(prepared.workerPools.filter((pool) => dependencies.blockingStations.has(pool.station)));
+  return (load) => {
+    const { unthrottled, conditions } = prepared;
+    const evaluation = new Evaluation(prepared, unthrottled, conditions, load, dependencies.nonBlockingStations, pools);
+    const { meanServiceMs: holdingMs = 0, maxPerSecond } = evaluation.run(dependencies.steps).stations[station] ?? {};
+    if (maxPerSecond !== undefined) return maxPerSecond / arrivals;
+    if (holdingMs === 0) return Number.POSITIVE_INFINITY;
+    return Number.isFinite(holdingMs) ? (effectiveServers(model) * 1000) / (arrivals * holdingMs) : 0;
+  };
+}
+
+/**
+ * Returns the capacity function of a connection pool whose caller autoscales. A saturated pool doesn't trigger scaling,
+ * so this uses the fewest instances at which the pool saturates before the next scale-out. For other stations, returns
+ * `capacityAtMaxScale` unchanged.
+ */
+function autoscaledPoolCapacity(
+  { model, stations }: PreparedModel,
+  pool: number,
+  loads: readonly number[],
+  capacityAtMaxScale: (load: number) => number,
+): (load: number) => number {
+  const caller = model.stations[pool]?.scalesWith ?? -1;
+  const scaling = model.stations[caller]?.autoscaling;
+  const callerSaturationLoad = loads[caller] ?? Number.POSITIVE_INFINITY;
+  if (scaling === undefined || stations[caller]?.holds.length !== 0 || !Number.isFinite(callerSaturationLoad))
+    return capacityAtMaxScale;
+  const { maxInstances, targetUtilization, unavailableInstances = 0 } = scaling;
+  const instances = findMinInstances(model.stations[caller], (count) => {
+    const scaleOutLoad = (callerSaturationLoad * targetUtilization * (count + unavailableInstances)) / maxInstances;
+    return (capacityAtMaxScale(scaleOutLoad) * count) / maxInstances <= scaleOutLoad;
+  });
+  return (load) => (capacityAtMaxScale(load) * instances) / maxInstances;
+}
+
+/**
+ * Finds the load at which a pool that blocks on calls saturates. Its capacity is servers / (peak rate × mean blocking
+ * time). Blocking time grows with load, without bound as a callee saturates, so capacity equals load at only one point.
+ * Uses false position with bisection.
+ */
+function blockingSaturationLoad(
+  capacityAt: (load: number) => number,
+  station: number,
+  dependencies: StepDependencies,
+  loads: readonly number[],
+): number {
+  let high = capacityAt(0);
+  for (const other of dependencies.nonBlockingStations) high = Math.min(high, loads[other] ?? high);
+  for (const other of dependencies.blockingStations) {
+    const otherLoad = loads[other] ?? high;
+    if (other !== station && otherLoad > 0) high = Math.min(high, otherLoad);
+  }
+  if (!Number.isFinite(high)) return Number.POSITIVE_INFINITY;
+  let low = 0;
+  let lowResidual = capacityAt(0) - low;
+  let highResidual = capacityAt(high) - high;
+  if (highResidual > 0) return high;
+  for (let step = 0; step < MAX_ITERATIONS && high - low > TOLERANCE * high; step++) {
+    const secantGuess =
+      Number.isFinite(lowResidual) && step % 3 !== 2
+        ? low + ((high - low) * lowResidual) / (lowResidual - highResidual)
+        : Number.NaN;
+    const guess = secantGuess > low && secantGuess < high ? secantGuess : (low + high) / 2;
+    const value = capacityAt(guess) - guess;
+    if (value === 0) return guess;
+    if (value > 0) {
+      low = guess;
+      lowResidual = value;
+    } else {
+      high = guess;
+      highResidual = value;
+    }
+    if (Math.abs(value) <= TOLERANCE * guess) return guess;
+  }
+  return high;
+}
+
+interface StepDependencies {
+  readonly steps: readonly SolveStep[];
+  readonly nonBlockingStations: ReadonlySet<number>;
+  readonly blockingStations: ReadonlySet<number>;
+}
+
+/** Returns a solver step, its transitive dependencies, and the resources that they use. */
+function collectDependencies(prepared: PreparedModel, stepIndex: number): StepDependencies {
+  const needed = new Set<number>();
+  const pending = [stepIndex];
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    if (needed.has(next)) continue;
+    needed.add(next);
+    pending.push(...(prepared.steps[next]?.dependencies ?? []));
+  }
+  const steps = [...needed].sort((a, b) => a - b).flatMap((index) => prepared.steps[index] ?? []);
+  const blockingStations = new Set(steps.flatMap((step) => step.blockingStations));
+  const nonBlockingStations = new Set(steps.flatMap((step) => step.nonBlockingStations));
+  return { steps, nonBlockingStations, blockingStations };
+}

@@ -1,0 +1,54 @@
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
+import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
+import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
+import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
+import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { MetricLink } from "../metric-entry.tsx";
+import styles from "./node-metric-value.module.css";
+
+/** The metrics in a component's summary, each with its label. */
+export const nodeSummaryMetrics: readonly (readonly [MetricNameOf<"node">, string])[] = [
+  ["utilization", "Utilization"],
+  ["arrivalsPerSecond", "Arrivals"],
+  ["residenceMs.p99", "Local p99"],
+  ["monthlyCost", "Monthly cost"],
+];
+
+interface NodeMetricValueProps {
+  readonly metric: MetricNameOf<"node">;
+  readonly row: NodeReport | undefined;
+  readonly node: DesignNode;
+}
+
+/** Shows one summary metric of a component. If the design has no traffic, only the cost has a value. */
+export function NodeMetricValue({ metric, row, node: { id, name = id } }: NodeMetricValueProps) {
+  const designHasTraffic = useSession((state) => hasTraffic(state.design));
+  const monthlyCost = useSession(({ report }) =>
+    report && metric === "monthlyCost" ? componentCost(report, id) : null,
+  );
+  const isMissing =
+    row === undefined || !(isMetricApplicable(row, metric) && (designHasTraffic || metric === "monthlyCost"));
+  if (isMissing) return <span className={styles["quiet"]}>–</span>;
+  return (
+    <span className={styles["figure"]} data-state={metric === "utilization" ? loadStateOf(row) : undefined}>
+      <MetricLink
+        metric={
+          metric === "monthlyCost" ? { of: "component-cost", id, figure: metric } : { of: "node", id, figure: metric }
+        }
+        label={`${nodeMetrics[metric].title} of ${name}`}
+        strong
+      >
+        {formatMetricCompact(nodeMetrics[metric], { ...row, monthlyCost })}
+      </MetricLink>
+    </span>
+  );
+}
+
+/** A component with no capacity limit has no utilization or latency. */
+function isMetricApplicable({ capacityPerSecond }: NodeReport, metric: MetricNameOf<"node">): boolean {
+  return capacityPerSecond !== null || metric === "arrivalsPerSecond" || metric === "monthlyCost";
+}

@@ -1,0 +1,39 @@
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import type { Category } from "#src/core/component-api/kind.ts";
+import { changeKind } from "#src/core/design/commands/node-commands.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
+import { categoryTitles } from "./category-titles.ts";
+
+/** Returns a menu of component types by category. Changing the type keeps the settings that the new type supports. */
+export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntry[] {
+  const session = useSessionCommands();
+  const byCategory = new Map<Category, MenuEntry[]>();
+  for (const kind of catalog.values()) {
+    const outcome = changeKind(design, { id: node.id, kind: kind.id, kinds: kindDirectory });
+    const entry: MenuEntry = {
+      id: kind.id,
+      label: kind.title,
+      checked: kind.id === node.kind,
+      disabledReason: outcome.ok ? undefined : outcome.problem.message,
+      onSelect: () => {
+        const error = session.run(`Change ${node.name ?? node.id} to ${kind.title}`, changeKind, {
+          id: node.id,
+          kind: kind.id,
+          kinds: kindDirectory,
+        });
+        if (error !== null) session.notify("problem", error);
+      },
+    };
+    const entries = byCategory.get(kind.category);
+    if (entries === undefined) byCategory.set(kind.category, [entry]);
+    else entries.push(entry);
+  }
+  return [...byCategory].map(([category, items]) => ({
+    kind: "submenu",
+    id: category,
+    label: categoryTitles[category],
+    items,
+  }));
+}

@@ -1,0 +1,82 @@
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import { updateJourney } from "#src/core/design/commands/journey-commands.ts";
+import type { Journey } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
+import { formatNumber } from "#src/core/util/format.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
+import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
+
+interface JourneyFieldProps {
+  readonly journey: Journey;
+}
+
+function useJourneyUpdate({ id, name = id }: Journey): (field: string, journey: Journey) => string | null {
+  const { run } = useSessionCommands();
+  return (field, journey) => run(`Change ${field} of ${name}`, updateJourney, { journey });
+}
+
+/** Edits a journey's peak rate, or its user count if it has one. A derived rate appears as the placeholder. */
+export function JourneyRateField({ journey }: JourneyFieldProps) {
+  const update = useJourneyUpdate(journey);
+  const isReadOnly = useIsReadOnly();
+  const effectiveRate = useSession(({ design }) => journeyRatePerSecond(design, journey));
+  const { ratePerSecond, ranges: _ranges, ...withoutRate } = journey;
+  const name = journey.name ?? journey.id;
+  const isGuess = isGuessed(journey, "ratePerSecond");
+  return (
+    <FieldScope value={`journey ${journey.id}`}>
+      {journey.users === undefined ? (
+        <CompactNumberField
+          label={`Rate of ${name}${isGuess ? " (guessed)" : ""}`}
+          unit="req/s"
+          min={0}
+          value={ratePerSecond ?? null}
+          placeholder={formatNumber(effectiveRate)}
+          isTentative={isGuess}
+          isDerived={ratePerSecond === undefined}
+          // A recorded trace determines the rate.
+          disabled={isReadOnly || journey.arrivals?.pattern === "trace"}
+          onCommit={(rate) => update("rate", { ...journey, ratePerSecond: rate })}
+          onClear={() => update("rate", withoutRate)}
+        />
+      ) : (
+        <CompactNumberField
+          label={`Users of ${name}`}
+          unit="users"
+          integer
+          min={1}
+          max={limits.users}
+          value={journey.users}
+          disabled={isReadOnly}
+          onCommit={(users) => update("user count", { ...journey, users })}
+        />
+      )}
+    </FieldScope>
+  );
+}
+
+/** Edits a journey's p99 latency SLO. If its SLOs are for other percentiles, the placeholder names the first. */
+export function JourneySloField({ journey }: JourneyFieldProps) {
+  const update = useJourneyUpdate(journey);
+  const isReadOnly = useIsReadOnly();
+  const ms = p99SloOf(journey);
+  const [other] = journey.latencyTargets ?? [];
+  return (
+    <FieldScope value={`journey ${journey.id}`}>
+      <CompactNumberField
+        label={`p99 SLO of ${journey.name ?? journey.id}`}
+        unit="ms"
+        isUnitHidden={ms === null}
+        min={0}
+        value={ms}
+        placeholder={other === undefined ? "none" : `at p${formatNumber(other.percentile)}`}
+        disabled={isReadOnly}
+        onCommit={(value) => update("p99 SLO", withP99Slo(journey, value))}
+        onClear={() => update("p99 SLO", withP99Slo(journey, null))}
+      />
+    </FieldScope>
+  );
+}

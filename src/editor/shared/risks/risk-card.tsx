@@ -1,0 +1,208 @@
+import { ChevronUp, MessageCircleQuestionMark, MousePointer2 } from "lucide-react";
+import { Fragment, useEffect, useRef, useState } from "react";
+import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
+import { limits } from "#src/core/design/limits.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import { formatEvidenceLabel, formatEvidenceValue } from "#src/core/risks/format-evidence.ts";
+import { formatBudgetUse } from "#src/core/risks/format-findings.ts";
+import { failureOf } from "#src/core/risks/risk-failure.ts";
+import { showDrill, showRisk, toggledRiskSlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
+import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { GuideLinks } from "../guide-links.tsx";
+import styles from "./risk-card.module.css";
+import { RiskDisclosure } from "./risk-disclosure.tsx";
+import { RiskAdvice, RiskFix } from "./risk-fix.tsx";
+import { RiskImpact, useSimulationOf } from "./risk-impact.tsx";
+import { RiskMissingSettings } from "./risk-missing-settings.tsx";
+import { SeverityBadge } from "./severity-badge.tsx";
+
+interface RiskCardProps {
+  readonly risk: Risk;
+  /** Set if the card is an expanded row of a list. Otherwise the card is compact, and links to that row. */
+  readonly onCollapse?: () => void;
+}
+
+/** Shows a risk's impact and its fix, with actions to apply, simulate, or accept. */
+export function RiskCard({ risk, onCollapse }: RiskCardProps) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const card = useRef<HTMLElement>(null);
+  const [isAccepting, setAccepting] = useState(false);
+  const failure = failureOf(risk);
+  const simulation = useSimulationOf(failure);
+  const isCompact = onCollapse === undefined;
+  // The card is about to disappear, so move the focus to what contains it.
+  const onResolved = (): void => {
+    uiStore(session).set(toggledRiskSlice, null);
+    card.current?.parentElement?.closest<HTMLElement>("[tabindex]")?.focus({ preventScroll: true });
+  };
+  const cancelAccepting = (): void => {
+    setAccepting(false);
+    card.current?.querySelector("button")?.focus();
+  };
+  const title = (
+    <>
+      <SeverityBadge severity={risk.severity} /> <b>{isolateRtl(risk.title)}</b>
+    </>
+  );
+  const secondaryAction = isCompact ? (
+    <button type="button" className={styles["quiet"]} onClick={() => showRisk(session, risk)}>
+      Details
+    </button>
+  ) : isReadOnly || isAccepting ? null : (
+    <button type="button" className={styles["quiet"]} onClick={() => setAccepting(true)}>
+      Accept risk
+    </button>
+  );
+  return (
+    <article
+      ref={card}
+      className={styles["card"]}
+      aria-label={risk.title}
+      data-compact={isCompact || undefined}
+      data-failing={simulation === "failure" || undefined}
+    >
+      {isCompact ? (
+        <div className={styles["title"]}>{title}</div>
+      ) : (
+        <button type="button" className={styles["title"]} aria-expanded="true" onClick={onCollapse}>
+          {title}
+          <ChevronUp size={14} aria-hidden="true" />
+        </button>
+      )}
+      {isCompact ? (
+        <p className={styles["note"]}>{isolateRtl(risk.impact)}</p>
+      ) : (
+        <RiskImpact risk={risk} failure={failure} simulation={simulation} />
+      )}
+      <div className={styles["fix"]}>
+        {risk.fix === null ? (
+          <RiskAdvice risk={risk}>{secondaryAction}</RiskAdvice>
+        ) : (
+          <RiskFix risk={risk} fix={risk.fix} isCompact={isCompact} onApplied={onResolved}>
+            {secondaryAction}
+          </RiskFix>
+        )}
+        {isAccepting ? <RiskAcceptForm risk={risk} onAccepted={onResolved} onCancel={cancelAccepting} /> : null}
+      </div>
+      {isCompact ? null : (
+        <>
+          <RiskMissingSettings missing={risk.missing} />
+          <RiskDetails risk={risk} />
+        </>
+      )}
+    </article>
+  );
+}
+
+interface RiskAcceptFormProps {
+  readonly risk: Risk;
+  readonly onAccepted: () => void;
+  readonly onCancel: () => void;
+}
+
+function RiskAcceptForm({ risk, onAccepted, onCancel }: RiskAcceptFormProps) {
+  const session = useSessionCommands();
+  const [reason, setReason] = useDraftText(`accept ${risk.rule} ${risk.at.join(" ")}`);
+  const formRef = useRef<HTMLFormElement>(null);
+  useEffect(() => formRef.current?.querySelector("textarea")?.focus(), []);
+  const isBlank = reason.trim() === "";
+  function accept(): void {
+    const finding = { rule: risk.rule, at: risk.at };
+    if (!session.runOrNotify("Accept risk", acceptFinding, { finding, title: risk.title, reason })) return;
+    setReason(null);
+    onAccepted();
+  }
+  return (
+    <form
+      ref={formRef}
+      className={styles["form"]}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isBlank) accept();
+      }}
+    >
+      <TextField
+        label="Reason for accepting this risk"
+        hint="Saved with the design and shown in reports."
+        value={reason}
+        multiline
+        maxLength={limits.textFieldLength}
+        onCommit={setReason}
+      />
+      <div className={styles["actions"]}>
+        <Button variant="primary" size="small" type="submit" disabled={isBlank}>
+          Accept
+        </Button>
+        <Button size="small" onClick={onCancel}>
+          Cancel
+        </Button>
+      </div>
+    </form>
+  );
+}
+
+/** A risk's evidence, runbook advice, and source. They start collapsed. */
+function RiskDetails({ risk }: { readonly risk: Risk }) {
+  return (
+    <RiskDisclosure title="Evidence and response">
+      <Content risk={risk} />
+    </RiskDisclosure>
+  );
+}
+
+function Content({ risk }: { readonly risk: Risk }) {
+  const session = useSessionCommands();
+  const design = useSession((state) => state.design);
+  const node = design.nodes.get(risk.nodes[0] ?? "");
+  const paragraphs: readonly (readonly [label: string, text: string])[] = [
+    ["Impact", `${failureOf(risk) === null ? "" : `${risk.impact} `}${formatBudgetUse(risk, design)}.`],
+    ["Detection", risk.detection],
+    ["Response", risk.response],
+    ["Prevention", risk.fix === null ? "" : risk.prevention],
+    ["Source", risk.source],
+  ];
+  return (
+    <div className={styles["details"]}>
+      <dl className={styles["evidence"]}>
+        {Object.entries(risk.evidence).map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>{formatEvidenceLabel(name)}</dt>
+            <dd>{formatEvidenceValue(name, value)}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      {paragraphs.map(([label, text]) =>
+        text === "" ? null : (
+          <p key={label} className={styles["note"]}>
+            <b>{label}.</b> {isolateRtl(text)}
+          </p>
+        ),
+      )}
+      {node === undefined ? null : (
+        <>
+          <div className={styles["actions"]}>
+            <Button size="small" icon={<MousePointer2 />} onClick={() => session.select(risk.nodes, risk.edges)}>
+              Select on canvas
+            </Button>
+            {failureOf(risk)?.type === "down" ? (
+              <Button
+                size="small"
+                icon={<MessageCircleQuestionMark />}
+                onClick={() => showDrill(session, { page: "answers", node: node.id, extent: null })}
+              >
+                Start failure drill
+              </Button>
+            ) : null}
+          </div>
+          <GuideLinks pick={({ pagesAbout }) => pagesAbout(node.kind).slice(0, 3)} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+import { ArrowRight, Lightbulb, Wrench } from "lucide-react";
+import { type ReactNode, useMemo } from "react";
+import { kindDirectory } from "#library/catalog.ts";
+import { assessFix } from "#src/core/advice/assess-fix.ts";
+import type { FixEffect } from "#src/core/advice/fix-effect.ts";
+import { findingKey } from "#src/core/design/accepted-findings.ts";
+import type { Risk } from "#src/core/results/analysis-report.ts";
+import type { Fix } from "#src/core/results/finding.ts";
+import { applyFix } from "#src/core/risks/apply-fix.ts";
+import { listMetricChanges, type MetricChange, recoveryMsOf, riskCountChange } from "#src/core/risks/metric-changes.ts";
+import { isOverload } from "#src/core/risks/open-risks.ts";
+import { failureAfterFix, failureOf } from "#src/core/risks/risk-failure.ts";
+import { formatShortList } from "#src/core/what-if/format-what-if.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
+import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
+import { useToast } from "#src/editor/widgets/toast.tsx";
+import { simulate } from "../simulate.ts";
+import styles from "./risk-card.module.css";
+import { useFixEffect } from "./use-fix-effect.ts";
+
+interface RiskFixProps {
+  readonly risk: Risk;
+  readonly fix: Fix;
+  /** A compact fix has no risk count and no simulation. */
+  readonly isCompact: boolean;
+  readonly onApplied: () => void;
+  /** An action at the end of the button row. */
+  readonly children: ReactNode;
+}
+
+/** Shows a fix with the metrics before and after it. It can be applied only after the analysis has verified it. */
+export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixProps) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const showToast = useToast();
+  const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
+  const preview = useMemo(() => {
+    const { design } = session.store.getState();
+    return effect && { assessment: assessFix(design, risk, effect), changes: listMetricChanges(design, risk, effect) };
+  }, [session, risk, effect]);
+  if (preview?.assessment.outcome === "rejected" || problem !== null) {
+    const reason = preview?.assessment.outcome === "rejected" ? preview.assessment.explanation : problem;
+    return (
+      <RiskAdvice risk={risk} note={`“${fix.title}” isn't recommended. ${reason}`}>
+        {children}
+      </RiskAdvice>
+    );
+  }
+  const failure = failureOf(risk);
+  function apply(): void {
+    if (!session.runOrNotify(fix.title, applyFix, { fix, kinds: kindDirectory })) return;
+    showToast({ message: `Applied: ${fix.title}.`, actionLabel: "Undo", onAction: session.undo });
+    onApplied();
+  }
+  function simulateWithFix(): void {
+    const fixed = applyFix(session.store.getState().design, { fix, kinds: kindDirectory });
+    if (!fixed.ok) return;
+    const recoveryMs = failure === null || effect === null ? 0 : (recoveryMsOf(effect.after, risk) ?? 0);
+    simulate(session, failure === null ? [] : [failureAfterFix(failure, fix)], {
+      fixedDesign: fixed.value,
+      recoveryMs,
+    });
+  }
+  return (
+    <>
+      <p className={styles["fixTitle"]}>
+        <Wrench size={14} aria-hidden="true" />
+        <b>{isolateRtl(fix.title)}</b>
+      </p>
+      <div className={styles["preview"]} aria-busy={!isCurrent}>
+        {preview === null || effect === null ? (
+          <Skeleton lines={3} />
+        ) : (
+          <>
+            <MetricChanges changes={isCompact ? preview.changes : [...preview.changes, ...riskCountChange(effect)]} />
+            {preview.assessment.outcome === "mitigates" ? (
+              <p className={styles["note"]}>The risk remains. {preview.assessment.explanation}</p>
+            ) : null}
+            <SideEffects risk={risk} effect={effect} />
+          </>
+        )}
+      </div>
+      <div className={styles["actions"]}>
+        {isReadOnly ? null : (
+          <Button variant="primary" size="small" disabled={!isCurrent} onClick={apply}>
+            Apply fix
+          </Button>
+        )}
+        {!isCompact && (failure !== null || isOverload(risk)) ? (
+          <Button size="small" onClick={simulateWithFix}>
+            Simulate with fix
+          </Button>
+        ) : null}
+        {children}
+      </div>
+    </>
+  );
+}
+
+interface RiskAdviceProps {
+  readonly risk: Risk;
+  readonly note?: string;
+  readonly children: ReactNode;
+}
+
+/** Shows how to prevent a risk that has no one-click fix. */
+export function RiskAdvice({ risk, note, children }: RiskAdviceProps) {
+  return (
+    <>
+      <p className={styles["fixTitle"]}>
+        <Lightbulb size={14} aria-hidden="true" />
+        <span>{isolateRtl(risk.prevention)}</span>
+      </p>
+      {note === undefined ? null : <p className={styles["note"]}>{isolateRtl(note)}</p>}
+      <div className={styles["actions"]}>{children}</div>
+    </>
+  );
+}
+
+function MetricChanges({ changes }: { readonly changes: readonly MetricChange[] }) {
+  if (changes.length === 0) return <p className={styles["note"]}>Throughput, latency, and cost stay about the same.</p>;
+  return (
+    <dl className={styles["changes"]}>
+      {changes.map(({ name, before, after }) => (
+        <div key={name}>
+          <dt>{isolateRtl(name)}</dt>
+          <dd>
+            <span>{before}</span>
+            <ArrowRight size={12} role="img" aria-label="becomes" />
+            <b>{after}</b>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function SideEffects({ risk, effect }: { readonly risk: Risk; readonly effect: FixEffect }) {
+  const key = findingKey(risk);
+  const groups: readonly (readonly [string, readonly Risk[]])[] = [
+    ["Also resolves", effect.resolved.filter((resolved) => findingKey(resolved) !== key)],
+    ["Introduces", effect.introduced],
+  ];
+  return groups.map(([label, risks]) =>
+    risks.length === 0 ? null : (
+      <p key={label} className={styles["note"]}>
+        {label}: {isolateRtl(formatShortList(risks.map(({ title }) => `“${title}”`)))}
+      </p>
+    ),
+  );
+}
