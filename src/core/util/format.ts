@@ -282,3 +282,7 @@ export function formatRoughDuration(seconds: number): string {
   const [size, unit] = units.find(([unitSeconds]) => seconds >= 2 * unitSeconds) ?? [1, "s"];
   return `about ${formatNumber(Math.round(seconds / size), { digits: 2 })}${UNIT_SPACE}${unit}`;
 }
+
+/** Replaces line breaks and characters that are invalid in a file with spaces. */
+export const toSingleLine = (text: string): string =>
+  text.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]+/gu, " ").trim();

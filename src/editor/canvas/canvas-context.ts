@@ -1,7 +1,7 @@
 import { createContext, type RefObject, useContext } from "react";
 import { useStore } from "zustand";
-import type { Position } from "#src/core/design/document.ts";
-import type { Session } from "#src/editor/session/session.ts";
+import type { DesignEdge, Position } from "#src/core/design/document.ts";
+import type { Session, SessionState } from "#src/editor/session/session.ts";
 import type { CanvasState } from "./canvas-state.ts";
 import type { CanvasStore } from "./canvas-store.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
@@ -25,4 +25,14 @@ export function useCanvasTools(): CanvasTools {
 
 export function useCanvas<Selected>(selector: (state: CanvasState) => Selected): Selected {
   return useStore(useCanvasTools().canvas, selector);
+}
+
+/** Returns the selected edge if it's the only selected item. */
+export function getSelectedEdge({
+  design,
+  selectedNodes,
+  selectedEdges,
+}: Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">): DesignEdge | null {
+  const [only] = selectedEdges;
+  return selectedNodes.size === 0 && selectedEdges.size === 1 ? (design.edges.get(only ?? "") ?? null) : null;
 }

@@ -1,5 +1,5 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { toSingleLine } from "./export-outline.ts";
+import { toSingleLine } from "#src/core/util/format.ts";
 
 /**
  * Builds the one label that draw.io and Excalidraw allow for a shape: the name, and then the details in brackets. The

@@ -72,10 +72,6 @@ export function createUniqueNamer(separator: string): (text: string, scope?: str
   };
 }
 
-/** Replaces line breaks and characters that are invalid in a file with spaces. */
-export const toSingleLine = (text: string): string =>
-  text.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]+/gu, " ").trim();
-
 /** Builds the outline for a format that has instance counts. */
 export function buildSizedOutline(input: ExportInput): ReturnType<typeof buildOutline> {
   return buildOutline(

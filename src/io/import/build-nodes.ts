@@ -1,8 +1,7 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { formatCount } from "#src/core/util/format.ts";
-import { toSingleLine } from "../formats/export-outline.ts";
+import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent, ImportedGraph } from "./imported-graph.ts";

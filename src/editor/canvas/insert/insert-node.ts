@@ -6,7 +6,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 import type { NodeSuggestion } from "#src/editor/shared/components/node-suggestions.ts";
-import type { CanvasTools } from "../canvas-context.ts";
+import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import {
   addBetween,
   findEdgeAt,
@@ -14,7 +14,6 @@ import {
   formatInsertionLabel,
   secondHalfId,
 } from "../edges/edge-insertion.ts";
-import { getSelectedEdge } from "../keyboard/edge-actions.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { getObstacleBoxes } from "./drop-positions.ts";
 import { createConnectedNode, type NextPlacement } from "./place-node.ts";

@@ -9,7 +9,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
-import { getSelectedEdge } from "../keyboard/edge-actions.ts";
+import { getSelectedEdge } from "../canvas-context.ts";
 import styles from "./journey-bar.module.css";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 

@@ -6,7 +6,7 @@ import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/j
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
-import { getSelectedEdge } from "../keyboard/edge-actions.ts";
+import { getSelectedEdge } from "../canvas-context.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
 export function useJourneyActions(session: Session): void {

@@ -12,7 +12,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import type { CanvasTools } from "../canvas-context.ts";
+import { type CanvasTools, getSelectedEdge } from "../canvas-context.ts";
 import { type NumberedCall, numberCalls, parallelCallsLabel, sequentialCallLabel } from "../edges/call-numbers.ts";
 import { notifyIfDrawnOnly } from "../edges/connect-gesture.ts";
 
@@ -21,16 +21,6 @@ const requireEditableEdge = (state: SessionState): string | null => {
   if (state.saveState.state === "read-only") return "This design is read-only.";
   return getSelectedEdge(state) === null ? "Select one connection first." : null;
 };
-
-/** Returns the selected edge if it's the only selected item. */
-export function getSelectedEdge({
-  design,
-  selectedNodes,
-  selectedEdges,
-}: Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">): DesignEdge | null {
-  const [only] = selectedEdges;
-  return selectedNodes.size === 0 && selectedEdges.size === 1 ? (design.edges.get(only ?? "") ?? null) : null;
-}
 
 /** Returns the numbered calls of the selected edge's source node, and the selected edge's own entry. */
 function getSiblingCalls(

@@ -1,11 +1,6 @@
 import { toIdSlug } from "#src/core/design/ids.ts";
-import {
-  buildSizedOutline,
-  createUniqueNamer,
-  type OutlineEdge,
-  type OutlineNode,
-  toSingleLine,
-} from "../export-outline.ts";
+import { toSingleLine } from "#src/core/util/format.ts";
+import { buildSizedOutline, createUniqueNamer, type OutlineEdge, type OutlineNode } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
 import { imageOf } from "./image-of.ts";
 

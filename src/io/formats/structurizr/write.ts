@@ -1,14 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { machineCount } from "#src/core/appearance/node-appearance.ts";
+import { toSingleLine } from "#src/core/util/format.ts";
 import { type TreeStep, walkTree } from "#src/core/util/walk-tree.ts";
 import { joinDetails } from "../export-labeler.ts";
-import {
-  buildSizedOutline,
-  createUniqueNamer,
-  type OutlineEdge,
-  type OutlineNode,
-  toSingleLine,
-} from "../export-outline.ts";
+import { buildSizedOutline, createUniqueNamer, type OutlineEdge, type OutlineNode } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
 import { displayOnlyTag, exportProperty, nameProperty, unnamedTag } from "./export-marks.ts";
 

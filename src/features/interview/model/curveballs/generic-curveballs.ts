@@ -1,8 +1,7 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { type AnalyzedDesign, resolveEffect } from "../evaluation/analyzed-design.ts";
-import { slowestDependency } from "../follow-ups/probes/latency-probes.ts";
+import { type AnalyzedDesign, resolveEffect, slowestDependency } from "../evaluation/analyzed-design.ts";
 import type { Curveball, Test } from "../questions/question.ts";
 
 export interface TargetedCurveball {

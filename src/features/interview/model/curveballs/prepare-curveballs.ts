@@ -3,10 +3,14 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { type AnalyzedDesign, analyzeForEvaluation, resolveEffect } from "../evaluation/analyzed-design.ts";
+import {
+  type AnalyzedDesign,
+  analyzeForEvaluation,
+  connectedJourneys,
+  resolveEffect,
+} from "../evaluation/analyzed-design.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
-import { connectedJourneys } from "../follow-ups/probe.ts";
 import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../follow-ups/user-impact.ts";
 import type { Question } from "../questions/question.ts";
 import { evaluateRecovery } from "./evaluate-recovery.ts";

@@ -5,11 +5,12 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
+import { roleOf } from "../follow-ups/probe.ts";
 import type { Effect } from "../questions/question.ts";
 import { matchNodes } from "./match-nodes.ts";
 import type { Scaling } from "./sketch/assume-settings.ts";
@@ -117,3 +118,16 @@ function utilizationOf(analyzed: AnalyzedDesign, id: string): number {
   const inside = [...design.nodes.values()].filter(({ parent }) => parent === id);
   return inside.reduce((sum, node) => sum + utilizationOf(analyzed, node.id), own);
 }
+
+/** Returns the ID of the data store or third-party service with the longest service time on a sync path. */
+export function slowestDependency(analyzed: AnalyzedDesign): string | null {
+  const [slowest] = analyzed.report.journeys
+    .flatMap(({ breakdown }) => breakdown)
+    .filter(({ node }) => roleOf(analyzed, node) === "store" || roleOf(analyzed, node) === "external")
+    .toSorted((a, b) => b.serviceMs - a.serviceMs);
+  return slowest?.node ?? null;
+}
+
+/** Returns the journeys that reach at least one node other than their client. */
+export const connectedJourneys = (analyzed: AnalyzedDesign): readonly JourneyReport[] =>
+  analyzed.report.journeys.filter(({ breakdown }) => breakdown.some(({ node }) => roleOf(analyzed, node) !== "source"));

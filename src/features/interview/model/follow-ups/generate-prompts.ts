@@ -6,12 +6,12 @@ import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";
 import type { PreparedCurveball } from "../curveballs/throw-curveball.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
-import { type AnalyzedDesign, readingOf } from "../evaluation/analyzed-design.ts";
+import { type AnalyzedDesign, connectedJourneys, readingOf } from "../evaluation/analyzed-design.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
 import type { Level, Phase, Question } from "../questions/question.ts";
 import { isJourneyConnected } from "../round/is-journey-connected.ts";
 import { type FollowUpQuestion, preparedProbeId } from "./follow-up-question.ts";
-import { connectedJourneys, type Probe, runProbe } from "./probe.ts";
+import { type Probe, runProbe } from "./probe.ts";
 import { componentRemovalProbe } from "./probes/component-removal-probe.ts";
 import {
   hitRatioProbe,

@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
 import type { ExpectedAnswer, FollowUpQuestion } from "./follow-up-question.ts";
@@ -58,10 +58,6 @@ export const loadedNodes = ({ report }: AnalyzedDesign): readonly NodeReport[] =
   report.nodes.filter(
     ({ arrivalsPerSecond, capacityPerSecond }) => arrivalsPerSecond > 0 && capacityPerSecond !== null,
   );
-
-/** Returns the journeys that reach at least one node other than their client. */
-export const connectedJourneys = (analyzed: AnalyzedDesign): readonly JourneyReport[] =>
-  analyzed.report.journeys.filter(({ breakdown }) => breakdown.some(({ node }) => roleOf(analyzed, node) !== "source"));
 
 /** Returns true if some journey's requests wait for the node. */
 export const isWaitedFor = ({ report }: AnalyzedDesign, id: string): boolean =>

@@ -17,10 +17,10 @@ import {
 import { isSafeFileId } from "#src/features/backup/model/backup-format.ts";
 import { dimensions, levels, phases, topics } from "../questions/question.ts";
 import { curveballSchema, questionSchema } from "../questions/question-schema.ts";
+import { rubricScores } from "../round/assessment.ts";
 import { estimateUnits } from "../round/estimates.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import { interviewLengths, type Step } from "../round/phases.ts";
-import { rubricScores } from "../rubric/rubric.ts";
 
 export const maxInterviewEvents = 20_000;
 

@@ -47,3 +47,6 @@ export function assessChecklist(
     return { ...shared, id, title, source: "self-assessed", isMet, evidence, at: [] };
   });
 }
+
+export const rubricScores = [1, 2, 3, 4] as const;
+export type RubricScore = (typeof rubricScores)[number];

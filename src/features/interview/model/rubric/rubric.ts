@@ -1,7 +1,5 @@
 import { type Dimension, dimensions, type Level } from "../questions/question.ts";
-
-export const rubricScores = [1, 2, 3, 4] as const;
-export type RubricScore = (typeof rubricScores)[number];
+import { type RubricScore, rubricScores } from "../round/assessment.ts";
 
 interface DimensionRubric {
   readonly title: string;

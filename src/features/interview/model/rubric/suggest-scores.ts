@@ -1,6 +1,7 @@
 import { type Dimension, dimensions } from "../questions/question.ts";
+import type { RubricScore } from "../round/assessment.ts";
 import { formatSources, formatTally, type ReviewItem } from "./review-item.ts";
-import { dimensionRubrics, type RubricScore } from "./rubric.ts";
+import { dimensionRubrics } from "./rubric.ts";
 
 /** An automatically suggested score for one dimension. A person sets the final score. */
 export interface ScoreSuggestion {

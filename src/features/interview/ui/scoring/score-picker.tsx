@@ -1,6 +1,7 @@
 import { useId } from "react";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { dimensionRubrics, type RubricScore, rubricScores } from "#src/features/interview/model/rubric/rubric.ts";
+import { type RubricScore, rubricScores } from "#src/features/interview/model/round/assessment.ts";
+import { dimensionRubrics } from "#src/features/interview/model/rubric/rubric.ts";
 import type { Scorer } from "#src/features/interview/model/rubric/scorers.ts";
 import type { ScoreSuggestion } from "#src/features/interview/model/rubric/suggest-scores.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";

@@ -1,6 +1,7 @@
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
 import type { Level } from "#src/features/interview/model/questions/question.ts";
-import { expectedScore, formatScore, rubricScores } from "#src/features/interview/model/rubric/rubric.ts";
+import { rubricScores } from "#src/features/interview/model/round/assessment.ts";
+import { expectedScore, formatScore } from "#src/features/interview/model/rubric/rubric.ts";
 import type { Scorer } from "#src/features/interview/model/rubric/scorers.ts";
 import type { ScoreSuggestion } from "#src/features/interview/model/rubric/suggest-scores.ts";
 import styles from "./scoring.module.css";

@@ -1,11 +1,10 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
-import { type AnalyzedDesign, analyzeForEvaluation } from "../../evaluation/analyzed-design.ts";
+import { analyzeForEvaluation, connectedJourneys, slowestDependency } from "../../evaluation/analyzed-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
 import {
   buildNodeChoice,
-  connectedJourneys,
   handlesPeakLoad,
   isWaitedFor,
   loadedNodes,
@@ -50,15 +49,6 @@ export const latencyBreakdownProbe: Probe = {
       ];
     }),
 };
-
-/** Returns the ID of the data store or third-party service with the longest service time on a sync path. */
-export function slowestDependency(analyzed: AnalyzedDesign): string | null {
-  const [slowest] = analyzed.report.journeys
-    .flatMap(({ breakdown }) => breakdown)
-    .filter(({ node }) => roleOf(analyzed, node) === "store" || roleOf(analyzed, node) === "external")
-    .toSorted((a, b) => b.serviceMs - a.serviceMs);
-  return slowest?.node ?? null;
-}
 
 export const slowDependencyProbe: Probe = {
   id: "slow-one",

@@ -13,16 +13,8 @@ import {
 } from "#src/core/what-if/format-what-if.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, JourneyConsequence } from "#src/core/what-if/outage-impact-types.ts";
-import type { AnalyzedDesign } from "../../evaluation/analyzed-design.ts";
-import {
-  buildNodeChoice,
-  connectedJourneys,
-  loadedNodes,
-  type Probe,
-  type ProbeResult,
-  roleOf,
-  servesAllJourneys,
-} from "../probe.ts";
+import { type AnalyzedDesign, connectedJourneys } from "../../evaluation/analyzed-design.ts";
+import { buildNodeChoice, loadedNodes, type Probe, type ProbeResult, roleOf, servesAllJourneys } from "../probe.ts";
 import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../user-impact.ts";
 
 /** Returns true if the diagram decides an outage's impact, and not the capacity or redundancy assumed for a sketch. */
