@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { InputFile } from "#src/io/import/identify-file.ts";
+import type { InputFile } from "#src/io/files/identify-file.ts";
 import { type OpenOptions, openFiles } from "#src/io/open-file.ts";
 import type { ImportOptions } from "./types.ts";
 

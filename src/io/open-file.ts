@@ -2,12 +2,12 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { type InputFile, identifyFile } from "./files/identify-file.ts";
+import { type ImportSource, type ReadContext, readFiles } from "./files/read-files.ts";
 import type { FormatReader } from "./formats/format-reader.ts";
 import { buildImport } from "./import/build-import.ts";
 import type { GraphReader } from "./import/graph-reader.ts";
-import { type InputFile, identifyFile } from "./import/identify-file.ts";
 import type { ImportChoices, ImportPreview } from "./import/import-preview.ts";
-import { type ImportSource, type ReadContext, readFiles } from "./import/read-files.ts";
 
 const graphReaders = import.meta.glob<GraphReader>("./formats/*/read-graph.ts", { eager: true, import: "readGraph" });
 const embeddedReaders = import.meta.glob<FormatReader>("./formats/*/reader.ts", { eager: true, import: "reader" });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import type { InputFile } from "#src/io/files/identify-file.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
-import type { InputFile } from "#src/io/import/identify-file.ts";
 import { folderLimits, ignoredFolder, maxFileBytes } from "#src/io/import/size-limits.ts";
 
 /** Limits on the files that the user didn't name. */

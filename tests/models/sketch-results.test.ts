@@ -5,7 +5,7 @@ import { fractionValues } from "#src/core/assumptions/connection-guess.ts";
 import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
-import { identifyFile } from "#src/io/import/identify-file.ts";
+import { identifyFile } from "#src/io/files/identify-file.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { parsePastedText } from "#src/io/text-syntax/parse-pasted-text.ts";

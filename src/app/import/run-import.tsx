@@ -66,7 +66,7 @@ export async function runImport(input: ImportInput, host: ImportHost): Promise<v
     const errors = failed.filter(({ isLoadTest }) => isLoadTest !== true);
     const results = files.filter(({ path }) => failed.some((outcome) => outcome.isLoadTest && outcome.path === path));
     if (results.length > 0) {
-      const { openLoadTests } = await import("../calibration/open-load-tests.tsx");
+      const { openLoadTests } = await import("./open-load-tests.tsx");
       const resultFiles = results.map(({ path, file }) =>
         path === pastedTextPath ? new File([file], "pasted text") : file,
       );
@@ -169,7 +169,7 @@ function addImagesToCanvas(
 async function importTextSyntax(text: string, host: ImportHost): Promise<boolean> {
   const [{ parsePastedText }, { detectFormat }, { designFromText }] = await Promise.all([
     import("#src/io/text-syntax/parse-pasted-text.ts"),
-    import("#src/io/import/identify-file.ts"),
+    import("#src/io/files/identify-file.ts"),
     import("#src/editor/home/design-from-text.ts"),
   ]);
   if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || parsePastedText(text) === null) return false;

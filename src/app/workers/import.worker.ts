@@ -1,9 +1,9 @@
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
-import { type InputFile, identifyFile } from "#src/io/import/identify-file.ts";
+import { type InputFile, identifyFile } from "#src/io/files/identify-file.ts";
+import type { ImportSource } from "#src/io/files/read-files.ts";
+import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
 import { baseName } from "#src/io/import/paths.ts";
-import type { ImportSource } from "#src/io/import/read-files.ts";
-import { readFilesOnDemand } from "#src/io/import/read-files-on-demand.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 
 type Handlers = {

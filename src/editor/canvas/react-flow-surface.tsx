@@ -37,23 +37,23 @@ import { EdgeHeads } from "./edges/edge-line.tsx";
 import { FreeArrowNode } from "./edges/free-arrow.tsx";
 import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/use-edge-bundling.ts";
 import { focusItem } from "./focus.ts";
+import { ContainerNode } from "./groups/container-node.tsx";
 import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
 import { clearDropPreview, dropComponent, dropOnDatabase, previewDrop } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
-import { addAnnotationAt, placeNode } from "./insert/place-node.ts";
 import { grid } from "./keyboard/canvas-preferences.ts";
+import { RatePrompt } from "./keyboard/rate-prompt.tsx";
 import { FloatingNames } from "./node-views/floating-names.tsx";
 import { Highlights } from "./node-views/highlights.tsx";
+import { AnnotationNode } from "./nodes/annotation-node.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
-import { ContainerNode } from "./nodes/container-node.tsx";
 import { PixelScaleSync } from "./pixel-scale-sync.tsx";
+import { addAnnotationAt, placeNode } from "./placement/place-node.ts";
 import { ProblemMarks } from "./problem-marks.tsx";
 import type { FlowEdge, FlowNode } from "./react-flow-nodes.ts";
 import { zoomBounds } from "./react-flow-viewport.ts";
 import shardStyles from "./shards/shard-overlays.module.css";
 import { ShardOverlays } from "./shards/shard-overlays.tsx";
-import { AnnotationNode } from "./text/annotation-node.tsx";
-import { RatePrompt } from "./text/rate-prompt.tsx";
 
 const nodeTypes: NodeTypes = {
   component: ComponentNode,

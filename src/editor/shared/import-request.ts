@@ -13,7 +13,7 @@ export const importTextEvent = "plimsoll:import-text";
  */
 export async function previewIfImportable(text: string): Promise<boolean> {
   // Without the detectors, the text can still be pasted as a note.
-  const detectors = await import("#src/io/import/identify-file.ts").catch(() => null);
+  const detectors = await import("#src/io/files/identify-file.ts").catch(() => null);
   const format = detectors?.detectFormat(text.replace(/\r\n?/g, "\n")) ?? null;
   if (format === null ? !(await isPastedLoadTest(text)) : format.folder === "mermaid") return false;
   dispatchEvent(new CustomEvent(importTextEvent, { detail: text }));

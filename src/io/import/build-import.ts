@@ -8,6 +8,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import type { ImportSource } from "../files/read-files.ts";
 import { titleFromFileName } from "../text-syntax/open-text.ts";
 import { withLayout } from "../with-layout.ts";
 import { addTraffic, typedRates } from "./add-traffic.ts";
@@ -20,7 +21,6 @@ import { ImportRows } from "./import-rows.ts";
 import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
 import { baseName } from "./paths.ts";
-import type { ImportSource } from "./read-files.ts";
 import { reviewGuesses } from "./review-guesses.ts";
 
 export interface BuiltImport {

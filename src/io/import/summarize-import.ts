@@ -1,8 +1,8 @@
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import type { ImportSource } from "../files/read-files.ts";
 import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
-import type { ImportSource } from "./read-files.ts";
 
 /** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */
 export function summarizeImport(

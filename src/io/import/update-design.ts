@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { ImportSource } from "../files/read-files.ts";
 import { isMeasuredGraph } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
-import type { ImportSource } from "./read-files.ts";
 
 /** Returns true if the source describes this design, so that updating it is a better default than adding a design. */
 export function matchesDesign({ graph, files }: ImportSource, design: Design): boolean {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { encodeGatlingLog, loadTestOutputs as outputs, readRun, readRuns } from "#tests/support/load-test-outputs.ts";
-import { identifyFile } from "../import/identify-file.ts";
+import { identifyFile } from "../files/identify-file.ts";
 import { openFiles } from "../open-file.ts";
 import { cleanLabel } from "./clean-label.ts";
 import type { LoadTestReading } from "./load-test.ts";

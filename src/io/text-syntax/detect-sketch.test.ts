@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { identifyFile } from "../import/identify-file.ts";
+import { identifyFile } from "../files/identify-file.ts";
 import { openFiles } from "../open-file.ts";
 
 const example = "users 1k/s -> lb -> api x4 -> redis, postgres\n";

@@ -1,13 +1,13 @@
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { applySpec } from "#src/features/interview/model/evaluation/apply-spec.ts";
-import type { FollowUpQuestion } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { byId } from "#src/features/interview/model/questions/spec-to-design.ts";
 import { describeInterviewChange } from "#src/features/interview/model/recording/describe-change.ts";
+import { pendingDisclosures } from "#src/features/interview/model/recording/disclosures.ts";
 import { type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import { pendingDisclosures } from "#src/features/interview/model/round/disclosures.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
+import type { FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
 import { roundOf } from "#src/features/interview/model/round/interview-round.ts";
 import { appendSteps, startRecording } from "./recording.ts";
 

@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { ImportSource } from "#src/io/files/read-files.ts";
 import { type BuiltImport, buildImport } from "#src/io/import/build-import.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
-import type { ImportSource } from "#src/io/import/read-files.ts";
 
 /**
  * Builds a graph whose keys are its names.

@@ -14,8 +14,8 @@ import {
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
+import { Fact, FactList } from "../fact-list.tsx";
 import { PaneDetails, PaneNote } from "../pane-text.tsx";
-import { Fact, FactList } from "./fact-list.tsx";
 import type { JourneyViewProps } from "./journey-view.ts";
 import styles from "./performance.module.css";
 

@@ -8,8 +8,8 @@ import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { LineChart } from "#src/editor/widgets/charts/line-chart.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { Fact, FactList } from "../fact-list.tsx";
 import { PaneSection } from "../pane-section.tsx";
-import { Fact, FactList } from "./fact-list.tsx";
 import styles from "./performance.module.css";
 
 const metricNames = ["overloadMs", "maxBacklog", "maxDelayMs", "drainMs", "cycleMs"] as const;

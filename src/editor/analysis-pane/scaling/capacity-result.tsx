@@ -12,7 +12,7 @@ import { formatCount, formatDurationMs, formatMoney, formatUtilization } from "#
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { Fact, FactList } from "../performance/fact-list.tsx";
+import { Fact, FactList } from "../fact-list.tsx";
 import styles from "./scaling.module.css";
 
 const maxContributors = 3;

@@ -9,10 +9,10 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
 import { CanvasPortal } from "../portals.tsx";
 import type { FlowEdge } from "../react-flow-nodes.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
+import { edgeReport, nodeReport } from "../report-by-id.ts";
 import {
   blastEdgeState,
   displayedEdgeState,

@@ -8,9 +8,9 @@ import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
+import { deselectOnReturn } from "../deselect-on-return.ts";
 import { componentIdAt } from "../focus.ts";
-import { deselectOnReturn } from "../insert/deselect-on-return.ts";
-import { getObstacleBoxes } from "../insert/drop-positions.ts";
+import { getObstacleBoxes } from "../placement/drop-positions.ts";
 import { findFreeCenterInColumn } from "./edge-insertion.ts";
 import { computeNewNodeCenter } from "./new-node-center.ts";
 

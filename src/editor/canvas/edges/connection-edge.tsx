@@ -22,8 +22,8 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { JourneyHitArea } from "../journey/journey-hit-area.tsx";
-import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
 import { areRenderPropsEqual, descriptionId, type FlowEdge } from "../react-flow-nodes.ts";
+import { edgeReport, nodeReport } from "../report-by-id.ts";
 import { describeEdgeForScreenReader } from "../text/screen-reader-text.ts";
 import {
   blastEdgeState,

@@ -11,8 +11,8 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
-import { edgeReport } from "../nodes/report-by-id.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
+import { edgeReport } from "../report-by-id.ts";
 import styles from "./edge.module.css";
 
 interface EdgeLabelsProps {

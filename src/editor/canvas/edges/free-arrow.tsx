@@ -10,13 +10,13 @@ import { useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { type CanvasTools, useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { EdgeAnchor } from "../edge-anchor.tsx";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
 import { InlineTextEditor } from "../text/inline-text-editor.tsx";
 import { arrowEndAt } from "./arrow-endpoints.ts";
 import { resolveArrowSegment } from "./arrow-nodes.ts";
 import edgeStyles from "./edge.module.css";
-import { EdgeAnchor } from "./edge-anchor.tsx";
 import { ArrowHead, HeadMarker, stateProps } from "./edge-line.tsx";
 import styles from "./free-arrow.module.css";
 

@@ -13,7 +13,7 @@ import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasStore } from "../canvas-store.ts";
 import type { ScreenSize } from "../detail-levels.ts";
-import { nodeReport } from "../nodes/report-by-id.ts";
+import { nodeReport } from "../report-by-id.ts";
 
 type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
 

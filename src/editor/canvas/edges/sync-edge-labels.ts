@@ -17,7 +17,7 @@ import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
-import { edgeReport } from "../nodes/report-by-id.ts";
+import { edgeReport } from "../report-by-id.ts";
 import { computeTitleBoxes } from "../text/sync-container-titles.ts";
 import { findRouteTranslation, type Routes } from "./edge-routes.ts";
 import { cardDecorationsSlice } from "./sync-card-decorations.ts";

@@ -4,7 +4,7 @@ import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { type CanvasTools, useCanvas } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
-import { inkToolOf } from "../ink/ink-tool.ts";
+import { inkToolOf } from "../ink-tool.ts";
 import type { FlowEdge } from "../react-flow-nodes.ts";
 import { findEdgeAt } from "./edge-insertion.ts";
 

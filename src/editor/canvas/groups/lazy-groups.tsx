@@ -3,7 +3,7 @@ import { type JSX, useEffect } from "react";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { EdgeAnchor } from "../edges/edge-anchor.tsx";
+import { EdgeAnchor } from "../edge-anchor.tsx";
 import styles from "../nodes/node.module.css";
 import type { DesignFlowNode, FlowEdge } from "../react-flow-nodes.ts";
 

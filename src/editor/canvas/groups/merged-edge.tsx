@@ -27,8 +27,8 @@ import styles from "../edges/edge.module.css";
 import { EdgeLabels } from "../edges/edge-labels.tsx";
 import { EdgeLine, stateProps } from "../edges/edge-line.tsx";
 import { cardDecorationsSlice } from "../edges/sync-card-decorations.ts";
-import { edgeReport, nodeReport } from "../nodes/report-by-id.ts";
 import { descriptionId } from "../react-flow-nodes.ts";
+import { edgeReport, nodeReport } from "../report-by-id.ts";
 import { groupsHiding } from "./hidden-selection.ts";
 import { setGroupsCollapsed } from "./toggle-groups.ts";
 

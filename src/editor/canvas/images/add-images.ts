@@ -9,8 +9,8 @@ import { toBase64 } from "#src/core/util/base64.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
-import { findSpaceForText } from "../insert/drop-positions.ts";
-import { positionAnnotation } from "../insert/place-node.ts";
+import { findSpaceForText } from "../placement/drop-positions.ts";
+import { positionAnnotation } from "../placement/place-node.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { type DecodedImage, decodeImage, fitSize, type ScaledImage, scaleImage, shrinkImage } from "./scale-image.ts";
 

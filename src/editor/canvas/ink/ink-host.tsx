@@ -1,7 +1,7 @@
 import { Suspense, useLayoutEffect, useState } from "react";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
-import { inkToolOf } from "./ink-tool.ts";
+import { inkToolOf } from "../ink-tool.ts";
 
 const InkLayer = lazyComponent(async () => (await import("./ink-layer.tsx")).InkLayer, CancelTool);
 

@@ -14,11 +14,11 @@ import { writeSelectionAsText } from "#src/io/text-syntax/write-text-syntax.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { insertImages } from "../images/insert-images.ts";
+import { dropLocationAt, findSpaceForText, moveBelowText } from "../placement/drop-positions.ts";
+import { addTextAnnotation } from "../placement/place-node.ts";
+import { getPlacementArea } from "../placement/placement-area.ts";
 import { boundsOfItems, fitToItems } from "../reveal-items.ts";
-import { dropLocationAt, findSpaceForText, moveBelowText } from "./drop-positions.ts";
 import { annotationFromText, couldBeFile, looksLikeDesign } from "./pasted-text.ts";
-import { addTextAnnotation } from "./place-node.ts";
-import { getPlacementArea } from "./placement-area.ts";
 
 const clipboardBlockedMessage = "The browser blocked clipboard access. Use Ctrl+C, Ctrl+X, and Ctrl+V instead.";
 

@@ -5,7 +5,7 @@ import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";
-import { addAnnotationAt, placeContainer, placeNode } from "./place-node.ts";
+import { addAnnotationAt, placeContainer, placeNode } from "../placement/place-node.ts";
 
 /** Minimum side of a dragged rectangle, in canvas units. Smaller rectangles get the default size. */
 const minSide = 48;

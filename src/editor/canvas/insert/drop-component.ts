@@ -4,8 +4,8 @@ import { overlaps } from "#src/core/design/geometry/box.ts";
 import { addToDatabase, databaseAddition } from "#src/editor/shared/components/add-to-database.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { CanvasState } from "../canvas-state.ts";
+import { placeNode } from "../placement/place-node.ts";
 import { insertNewNode } from "./insert-node.ts";
-import { placeNode } from "./place-node.ts";
 
 /** Adds a component from the palette at a point (canvas units): to a database, into a connection, or on its own. */
 export function dropComponent(tools: CanvasTools, choice: ComponentChoice, point: Position): void {

@@ -12,9 +12,9 @@ import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { type CanvasTools, useCanvasTools } from "../canvas-context.ts";
+import { placeNodeInView } from "../placement/place-node.ts";
+import { getPlacementArea } from "../placement/placement-area.ts";
 import styles from "./empty-hint.module.css";
-import { placeNodeInView } from "./place-node.ts";
-import { getPlacementArea } from "./placement-area.ts";
 
 /** Delay before the hint reappears on an emptied canvas, so that undoing the first edit doesn't bring it back. */
 const hintDelayMs = 60_000;

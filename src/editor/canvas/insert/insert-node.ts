@@ -14,9 +14,9 @@ import {
   formatInsertionLabel,
   secondHalfId,
 } from "../edges/edge-insertion.ts";
+import { getObstacleBoxes } from "../placement/drop-positions.ts";
+import { createConnectedNode, type NextPlacement } from "../placement/place-node.ts";
 import { startEditing } from "../text/start-editing.ts";
-import { getObstacleBoxes } from "./drop-positions.ts";
-import { createConnectedNode, type NextPlacement } from "./place-node.ts";
 
 /**
  * Inserts a new node into the edge under a point (canvas units) and starts renaming it. Returns false if there's no

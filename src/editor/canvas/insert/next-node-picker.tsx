@@ -13,10 +13,10 @@ import type { NextNodeRequest } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
 import { connect } from "../edges/connect-gesture.ts";
 import { focusItem } from "../focus.ts";
+import { createConnectedNode, placeConnectedNode } from "../placement/place-node.ts";
 import { revealWithDiagram } from "../reveal-items.ts";
 import { AnchoredPopover } from "./anchored-popover.tsx";
 import { insertChoice, previewInsertion } from "./insert-node.ts";
-import { createConnectedNode, placeConnectedNode } from "./place-node.ts";
 
 /** Suggests the next downstream node. The list opens below a preview of the node that Enter would add. */
 export function NextNodePicker() {

@@ -9,7 +9,7 @@ import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvasTools } from "../canvas-context.ts";
-import { inkToolOf } from "../ink/ink-tool.ts";
+import { inkToolOf } from "../ink-tool.ts";
 import { clearDropPreview, dropComponent, previewDatabaseDrop, previewDrop } from "./drop-component.ts";
 import styles from "./placement-preview.module.css";
 

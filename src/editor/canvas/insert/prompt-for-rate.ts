@@ -7,9 +7,9 @@ import { ancestorsOf } from "#src/core/design/queries.ts";
 import { createNode, newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { findClient } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { findFreePositionNextTo } from "../directional-navigation.ts";
+import { findFreeCenter } from "../placement/drop-positions.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
-import { findFreeCenter } from "./drop-positions.ts";
 import { findEntryComponent } from "./entry-component.ts";
 
 /** The space that the rate prompt needs below its client, in canvas units. */

@@ -4,10 +4,10 @@ import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
 import { outermost } from "../containers.ts";
+import { type Direction, findNeighborInDirection, stepOf } from "../directional-navigation.ts";
 import { storedPositionAfterMove } from "../edges/arrow-nodes.ts";
 import { focusItem } from "../focus.ts";
 import { openInsertPicker } from "../insert/insert-node.ts";
-import { type Direction, findNeighborInDirection, stepOf } from "./directional-navigation.ts";
 
 /**
  * Handles an arrow key. Alone it nudges the selection, with Ctrl it adds a node in that direction, and with Alt it

@@ -3,11 +3,11 @@ import { pendingComponent } from "#src/editor/shared/components/node-creation.ts
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import type { CanvasTools } from "../canvas-context.ts";
+import { directionOf } from "../directional-navigation.ts";
 import { itemIdAt } from "../focus.ts";
-import { addAnnotationInView, placeNodeInView } from "../insert/place-node.ts";
+import { addAnnotationInView, placeNodeInView } from "../placement/place-node.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { handleArrowKey } from "./arrow-keys.ts";
-import { directionOf } from "./directional-navigation.ts";
 import { openKindPicker } from "./focused-canvas-actions.ts";
 
 /** Returns true if focus is on the canvas or the page body, and not in a text field, button, link, or menu item. */

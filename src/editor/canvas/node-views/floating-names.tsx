@@ -8,9 +8,9 @@ import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
-import { hasFindings } from "../nodes/report-by-id.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
+import { hasFindings } from "../report-by-id.ts";
 import styles from "./floating-names.module.css";
 import { layoutNameLabels, type NameLabelRequest } from "./layout-name-labels.ts";
 

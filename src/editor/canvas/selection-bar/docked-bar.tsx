@@ -11,8 +11,8 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
-import { placeConnectedNode } from "../insert/place-node.ts";
-import { chooseNextDirection } from "../insert/placement-area.ts";
+import { placeConnectedNode } from "../placement/place-node.ts";
+import { chooseNextDirection } from "../placement/placement-area.ts";
 import { NodeToolbarContents } from "./node-toolbar-contents.tsx";
 import styles from "./selection-bar.module.css";
 

@@ -14,7 +14,7 @@ import { Menu } from "#src/editor/widgets/menu.tsx";
 import { Popover } from "#src/editor/widgets/popover.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
-import { chooseNextDirection } from "../insert/placement-area.ts";
+import { chooseNextDirection } from "../placement/placement-area.ts";
 import styles from "./selection-bar.module.css";
 
 /** Toolbar controls for one node: type, instance count, color, next component, and the context menu. */

@@ -9,8 +9,8 @@ import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { planName } from "#src/io/text-syntax/plan-name.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { directionOf } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
-import { directionOf } from "../keyboard/directional-navigation.ts";
 import { applyKindFromName } from "./apply-kind-from-name.ts";
 
 interface NameEditorProps {

@@ -9,7 +9,7 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { nameOf } from "../canvas-store.ts";
-import { edgeReport } from "../nodes/report-by-id.ts";
+import { edgeReport } from "../report-by-id.ts";
 
 /**
  * Describes a node for screen readers, such as "Redirect API, service, 4 instances, utilization 54%, 34,700 per second,

@@ -1,19 +1,19 @@
 import { withoutImages } from "#src/core/design/images.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { currentSpec } from "#src/features/interview/model/curveballs/requirement-changes.ts";
 import {
   isPrediction,
   nextCurveballs,
   throwCurveballEvents,
 } from "#src/features/interview/model/curveballs/throw-curveball.ts";
+import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { findDuePrompt } from "#src/features/interview/model/follow-ups/due-prompt.ts";
-import type { CandidateAnswer } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
 import type { InterviewPrompts } from "#src/features/interview/model/follow-ups/generate-prompts.ts";
 import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
 import { candidate, specOf } from "#src/features/interview/model/recording/recording.ts";
-import { confirmationsOf } from "#src/features/interview/model/round/confirmations.ts";
+import type { CandidateAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { isBeforeDesignPhase } from "#src/features/interview/model/round/phases.ts";
 import { findActiveCurveball, findOpenQuestion, isSettled } from "#src/features/interview/model/round/prompt-state.ts";
+import { currentSpec } from "#src/features/interview/model/round/requirement-changes.ts";
 import { canWrite } from "./change-recorder.ts";
 import type { InterviewLog } from "./interview-log.ts";
 import type { InterviewEngine } from "./ports.ts";

@@ -8,11 +8,11 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { confirmPathEvent, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
 import { questionEntries } from "#src/features/interview/model/questions/question-catalog.ts";
 import { candidate, type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import { confirmPathEvent, listPaths } from "#src/features/interview/model/round/confirmations.ts";
 import { eventsOf, type InterviewEvent } from "#src/features/interview/model/round/events.ts";
 import { timeInPhase } from "#src/features/interview/model/round/interview-round.ts";
 import {

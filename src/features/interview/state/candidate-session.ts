@@ -1,10 +1,10 @@
 import type { Session } from "#src/editor/session/session.ts";
-import { currentSpec } from "#src/features/interview/model/curveballs/requirement-changes.ts";
+import { confirmationsOf, unconfirmedJourneys } from "#src/features/interview/model/evaluation/confirmations.ts";
+import { pendingDisclosures } from "#src/features/interview/model/recording/disclosures.ts";
 import { eventKey, specOf } from "#src/features/interview/model/recording/recording.ts";
-import { confirmationsOf, unconfirmedJourneys } from "#src/features/interview/model/round/confirmations.ts";
-import { pendingDisclosures } from "#src/features/interview/model/round/disclosures.ts";
 import { eventsOf } from "#src/features/interview/model/round/events.ts";
 import { findActiveCurveball } from "#src/features/interview/model/round/prompt-state.ts";
+import { currentSpec } from "#src/features/interview/model/round/requirement-changes.ts";
 import { type AutomatedInterviewer, startAutomatedInterviewer } from "./automated-interviewer.ts";
 import { type CanvasSync, startCanvasSync } from "./canvas-sync.ts";
 import { canWrite, recordChanges } from "./change-recorder.ts";

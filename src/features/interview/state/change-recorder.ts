@@ -2,8 +2,8 @@ import { type Change, diffDesigns, isEmpty, type RecordChange, tableNames } from
 import type { Design } from "#src/core/design/document.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { describeInterviewChange } from "#src/features/interview/model/recording/describe-change.ts";
+import type { Disclosure } from "#src/features/interview/model/recording/disclosures.ts";
 import { designAfter, lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import type { Disclosure } from "#src/features/interview/model/round/disclosures.ts";
 import { eventsOf } from "#src/features/interview/model/round/events.ts";
 import type { InterviewLog } from "./interview-log.ts";
 

@@ -1,8 +1,8 @@
 import { withoutImages } from "#src/core/design/images.ts";
+import { confirmationsOf } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { EvaluationRequest } from "#src/features/interview/model/evaluation/evaluate-design.ts";
 import { specOf } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import { confirmationsOf } from "#src/features/interview/model/round/confirmations.ts";
 import type { CandidateSession } from "./candidate-session.ts";
 import type { InterviewLog } from "./interview-log.ts";
 

@@ -1,8 +1,8 @@
 import type { Session } from "#src/editor/session/session.ts";
+import { listPaths, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { findDesignHints } from "#src/features/interview/model/hints/design-hints.ts";
 import { hintEvent, hintsTaken, nextHintLevel } from "#src/features/interview/model/hints/hints.ts";
 import { appliesAtLevel } from "#src/features/interview/model/questions/question.ts";
-import { listPaths, needsConfirmation } from "#src/features/interview/model/round/confirmations.ts";
 import type { CandidateSession } from "./candidate-session.ts";
 import type { EvaluationState, LiveEvaluator } from "./live-evaluator.ts";
 

@@ -8,12 +8,12 @@ import type { RecordingAnalysis } from "#src/features/interview/model/evaluation
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import type { Recording } from "#src/features/interview/model/recording/recording.ts";
 import { createReplay } from "#src/features/interview/model/recording/replay.ts";
+import type { ReferenceComparison } from "#src/features/interview/model/report/compare-with-reference.ts";
 import {
   buildTimelineEntries,
   effectsAt,
   type TimelineEntry,
-} from "#src/features/interview/model/recording/timeline-entries.ts";
-import type { ReferenceComparison } from "#src/features/interview/model/report/compare-with-reference.ts";
+} from "#src/features/interview/model/report/timeline-entries.ts";
 import { endTimeOf, type Round, roundOf } from "#src/features/interview/model/round/interview-round.ts";
 import { filterForViewer } from "#src/features/interview/model/rubric/scorers.ts";
 import { type InterviewSummary, summarizeInterview } from "#src/features/interview/model/rubric/summarize-interview.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { detectFormat } from "#src/io/import/identify-file.ts";
+import { detectFormat } from "#src/io/files/identify-file.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { buildImport } from "../../import/build-import.ts";
 import type { GraphReader, GraphResult } from "../../import/graph-reader.ts";

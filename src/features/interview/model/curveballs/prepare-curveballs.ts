@@ -9,13 +9,13 @@ import {
   connectedJourneys,
   resolveEffect,
 } from "../evaluation/analyzed-design.ts";
+import { evaluateRecovery } from "../evaluation/evaluate-recovery.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
-import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
-import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../follow-ups/user-impact.ts";
 import type { Question } from "../questions/question.ts";
-import { evaluateRecovery } from "./evaluate-recovery.ts";
+import type { FollowUpQuestion } from "../round/follow-up-question.ts";
+import { applyRequirementChanges, requirementChangeDimension } from "../round/requirement-changes.ts";
+import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../round/user-impact.ts";
 import { genericCurveballs, type TargetedCurveball } from "./generic-curveballs.ts";
-import { applyRequirementChanges, requirementChangeDimension } from "./requirement-changes.ts";
 import { type PreparedCurveball, predictionId } from "./throw-curveball.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
+import type { FollowUpQuestion } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
 import { isSettled, type PromptState, type QuestionState } from "../round/prompt-state.ts";
 

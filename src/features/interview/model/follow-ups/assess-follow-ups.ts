@@ -2,15 +2,15 @@ import { isPrediction } from "../curveballs/throw-curveball.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { Assessment } from "../round/assessment.ts";
 import { eventsOf } from "../round/events.ts";
-import { type Round, roundOf } from "../round/interview-round.ts";
-import type { QuestionState } from "../round/prompt-state.ts";
 import {
   type FollowUpQuestion,
   formatAnswerFeedback,
   formatCorrectAnswer,
   isCorrectAnswer,
   probeIdOf,
-} from "./follow-up-question.ts";
+} from "../round/follow-up-question.ts";
+import { type Round, roundOf } from "../round/interview-round.ts";
+import type { QuestionState } from "../round/prompt-state.ts";
 import { instanceProbeId } from "./instance-counts.ts";
 
 /** The ID of a question's assessment, which is also the item that self-assesses a free-text answer. */

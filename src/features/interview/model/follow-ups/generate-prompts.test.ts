@@ -14,13 +14,13 @@ import { loadReferenceDesign, loadSpec } from "../questions/question-designs.ts"
 import { readRecording } from "../recording/read-recording.ts";
 import { printRecording } from "../recording/recording.ts";
 import type { InterviewEventData } from "../round/events.ts";
-import { roundOf } from "../round/interview-round.ts";
 import {
   type FollowUpQuestion,
   formatAnswerFeedback,
   formatCorrectAnswer,
   isCorrectAnswer,
-} from "./follow-up-question.ts";
+} from "../round/follow-up-question.ts";
+import { roundOf } from "../round/interview-round.ts";
 import { generatePrompts, probes } from "./generate-prompts.ts";
 import { nextQuestions } from "./next-question.ts";
 import { runProbe } from "./probe.ts";

@@ -9,8 +9,8 @@ import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import { type AnalyzedDesign, connectedJourneys, readingOf } from "../evaluation/analyzed-design.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
 import type { Level, Phase, Question } from "../questions/question.ts";
+import { type FollowUpQuestion, preparedProbeId } from "../round/follow-up-question.ts";
 import { isJourneyConnected } from "../round/is-journey-connected.ts";
-import { type FollowUpQuestion, preparedProbeId } from "./follow-up-question.ts";
 import { type Probe, runProbe } from "./probe.ts";
 import { componentRemovalProbe } from "./probes/component-removal-probe.ts";
 import {

@@ -1,8 +1,8 @@
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { ComponentSize } from "../evaluation/sketch-reading.ts";
 import { errorFactor } from "../round/estimates.ts";
+import { probeIdOf } from "../round/follow-up-question.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
-import { probeIdOf } from "./follow-up-question.ts";
 
 export const instanceProbeId = "instances";
 /** The most instance counts that one interview asks for. */

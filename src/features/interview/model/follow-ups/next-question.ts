@@ -1,8 +1,8 @@
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { appliesAtLevel, type Level, phases } from "../questions/question.ts";
+import { type FollowUpQuestion, isPrepared, probeIdOf } from "../round/follow-up-question.ts";
 import type { Round } from "../round/interview-round.ts";
 import { isSettled } from "../round/prompt-state.ts";
-import { type FollowUpQuestion, isPrepared, probeIdOf } from "./follow-up-question.ts";
 import type { InterviewPrompts } from "./generate-prompts.ts";
 import { instanceProbeId, maxInstanceQuestions, promptedInstanceQuestions } from "./instance-counts.ts";
 

@@ -5,7 +5,7 @@ import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
-import type { ExpectedAnswer, FollowUpQuestion } from "./follow-up-question.ts";
+import type { ExpectedAnswer, FollowUpQuestion } from "../round/follow-up-question.ts";
 
 /** A generated follow-up question. `of` names what it's about, to distinguish questions from the same generator. */
 export type ProbeResult = Pick<FollowUpQuestion, "text" | "weight" | "answer" | "worked"> &

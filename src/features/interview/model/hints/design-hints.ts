@@ -1,9 +1,9 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { EvaluatedCondition } from "../evaluation/conditions.ts";
+import type { PathState } from "../evaluation/confirmations.ts";
 import type { Evaluation } from "../evaluation/evaluate-design.ts";
 import { appliesAtLevel, levels, type Question, sharedRoleIds, type Test } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
-import type { PathState } from "../round/confirmations.ts";
 import type { StepState } from "../round/step-state.ts";
 import {
   causeGuidance,

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { byId } from "../questions/spec-to-design.ts";
+import { buildTimelineEntries, effectsAt } from "../report/timeline-entries.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { minuteMs } from "../round/phases.ts";
 import { openInterviewFile } from "./open-interview-file.ts";
@@ -11,7 +12,6 @@ import { readRecording } from "./read-recording.ts";
 import { canMergeRecordings, mergeEventLogs, printRecording, removePrivateEvents } from "./recording.ts";
 import { maxInterviewEvents } from "./recording-schema.ts";
 import { createReplay } from "./replay.ts";
-import { buildTimelineEntries, effectsAt } from "./timeline-entries.ts";
 
 const [empty, complete] = await Promise.all([startRecording(), completeInterview()]);
 const text = printRecording(complete);

@@ -1,10 +1,10 @@
-import { currentSpec } from "../curveballs/requirement-changes.ts";
 import { expectedRolesOf } from "../evaluation/sketch/find-unneeded.ts";
 import { type Question, topics } from "../questions/question.ts";
+import { disclosedDesign } from "../recording/disclosures.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
-import { disclosedDesign } from "../round/disclosures.ts";
 import type { Round } from "../round/interview-round.ts";
 import { isBeforeDesignPhase } from "../round/phases.ts";
+import { currentSpec } from "../round/requirement-changes.ts";
 import { answerForTopic, withheldPlaceholder } from "../round/topics.ts";
 import { dueAnswer } from "../steps/due-answer.ts";
 

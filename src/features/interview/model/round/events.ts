@@ -1,8 +1,8 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import type { CandidateAnswer, FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Curveball, Dimension, Phase, Topic } from "../questions/question.ts";
 import type { RubricScore } from "./assessment.ts";
+import type { CandidateAnswer, FollowUpQuestion } from "./follow-up-question.ts";
 
 /** Events for follow-up questions and curveballs. */
 export type PromptEventData =

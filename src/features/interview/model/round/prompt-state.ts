@@ -1,7 +1,7 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import type { FollowUpQuestion } from "../follow-ups/follow-up-question.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { EventOf, PromptEventData } from "./events.ts";
+import type { FollowUpQuestion } from "./follow-up-question.ts";
 
 /** A question that was asked, with its outcome. */
 export interface QuestionState {

@@ -1,16 +1,16 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { requirementChangeDimension } from "../curveballs/requirement-changes.ts";
 import type { ConditionHistory, RecordingAnalysis } from "../evaluation/analyze-recording.ts";
+import { listPaths, needsConfirmation, type PathState } from "../evaluation/confirmations.ts";
 import { conditionItem, isForfeited } from "../hints/hints.ts";
 import { appliesAtLevel } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
-import { listPaths, needsConfirmation, type PathState } from "../round/confirmations.ts";
 import type { Round } from "../round/interview-round.ts";
 import { hasStep, minuteOf } from "../round/phases.ts";
 import { formatRecovery } from "../round/prompt-state.ts";
+import { requirementChangeDimension } from "../round/requirement-changes.ts";
 import type { DraftItem } from "./review-item.ts";
 
 /** The journey's ID completes the ID of the item that checks whether its requests succeed. */

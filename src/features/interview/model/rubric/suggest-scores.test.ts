@@ -6,8 +6,8 @@ import { appendSteps, startRecording } from "#tests/support/interview/recording.
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
 import { type Dimension, topics } from "../questions/question.ts";
 import { byId } from "../questions/spec-to-design.ts";
-import { compareRecordings, compareScorers } from "../recording/compare-recordings.ts";
 import { type Recording, removePrivateEvents } from "../recording/recording.ts";
+import { compareRecordings, compareScorers } from "../report/compare-recordings.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
 import type { RubricScore } from "../round/assessment.ts";
 import type { InterviewEventData } from "../round/events.ts";

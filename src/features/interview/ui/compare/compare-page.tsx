@@ -4,13 +4,13 @@ import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { dimensions } from "#src/features/interview/model/questions/question.ts";
+import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import {
   type Cell,
   type ComparisonSection,
   compareRecordings,
   compareScorers,
-} from "#src/features/interview/model/recording/compare-recordings.ts";
-import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
+} from "#src/features/interview/model/report/compare-recordings.ts";
 import { dimensionRubrics, formatScore } from "#src/features/interview/model/rubric/rubric.ts";
 import { filterForViewer } from "#src/features/interview/model/rubric/scorers.ts";
 import type { StoredInterview } from "#src/features/interview/state/ports.ts";

@@ -2,7 +2,7 @@ import type { ReactElement } from "react";
 import { useStore } from "zustand";
 import { checklistItemId } from "#src/features/interview/model/round/step-state.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import styles from "./console.module.css";
 
 interface ConsoleChecklistProps {

@@ -15,7 +15,7 @@ import type { InterviewerConsole } from "#src/features/interview/state/interview
 import { DeepDiveAnswer } from "../deep-dives/deep-dive-answer.tsx";
 import dives from "../deep-dives/deep-dives.module.css";
 import { TopicList } from "../deep-dives/topic-list.tsx";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import steps from "../steps/steps.module.css";
 import { ConsoleChecklist } from "./console-checklist.tsx";
 import { ConsoleHints } from "./console-hints.tsx";

@@ -11,7 +11,7 @@ import {
   solutionLevel,
 } from "#src/features/interview/model/hints/hints.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import styles from "./console.module.css";
 
 interface ConsoleHintsProps {

@@ -9,8 +9,8 @@ import { phasePlans, stepHeading, stepsOf } from "#src/features/interview/model/
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import { ApiTables, EntityTables } from "../data-model/tables.tsx";
 import { DesignChecks, PendingChecks } from "../design-step/design-checks.tsx";
-import { usePaths } from "../design-step/use-paths.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
+import { usePaths } from "../step-parts/use-paths.ts";
 import { StepSummary } from "../steps/step-summary.tsx";
 import styles from "./console.module.css";
 import { ConsoleChecklist } from "./console-checklist.tsx";

@@ -11,7 +11,7 @@ import {
   throwCurveballEvents,
 } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { findCurrentDeepDive } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
-import { formatCandidateAnswer } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
+import { formatCandidateAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { findActiveCurveball, formatRecovery } from "#src/features/interview/model/round/prompt-state.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import styles from "./console.module.css";

@@ -3,14 +3,14 @@ import { useStore } from "zustand";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
+import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
 import {
   type FollowUpQuestion,
   formatCandidateAnswer,
   formatCorrectAnswer,
   isCorrectAnswer,
   probeIdOf,
-} from "#src/features/interview/model/follow-ups/follow-up-question.ts";
-import { nextQuestions } from "#src/features/interview/model/follow-ups/next-question.ts";
+} from "#src/features/interview/model/round/follow-up-question.ts";
 import { findOpenQuestion, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import type { InterviewerConsole } from "#src/features/interview/state/interviewer-console.ts";
 import styles from "./console.module.css";

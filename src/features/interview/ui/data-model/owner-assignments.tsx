@@ -4,7 +4,7 @@ import { serverFit, storeFit } from "#src/core/inference/owner-kinds.ts";
 import { ServerField } from "#src/editor/shared/data-model/endpoint-editor.tsx";
 import { StoreField } from "#src/editor/shared/data-model/entity-editor.tsx";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import styles from "./data-model.module.css";
 
 /** Assigns entities and endpoints to components. Each list appears once the diagram has a component for it. */

@@ -15,10 +15,10 @@ import { formatRecovery, type ThrownCurveball } from "#src/features/interview/mo
 import { deepDiveStep } from "#src/features/interview/model/round/step-state.ts";
 import { HintPanel } from "../hints/hint-panel.tsx";
 import { focusCard } from "../prompt-card/card-focus.ts";
-import { EntryField } from "../steps/entry-field.tsx";
-import { LockAndCompare } from "../steps/lock-and-compare.tsx";
-import type { StepProps } from "../steps/step-props.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { EntryField } from "../step-parts/entry-field.tsx";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import steps from "../steps/steps.module.css";
 import { DeepDiveAnswer } from "./deep-dive-answer.tsx";
 import styles from "./deep-dives.module.css";

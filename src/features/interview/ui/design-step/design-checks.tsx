@@ -5,13 +5,13 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
+import { needsConfirmation, type PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { needsConfirmation, type PathState } from "#src/features/interview/model/round/confirmations.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
+import { usePaths } from "../step-parts/use-paths.ts";
 import steps from "../steps/steps.module.css";
 import { PathList } from "./path-list.tsx";
 import { RoleQuestions, type RoleQuestionsProps } from "./role-questions.tsx";
-import { usePaths } from "./use-paths.ts";
 
 export type ChecksProps = Omit<RoleQuestionsProps, "showsAnswers">;
 

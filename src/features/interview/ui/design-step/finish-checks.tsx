@@ -3,14 +3,14 @@ import { journeyName } from "#src/core/design/names.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { confirmPathEvent, needsConfirmation } from "#src/features/interview/model/round/confirmations.ts";
+import { confirmPathEvent, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { PendingStoreAssignments } from "../data-model/owner-assignments.tsx";
-import { StepSection } from "../steps/step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
+import { usePaths } from "../step-parts/use-paths.ts";
 import steps from "../steps/steps.module.css";
 import { type ChecksProps, PendingChecks } from "./design-checks.tsx";
 import styles from "./design-step.module.css";
 import { PathStops } from "./path-stops.tsx";
-import { usePaths } from "./use-paths.ts";
 
 /** Offers a last chance to confirm paths and roles. It lists each path in full, because a dialog covers the canvas. */
 export function FinishChecks({

@@ -3,22 +3,22 @@ import { useStore } from "zustand";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { formatCorrectAnswer, isCorrectAnswer } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
 import {
   instanceQuestionId,
   maxInstanceQuestions,
   promptedInstanceQuestions,
   sizesToEstimate,
 } from "#src/features/interview/model/follow-ups/instance-counts.ts";
+import { formatCorrectAnswer, isCorrectAnswer } from "#src/features/interview/model/round/follow-up-question.ts";
 import { isSettled, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import { ResultIcon } from "../condition-results.tsx";
 import { focusCard } from "../prompt-card/card-focus.ts";
-import type { StepProps } from "../steps/step-props.ts";
-import { StepSection } from "../steps/step-section.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
+import { usePaths } from "../step-parts/use-paths.ts";
 import steps from "../steps/steps.module.css";
 import styles from "./design-step.module.css";
 import { StatusIcon } from "./path-status.tsx";
-import { usePaths } from "./use-paths.ts";
 
 /** Lists the components whose instance counts the candidate estimates. Each opens as a question card. */
 export function InstanceEstimates({ candidateSession }: StepProps): ReactElement | null {

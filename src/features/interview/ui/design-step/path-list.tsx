@@ -11,7 +11,7 @@ import {
   confirmPathEvent,
   needsConfirmation,
   type PathState,
-} from "#src/features/interview/model/round/confirmations.ts";
+} from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import { focusCanvas } from "../prompt-card/card-focus.ts";
 import steps from "../steps/steps.module.css";

@@ -1,6 +1,6 @@
 import { Circle, CircleAlert, CircleCheck, CircleQuestionMark, type LucideIcon } from "lucide-react";
 import type { ReactElement } from "react";
-import type { PathState } from "#src/features/interview/model/round/confirmations.ts";
+import type { PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import styles from "./design-step.module.css";
 
 export const statusLabels: Readonly<Record<PathState["status"], string>> = {

@@ -4,7 +4,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { lastDesignHintItem } from "#src/features/interview/model/hints/design-hints.ts";
 import { nextHintLevel } from "#src/features/interview/model/hints/hints.ts";
 import { requestDesignHint } from "#src/features/interview/state/request-design-hint.ts";
-import type { StepProps } from "../steps/step-props.ts";
+import type { StepProps } from "../step-parts/step-props.ts";
 import { HintPanel } from "./hint-panel.tsx";
 
 /** Hints about the diagram. They change only on request, because a hint that vanished would reveal a passed check. */

@@ -1,7 +1,7 @@
 import { type SubmitEvent, useId, useState } from "react";
 import { limits } from "#src/core/design/limits.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/follow-ups/follow-up-question.ts";
+import type { CandidateAnswer, FollowUpQuestion } from "#src/features/interview/model/round/follow-up-question.ts";
 import { parseEstimate } from "#src/features/interview/model/steps/parse-estimate.ts";
 import shared from "../interview.module.css";
 import styles from "./card.module.css";

@@ -4,18 +4,18 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { awaitsPrediction, findPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { findCurrentDeepDive } from "#src/features/interview/model/deep-dives/deep-dive-state.ts";
+import { needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { CheckResult } from "#src/features/interview/model/evaluation/evaluate-test.ts";
+import { eventsOf } from "#src/features/interview/model/round/events.ts";
 import {
   formatAnswerFeedback,
   formatCorrectAnswer,
   isCorrectAnswer,
-} from "#src/features/interview/model/follow-ups/follow-up-question.ts";
-import { needsConfirmation } from "#src/features/interview/model/round/confirmations.ts";
-import { eventsOf } from "#src/features/interview/model/round/events.ts";
+} from "#src/features/interview/model/round/follow-up-question.ts";
 import { formatRecovery, type ThrownCurveball } from "#src/features/interview/model/round/prompt-state.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
-import { usePaths } from "../design-step/use-paths.ts";
-import { showPaneTab } from "../steps/pane-tab.ts";
+import { showPaneTab } from "../step-parts/pane-tab.ts";
+import { usePaths } from "../step-parts/use-paths.ts";
 import { AnswerForm } from "./answer-form.tsx";
 import styles from "./card.module.css";
 import { Card } from "./card.tsx";

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import { isPrediction } from "#src/features/interview/model/curveballs/throw-curveball.ts";
 import { findActiveCurveball, findOpenQuestion } from "#src/features/interview/model/round/prompt-state.ts";
-import type { StepProps } from "../steps/step-props.ts";
+import type { StepProps } from "../step-parts/step-props.ts";
 import styles from "./card.module.css";
 import { CurveballCard } from "./curveball-card.tsx";
 import { QuestionCard } from "./question-card.tsx";

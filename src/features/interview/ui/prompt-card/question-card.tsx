@@ -6,13 +6,13 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { questionItemId } from "#src/features/interview/model/follow-ups/assess-follow-ups.ts";
+import { instanceProbeId } from "#src/features/interview/model/follow-ups/instance-counts.ts";
+import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import {
   formatAnswerFeedback,
   formatCorrectAnswer,
   probeIdOf,
-} from "#src/features/interview/model/follow-ups/follow-up-question.ts";
-import { instanceProbeId } from "#src/features/interview/model/follow-ups/instance-counts.ts";
-import { candidate } from "#src/features/interview/model/recording/recording.ts";
+} from "#src/features/interview/model/round/follow-up-question.ts";
 import { isSettled, type QuestionState } from "#src/features/interview/model/round/prompt-state.ts";
 import type { CandidateSession } from "#src/features/interview/state/candidate-session.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";

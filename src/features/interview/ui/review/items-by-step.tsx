@@ -13,8 +13,8 @@ import type { Review, ReviewState } from "#src/features/interview/state/review.t
 import { ResultIcon } from "../condition-results.tsx";
 import { ApiTables, EntityTables } from "../data-model/tables.tsx";
 import { DeepDiveAnswer } from "../deep-dives/deep-dive-answer.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { GrowthPlan } from "../steps/growth-plan.tsx";
-import { StepSection } from "../steps/step-section.tsx";
 import { StepSummary } from "../steps/step-summary.tsx";
 import stepStyles from "../steps/steps.module.css";
 import styles from "./review-page.module.css";

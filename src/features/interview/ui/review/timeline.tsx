@@ -10,7 +10,7 @@ import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { isComposing, matchShortcut } from "#src/editor/widgets/shortcuts.ts";
 import type { RecordingAnalysis } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { formatPeakMultiple } from "#src/features/interview/model/evaluation/evaluate-design.ts";
-import { phaseAt, type TimelineEntry } from "#src/features/interview/model/recording/timeline-entries.ts";
+import { phaseAt, type TimelineEntry } from "#src/features/interview/model/report/timeline-entries.ts";
 import { phaseSpansUntil } from "#src/features/interview/model/round/interview-round.ts";
 import { minuteOf, phasePlans } from "#src/features/interview/model/round/phases.ts";
 import { playbackSpeeds, type Review } from "#src/features/interview/state/review.ts";

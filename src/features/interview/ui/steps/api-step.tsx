@@ -12,10 +12,10 @@ import dataModelStyles from "../data-model/data-model.module.css";
 import { ServerAssignments } from "../data-model/owner-assignments.tsx";
 import { ApiTables, ModelApiTable } from "../data-model/tables.tsx";
 import { useLockGuard } from "../data-model/use-lock-guard.ts";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { AssessmentList } from "./assessment-list.tsx";
-import { LockAndCompare } from "./lock-and-compare.tsx";
-import type { StepProps } from "./step-props.ts";
-import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 
 export function ApiStep({ candidateSession: { log } }: StepProps): ReactElement {

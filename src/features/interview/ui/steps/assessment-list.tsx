@@ -2,7 +2,7 @@ import { Check, Minus, X } from "lucide-react";
 import type { ReactElement } from "react";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import type { Assessment } from "#src/features/interview/model/round/assessment.ts";
-import { StepSection } from "./step-section.tsx";
+import { StepSection } from "../step-parts/step-section.tsx";
 import styles from "./steps.module.css";
 
 /** Shows the computed items of a step. The checklist shows the self-assessed ones. */

@@ -16,8 +16,8 @@ import styles from "../deep-dives/deep-dives.module.css";
 import { TopicList } from "../deep-dives/topic-list.tsx";
 import { DesignHints } from "../hints/design-hints.tsx";
 import { focusCard } from "../prompt-card/card-focus.ts";
-import type { StepProps } from "./step-props.ts";
-import { StepSection } from "./step-section.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import steps from "./steps.module.css";
 
 export function DeepDiveStep({ candidateSession }: StepProps): ReactElement {

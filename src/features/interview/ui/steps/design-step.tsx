@@ -4,7 +4,7 @@ import { OwnerAssignments } from "../data-model/owner-assignments.tsx";
 import { DesignChecks } from "../design-step/design-checks.tsx";
 import { InstanceEstimates } from "../design-step/instance-estimates.tsx";
 import { DesignHints } from "../hints/design-hints.tsx";
-import type { StepProps } from "./step-props.ts";
+import type { StepProps } from "../step-parts/step-props.ts";
 import styles from "./steps.module.css";
 
 export function DesignStep({ candidateSession }: StepProps): ReactElement {

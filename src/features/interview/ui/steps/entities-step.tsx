@@ -7,9 +7,9 @@ import { lockedDesign } from "#src/features/interview/model/data-model/locked-de
 import { StoreAssignments } from "../data-model/owner-assignments.tsx";
 import { EntityTable, EntityTables } from "../data-model/tables.tsx";
 import { useLockGuard } from "../data-model/use-lock-guard.ts";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
 import { AssessmentList } from "./assessment-list.tsx";
-import { LockAndCompare } from "./lock-and-compare.tsx";
-import type { StepProps } from "./step-props.ts";
 import styles from "./steps.module.css";
 
 export function EntitiesStep({ candidateSession: { log } }: StepProps): ReactElement {

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { deferredId } from "#src/features/interview/model/round/disclosures.ts";
+import { deferredId } from "#src/features/interview/model/recording/disclosures.ts";
 import { phaseAfter } from "#src/features/interview/model/round/phases.ts";
 import { entryText } from "#src/features/interview/model/round/step-state.ts";
 import { withheldPlaceholder } from "#src/features/interview/model/round/topics.ts";
@@ -14,12 +14,12 @@ import {
 } from "#src/features/interview/model/steps/assess-estimates.ts";
 import { parseEstimate } from "#src/features/interview/model/steps/parse-estimate.ts";
 import { describeEstimate } from "../prompt-card/estimate-field.tsx";
+import { EntryField } from "../step-parts/entry-field.tsx";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { AssessmentList } from "./assessment-list.tsx";
 import { ClarifyingQuestions } from "./clarifying-questions.tsx";
-import { EntryField } from "./entry-field.tsx";
-import { LockAndCompare } from "./lock-and-compare.tsx";
-import type { StepProps } from "./step-props.ts";
-import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 
 /** Checks all estimates together, because revealing one answer would give away the others. */

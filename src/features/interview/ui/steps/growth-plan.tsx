@@ -5,8 +5,8 @@ import { bottleneckId } from "#src/features/interview/model/steps/wrap-up.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import type { InterviewEngine } from "#src/features/interview/state/ports.ts";
 import { latestDesignRequest } from "#src/features/interview/state/record-bottleneck.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { useLoaded } from "../use-loaded.ts";
-import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 
 interface GrowthPlanProps {

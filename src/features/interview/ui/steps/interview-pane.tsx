@@ -10,6 +10,9 @@ import { journeysRevealedAtMs } from "#src/features/interview/model/steps/featur
 import { ConditionResults } from "../condition-results.tsx";
 import { PendingChecks } from "../design-step/design-checks.tsx";
 import { InterviewCards } from "../prompt-card/interview-cards.tsx";
+import { type PaneTab, paneTabSlice } from "../step-parts/pane-tab.ts";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { ApiStep } from "./api-step.tsx";
 import { ClarifyStep } from "./clarify-step.tsx";
 import { ClarifyingQuestions } from "./clarifying-questions.tsx";
@@ -18,10 +21,7 @@ import { DesignStep } from "./design-step.tsx";
 import { EntitiesStep } from "./entities-step.tsx";
 import { EstimationStep } from "./estimation-step.tsx";
 import styles from "./interview-pane.module.css";
-import { type PaneTab, paneTabSlice } from "./pane-tab.ts";
 import { RequirementsStep } from "./requirements-step.tsx";
-import type { StepProps } from "./step-props.ts";
-import { StepSection } from "./step-section.tsx";
 import stepStyles from "./steps.module.css";
 import { WrapUpStep } from "./wrap-up-step.tsx";
 

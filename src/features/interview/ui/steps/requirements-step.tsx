@@ -11,12 +11,12 @@ import {
   noJourney,
   nonGoalsId,
 } from "#src/features/interview/model/steps/features.ts";
+import { EntryField } from "../step-parts/entry-field.tsx";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { AssessmentList } from "./assessment-list.tsx";
-import { EntryField } from "./entry-field.tsx";
-import { LockAndCompare } from "./lock-and-compare.tsx";
 import { renderFunctionalAnswer } from "./model-requirements.tsx";
-import type { StepProps } from "./step-props.ts";
-import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 
 export function RequirementsStep({ candidateSession: { log } }: StepProps): ReactElement {

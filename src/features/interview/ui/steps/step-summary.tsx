@@ -5,8 +5,8 @@ import type { Phase } from "#src/features/interview/model/questions/question.ts"
 import { estimateUnitFormats } from "#src/features/interview/model/round/estimates.ts";
 import { stepAnswers } from "#src/features/interview/model/steps/step-answers.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
+import { StepSection } from "../step-parts/step-section.tsx";
 import { renderFunctionalAnswer, renderList } from "./model-requirements.tsx";
-import { StepSection } from "./step-section.tsx";
 import styles from "./steps.module.css";
 
 /** Shows the candidate's requirements, estimates, or wrap-up with the model answer, even before they're locked. */

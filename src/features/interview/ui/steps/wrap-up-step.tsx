@@ -15,11 +15,11 @@ import {
   wrapUpFields,
 } from "#src/features/interview/model/steps/wrap-up.ts";
 import { recordBottleneck } from "#src/features/interview/state/record-bottleneck.ts";
+import { EntryField } from "../step-parts/entry-field.tsx";
+import { LockAndCompare } from "../step-parts/lock-and-compare.tsx";
+import type { StepProps } from "../step-parts/step-props.ts";
 import { AssessmentList } from "./assessment-list.tsx";
-import { EntryField } from "./entry-field.tsx";
 import { GrowthPlan } from "./growth-plan.tsx";
-import { LockAndCompare } from "./lock-and-compare.tsx";
-import type { StepProps } from "./step-props.ts";
 import styles from "./steps.module.css";
 
 export function WrapUpStep({ candidateSession }: StepProps): ReactElement {

@@ -4,11 +4,11 @@ import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
+import { needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
-import { needsConfirmation } from "#src/features/interview/model/round/confirmations.ts";
 import type { ChecksProps } from "../design-step/design-checks.tsx";
 import { FinishChecks } from "../design-step/finish-checks.tsx";
-import { usePaths } from "../design-step/use-paths.ts";
+import { usePaths } from "../step-parts/use-paths.ts";
 
 const isConfirmingSlice = defineSlice(() => false);
 

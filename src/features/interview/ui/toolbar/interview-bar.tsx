@@ -11,7 +11,7 @@ import type { RemoteInterview } from "#src/features/interview/state/remote-inter
 import { RevealMetricsDialog } from "../hints/reveal-metrics.tsx";
 import { PromptAnnouncer } from "../prompt-card/interview-cards.tsx";
 import { RoomBanner } from "../room/room-banner.tsx";
-import { showPaneTab, usePaneFollowsInterview } from "../steps/pane-tab.ts";
+import { showPaneTab, usePaneFollowsInterview } from "../step-parts/pane-tab.ts";
 import { UnsavedBanner } from "../unsaved-banner.tsx";
 import { FinishButton } from "./finish-interview.tsx";
 import styles from "./interview-bar.module.css";

@@ -13,9 +13,13 @@ import {
 } from "#src/core/what-if/format-what-if.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, JourneyConsequence } from "#src/core/what-if/outage-impact-types.ts";
+import {
+  classifyLatencyImpact,
+  type UserImpact,
+  userImpactAnswer,
+} from "#src/features/interview/model/round/user-impact.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../../evaluation/analyzed-design.ts";
 import { buildNodeChoice, loadedNodes, type Probe, type ProbeResult, roleOf, servesAllJourneys } from "../probe.ts";
-import { classifyLatencyImpact, type UserImpact, userImpactAnswer } from "../user-impact.ts";
 
 /** Returns true if the diagram decides an outage's impact, and not the capacity or redundancy assumed for a sketch. */
 function followsFromDiagram({ design, sketch }: AnalyzedDesign, { target, scope }: Outage): boolean {

@@ -5,7 +5,7 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import fieldStyles from "#src/editor/widgets/fields/field.module.css";
 import { Field, type FieldProps } from "#src/editor/widgets/fields/field.tsx";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
-import styles from "./steps.module.css";
+import styles from "../steps/steps.module.css";
 import { useEntry } from "./use-entry.ts";
 
 interface EntryFieldProps extends Omit<FieldProps, "hint" | "error"> {

@@ -5,7 +5,7 @@ import type { InsertionPoint } from "#src/editor/session/session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
-import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { findFreePositionNextTo } from "../directional-navigation.ts";
 import { toStored } from "../shards/canvas-stretch.ts";
 
 interface Size {

@@ -1,9 +1,9 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type AnalysisRequest, analyzeRequest } from "../evaluation/analyze-request.ts";
-import { evaluateCondition } from "../evaluation/conditions.ts";
-import type { CheckResult } from "../evaluation/evaluate-test.ts";
 import type { Curveball } from "../questions/question.ts";
+import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
+import { evaluateCondition } from "./conditions.ts";
+import type { CheckResult } from "./evaluate-test.ts";
 
 export interface ActiveCurveball {
   readonly curveball: Curveball;

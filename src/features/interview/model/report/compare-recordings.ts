@@ -1,5 +1,6 @@
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { dimensions } from "../questions/question.ts";
+import { candidate, type Recording } from "../recording/recording.ts";
 import { describeEstimateError } from "../round/estimates.ts";
 import { roundOf } from "../round/interview-round.ts";
 import { type ReviewItem, sourceLabels } from "../rubric/review-item.ts";
@@ -7,7 +8,6 @@ import { dimensionRubrics, formatScore } from "../rubric/rubric.ts";
 import { type Scorer, scorersOf } from "../rubric/scorers.ts";
 import { suggestScores } from "../rubric/suggest-scores.ts";
 import { summarizeInterview } from "../rubric/summarize-interview.ts";
-import { candidate, type Recording } from "./recording.ts";
 
 export interface Cell {
   readonly text: string;

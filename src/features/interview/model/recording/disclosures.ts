@@ -2,14 +2,14 @@ import type { Annotation, Design, Journey, Requirements } from "#src/core/design
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { applyRequirementChanges, currentSpec } from "../curveballs/requirement-changes.ts";
 import type { Topic } from "../questions/question.ts";
-import { candidate, type Recording, specOf } from "../recording/recording.ts";
-import { eventsOf } from "./events.ts";
-import type { Round } from "./interview-round.ts";
-import { isBeforeDesignPhase } from "./phases.ts";
-import { entryText } from "./step-state.ts";
-import { answerForTopic, targetTopics, topicTitles, withheldPlaceholder } from "./topics.ts";
+import { eventsOf } from "../round/events.ts";
+import type { Round } from "../round/interview-round.ts";
+import { isBeforeDesignPhase } from "../round/phases.ts";
+import { applyRequirementChanges, currentSpec } from "../round/requirement-changes.ts";
+import { entryText } from "../round/step-state.ts";
+import { answerForTopic, targetTopics, topicTitles, withheldPlaceholder } from "../round/topics.ts";
+import { candidate, type Recording, specOf } from "./recording.ts";
 
 /**
  * A one-time edit that the interview makes to the design, such as adding a requirement that the interviewer revealed.

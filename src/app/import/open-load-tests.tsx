@@ -2,9 +2,9 @@ import type { Position } from "#src/core/design/document.ts";
 import { designFromText } from "#src/editor/home/design-from-text.ts";
 import { showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
-import type { UpdateTarget } from "../import/find-update-target.ts";
-import type { ImportHost } from "../import/import-host.ts";
-import { waitingResults } from "./waiting-results.ts";
+import { waitingResults } from "../calibration/waiting-results.ts";
+import type { UpdateTarget } from "./find-update-target.ts";
+import type { ImportHost } from "./import-host.ts";
 
 /** Sends load test results to the open design, or offers to start one. `position` is where they were dropped. */
 export function openLoadTests(

@@ -1,4 +1,4 @@
-import type { CanvasTools } from "../canvas-context.ts";
+import type { CanvasTools } from "./canvas-context.ts";
 
 /**
  * Deselects a connection that was just drawn if the pointer returns to its caller. Otherwise, the connection's end

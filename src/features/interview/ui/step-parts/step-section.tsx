@@ -1,5 +1,5 @@
 import type { ReactElement, ReactNode } from "react";
-import styles from "./steps.module.css";
+import styles from "../steps/steps.module.css";
 
 interface StepSectionProps {
   readonly title: string;

@@ -1,6 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { Dimension } from "../questions/question.ts";
-import { describeEstimateError, type EstimateUnit, errorFactor, estimateUnitFormats } from "../round/estimates.ts";
+import { describeEstimateError, type EstimateUnit, errorFactor, estimateUnitFormats } from "./estimates.ts";
 
 export type ExpectedAnswer =
   /**

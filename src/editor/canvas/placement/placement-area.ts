@@ -3,7 +3,7 @@ import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { minZoomOf } from "../detail-levels.ts";
-import { type Direction, findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { type Direction, findFreePositionNextTo } from "../directional-navigation.ts";
 import type { FlowView } from "../react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "../reveal-items.ts";
 import { getObstacleBoxes } from "./drop-positions.ts";

@@ -1,5 +1,5 @@
 import type { FormatReader } from "../formats/format-reader.ts";
-import type { GraphReader } from "./graph-reader.ts";
+import type { GraphReader } from "../import/graph-reader.ts";
 import { type InputFile, identifyFile } from "./identify-file.ts";
 import { type ReadContext, type ReadOutcome, readFiles } from "./read-files.ts";
 

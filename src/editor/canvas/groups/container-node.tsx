@@ -11,14 +11,14 @@ import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { EdgeAnchor } from "../edges/edge-anchor.tsx";
-import { requestToggle } from "../groups/group-actions.ts";
-import { ToggleButton } from "../groups/toggle-button.tsx";
+import { EdgeAnchor } from "../edge-anchor.tsx";
+import styles from "../nodes/node.module.css";
+import { RiskIcon } from "../nodes/risk-icon.tsx";
 import { type DesignFlowNode, descriptionId } from "../react-flow-nodes.ts";
 import { NameEditor } from "../text/name-editor.tsx";
 import { describeContainerForScreenReader } from "../text/screen-reader-text.ts";
-import styles from "./node.module.css";
-import { RiskIcon } from "./risk-icon.tsx";
+import { requestToggle } from "./group-actions.ts";
+import { ToggleButton } from "./toggle-button.tsx";
 
 const tints = { 1: styles["wash1"], 2: styles["wash2"], 3: undefined } as const;
 

@@ -1,6 +1,6 @@
 import type { Tool } from "#src/editor/session/session.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
-import { isContainerKind } from "../canvas-store.ts";
+import { isContainerKind } from "./canvas-store.ts";
 
 /** Tools that draw with a pointer gesture. Their code loads when the first one is selected. */
 export type InkTool = "pen" | "eraser" | "laser" | "arrow" | "line" | "area";

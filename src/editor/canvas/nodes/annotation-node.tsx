@@ -12,9 +12,9 @@ import { classNames } from "#src/editor/widgets/class-names.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import styles from "../annotation.module.css";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
-import { EdgeAnchor } from "../edges/edge-anchor.tsx";
+import { EdgeAnchor } from "../edge-anchor.tsx";
 import { descriptionId, type AnnotationNode as Flow } from "../react-flow-nodes.ts";
-import { InlineTextEditor } from "./inline-text-editor.tsx";
+import { InlineTextEditor } from "../text/inline-text-editor.tsx";
 
 const LazyImage = lazyComponent(
   async () => (await import("../images/canvas-image.tsx")).CanvasImage,

@@ -8,8 +8,8 @@ import type { ModelAnswer } from "#src/features/interview/model/questions/model-
 import { checklistItemId } from "#src/features/interview/model/round/step-state.ts";
 import { withheldPlaceholder } from "#src/features/interview/model/round/topics.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
+import styles from "../steps/steps.module.css";
 import { StepSection } from "./step-section.tsx";
-import styles from "./steps.module.css";
 import { recordDrafts } from "./use-entry.ts";
 
 interface LockAndCompareProps {

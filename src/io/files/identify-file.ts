@@ -9,13 +9,13 @@ import { readFromSvg } from "../embedded-design.ts";
 import { type ReadableFormat, readableFormats } from "../formats/formats.ts";
 import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
+import type { SourceFile } from "../import/graph-reader.ts";
+import { baseName } from "../import/paths.ts";
+import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
 import { explainUnsupported, findNearMiss } from "./explain-unsupported.ts";
-import type { SourceFile } from "./graph-reader.ts";
-import { baseName } from "./paths.ts";
-import { checkFileSize } from "./size-limits.ts";
 
 export interface InputFile {
   /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
-import { listPaths, type PathState } from "#src/features/interview/model/round/confirmations.ts";
+import { listPaths, type PathState } from "#src/features/interview/model/evaluation/confirmations.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 
 export function usePaths(log: InterviewLog): readonly PathState[] {

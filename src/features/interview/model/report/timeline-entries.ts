@@ -1,13 +1,13 @@
 import type { Change } from "#src/core/design/change.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { formatCandidateAnswer } from "../follow-ups/follow-up-question.ts";
 import type { Phase } from "../questions/question.ts";
+import type { Recording } from "../recording/recording.ts";
 import { estimateUnitFormats } from "../round/estimates.ts";
 import type { InterviewEvent } from "../round/events.ts";
+import { formatCandidateAnswer } from "../round/follow-up-question.ts";
 import { endTimeOf, type Round, roundOf } from "../round/interview-round.ts";
 import { closingQuestions, phasePlans } from "../round/phases.ts";
 import { describeStepEvent } from "../steps/describe-step-event.ts";
-import type { Recording } from "./recording.ts";
 
 /** An entry on the review timeline, where playback can stop. */
 export interface TimelineEntry {

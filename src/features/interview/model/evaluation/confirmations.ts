@@ -2,12 +2,12 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
-import { candidatesForRole } from "../evaluation/roles/match-roles.ts";
-import type { Confirmations } from "../evaluation/sketch-reading.ts";
 import type { Role } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
-import type { EventOf, InterviewEventData } from "./events.ts";
-import { type Round, roundOf } from "./interview-round.ts";
+import type { EventOf, InterviewEventData } from "../round/events.ts";
+import { type Round, roundOf } from "../round/interview-round.ts";
+import { candidatesForRole } from "./roles/match-roles.ts";
+import type { Confirmations } from "./sketch-reading.ts";
 
 export interface PathState {
   readonly journey: string;

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import styles from "./performance.module.css";
+import styles from "./performance/performance.module.css";
 
 export function FactList({ children }: { readonly children: ReactNode }) {
   return <dl className={styles["facts"]}>{children}</dl>;

@@ -5,9 +5,9 @@ import { withSettings } from "#tests/support/interview/interview.ts";
 import { appendSteps } from "#tests/support/interview/recording.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
+import { describePath } from "../round/describe-path.ts";
+import { roundOf } from "../round/interview-round.ts";
 import { confirmationsOf, listPaths } from "./confirmations.ts";
-import { describePath } from "./describe-path.ts";
-import { roundOf } from "./interview-round.ts";
 
 const started = await startCurrentRecording();
 const linkStore = { id: "link-store", name: "link store", types: ["database"] } as const;

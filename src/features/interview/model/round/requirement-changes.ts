@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { Curveball, Dimension } from "../questions/question.ts";
-import type { PromptState } from "../round/prompt-state.ts";
+import type { PromptState } from "./prompt-state.ts";
 
 /** Applies a curveball's new SLOs and requirements to the design. */
 export function applyRequirementChanges(design: Design, { targets = {}, requirements }: Curveball): Design {

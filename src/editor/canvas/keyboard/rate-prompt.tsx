@@ -16,7 +16,7 @@ import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
 import { focusItem } from "../focus.ts";
 import { promptForRate } from "../insert/prompt-for-rate.ts";
-import { isCanvasKeyTarget } from "../keyboard/canvas-keys.ts";
+import { isCanvasKeyTarget } from "./canvas-keys.ts";
 import styles from "./rate-prompt.module.css";
 
 const ratePromptLabel = "Requests per second";

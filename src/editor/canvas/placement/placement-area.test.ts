@@ -4,7 +4,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { emptyCanvas } from "../canvas-state.ts";
-import { findFreePositionNextTo } from "../keyboard/directional-navigation.ts";
+import { findFreePositionNextTo } from "../directional-navigation.ts";
 import { chooseNextDirection, getPlacementArea } from "./placement-area.ts";
 
 const tablet = { width: 820, height: 1180 };

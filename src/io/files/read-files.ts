@@ -5,11 +5,11 @@ import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts
 import { limits } from "#src/core/design/limits.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
-import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "./graph-reader.ts";
+import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "../import/graph-reader.ts";
+import type { ImportedGraph } from "../import/imported-graph.ts";
+import { baseName } from "../import/paths.ts";
+import { withoutCredentials } from "../import/remove-credentials.ts";
 import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
-import type { ImportedGraph } from "./imported-graph.ts";
-import { baseName } from "./paths.ts";
-import { withoutCredentials } from "./remove-credentials.ts";
 
 /** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
 export interface ImportSource {
