@@ -3,10 +3,10 @@ import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { type InputFile, identifyFile } from "./files/identify-file.ts";
-import { type ImportSource, type ReadContext, readFiles } from "./files/read-files.ts";
+import { type ReadContext, readFiles } from "./files/read-files.ts";
 import type { FormatReader } from "./formats/format-reader.ts";
 import { buildImport } from "./import/build-import.ts";
-import type { GraphReader } from "./import/graph-reader.ts";
+import type { GraphReader, ImportSource } from "./import/graph-reader.ts";
 import type { ImportChoices, ImportPreview } from "./import/import-preview.ts";
 
 const graphReaders = import.meta.glob<GraphReader>("./formats/*/read-graph.ts", { eager: true, import: "readGraph" });

@@ -1,8 +1,8 @@
 import type { FileOutcome, ImportRequests } from "#src/editor/import/import-engine.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
 import { type InputFile, identifyFile } from "#src/io/files/identify-file.ts";
-import type { ImportSource } from "#src/io/files/read-files.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
+import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import { baseName } from "#src/io/import/paths.ts";
 import { checkFileSize } from "#src/io/import/size-limits.ts";
 

@@ -1,7 +1,8 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
 import type { Result } from "#src/core/util/result.ts";
-import type { ImportSource, ReadOutcome } from "#src/io/files/read-files.ts";
+import type { ReadOutcome } from "#src/io/files/read-files.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
+import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
 import type { ImageTheme } from "#src/io/svg/image-options.ts";

@@ -5,21 +5,18 @@ import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts
 import { limits } from "#src/core/design/limits.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
-import type { GraphReader, GraphResult, ReadInput, ReadOptions, SourceFile } from "../import/graph-reader.ts";
+import type {
+  GraphReader,
+  GraphResult,
+  ImportSource,
+  ReadInput,
+  ReadOptions,
+  SourceFile,
+} from "../import/graph-reader.ts";
 import type { ImportedGraph } from "../import/imported-graph.ts";
 import { baseName } from "../import/paths.ts";
 import { withoutCredentials } from "../import/remove-credentials.ts";
 import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
-
-/** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
-export interface ImportSource {
-  readonly graph: ImportedGraph;
-  /** The graphs of other formats, such as traces, whose components match those of `graph` by name. */
-  readonly overlays?: readonly ImportedGraph[];
-  readonly formats: readonly Pick<ReadableFormat, "folder" | "title">[];
-  /** The files that were read, starting with the main one. */
-  readonly files: readonly [SourceFile, ...SourceFile[]];
-}
 
 export type ReadOutcome =
   | { readonly type: "design"; readonly path: string; readonly design: Design; readonly notes: readonly ParseWarning[] }

@@ -26,3 +26,13 @@ export type GraphResult = Result<ImportedGraph, ImportWarning>;
 
 /** A reader is pure and synchronous. It executes nothing from its input and never throws. */
 export type GraphReader = (input: ReadInput) => GraphResult;
+
+/** The architecture in one or more files. Its `files` can contain secrets, so show them only through `redactSource`. */
+export interface ImportSource {
+  readonly graph: ImportedGraph;
+  /** The graphs of other formats, such as traces, whose components match those of `graph` by name. */
+  readonly overlays?: readonly ImportedGraph[];
+  readonly formats: readonly { readonly folder: string; readonly title: string }[];
+  /** The files that were read, starting with the main one. */
+  readonly files: readonly [SourceFile, ...SourceFile[]];
+}

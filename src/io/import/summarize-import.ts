@@ -1,7 +1,7 @@
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import type { ImportSource } from "../files/read-files.ts";
+import type { ImportSource } from "./graph-reader.ts";
 import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
 
 /** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */

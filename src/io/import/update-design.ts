@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { ImportSource } from "../files/read-files.ts";
+import type { ImportSource } from "./graph-reader.ts";
 import { isMeasuredGraph } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
 

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { ImportSource } from "#src/io/files/read-files.ts";
 import { type BuiltImport, buildImport } from "#src/io/import/build-import.ts";
+import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 

@@ -10,7 +10,6 @@ import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
-import { roleOf } from "../follow-ups/probe.ts";
 import type { Effect } from "../questions/question.ts";
 import { matchNodes } from "./match-nodes.ts";
 import type { Scaling } from "./sketch/assume-settings.ts";
@@ -131,3 +130,5 @@ export function slowestDependency(analyzed: AnalyzedDesign): string | null {
 /** Returns the journeys that reach at least one node other than their client. */
 export const connectedJourneys = (analyzed: AnalyzedDesign): readonly JourneyReport[] =>
   analyzed.report.journeys.filter(({ breakdown }) => breakdown.some(({ node }) => roleOf(analyzed, node) !== "source"));
+
+export const roleOf = ({ design }: AnalyzedDesign, id: string) => catalog.get(design.nodes.get(id)?.kind ?? "")?.role;

@@ -51,8 +51,6 @@ export function runProbe({ id, dimension, generate }: Probe, analyzed: AnalyzedD
   });
 }
 
-export const roleOf = ({ design }: AnalyzedDesign, id: string) => catalog.get(design.nodes.get(id)?.kind ?? "")?.role;
-
 /** Returns the nodes that receive traffic and have a finite capacity. */
 export const loadedNodes = ({ report }: AnalyzedDesign): readonly NodeReport[] =>
   report.nodes.filter(

@@ -3,7 +3,8 @@ import { nodeName } from "#src/core/design/names.ts";
 import { assessRemoval } from "#src/core/what-if/assess-removal.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeRemoval } from "#src/core/what-if/format-what-if.ts";
-import { loadedNodes, type Probe, type ProbeResult, roleOf, servesAllJourneys } from "../probe.ts";
+import { roleOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
+import { loadedNodes, type Probe, type ProbeResult, servesAllJourneys } from "../probe.ts";
 
 const options = ["Nothing", "Another component is overloaded", "An SLO is missed"];
 /** Limits the number of nodes to try, because each removal requires a separate analysis. */

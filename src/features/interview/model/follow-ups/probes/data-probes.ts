@@ -8,10 +8,10 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { type AnalyzedDesign, connectedJourneys } from "../../evaluation/analyzed-design.ts";
+import { type AnalyzedDesign, connectedJourneys, roleOf } from "../../evaluation/analyzed-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
 import { deriveRate } from "../derive-rate.ts";
-import { type Probe, type ProbeResult, roleOf, servesAllJourneys } from "../probe.ts";
+import { type Probe, type ProbeResult, servesAllJourneys } from "../probe.ts";
 
 /** Returns the data stores that a cache protects. Anything else that a miss happens to reach isn't its origin. */
 function originsOf(analyzed: AnalyzedDesign, cache: string): readonly string[] {

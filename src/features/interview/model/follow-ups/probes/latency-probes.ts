@@ -1,17 +1,14 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
-import { analyzeForEvaluation, connectedJourneys, slowestDependency } from "../../evaluation/analyzed-design.ts";
-import { toleranceFactor } from "../../round/estimates.ts";
 import {
-  buildNodeChoice,
-  handlesPeakLoad,
-  isWaitedFor,
-  loadedNodes,
-  type Probe,
-  type ProbeResult,
+  analyzeForEvaluation,
+  connectedJourneys,
   roleOf,
-} from "../probe.ts";
+  slowestDependency,
+} from "../../evaluation/analyzed-design.ts";
+import { toleranceFactor } from "../../round/estimates.ts";
+import { buildNodeChoice, handlesPeakLoad, isWaitedFor, loadedNodes, type Probe, type ProbeResult } from "../probe.ts";
 
 export const latencyBreakdownProbe: Probe = {
   id: "where-time",

@@ -1,19 +1,11 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { formatCount, formatMoney, formatRateOf } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
-import type { AnalyzedDesign } from "../../evaluation/analyzed-design.ts";
+import { type AnalyzedDesign, roleOf } from "../../evaluation/analyzed-design.ts";
 import { formatPeakMultiple } from "../../evaluation/evaluate-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
 import { deriveRate } from "../derive-rate.ts";
-import {
-  buildNodeChoice,
-  handlesPeakLoad,
-  isWaitedFor,
-  loadedNodes,
-  type Probe,
-  type ProbeResult,
-  roleOf,
-} from "../probe.ts";
+import { buildNodeChoice, handlesPeakLoad, isWaitedFor, loadedNodes, type Probe, type ProbeResult } from "../probe.ts";
 
 /** Lists node IDs in the order that they saturate, followed by the nodes that never do. */
 const nodesBySaturationLoad = (analyzed: AnalyzedDesign): readonly string[] => [

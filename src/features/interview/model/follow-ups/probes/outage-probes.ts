@@ -18,8 +18,8 @@ import {
   type UserImpact,
   userImpactAnswer,
 } from "#src/features/interview/model/round/user-impact.ts";
-import { type AnalyzedDesign, connectedJourneys } from "../../evaluation/analyzed-design.ts";
-import { buildNodeChoice, loadedNodes, type Probe, type ProbeResult, roleOf, servesAllJourneys } from "../probe.ts";
+import { type AnalyzedDesign, connectedJourneys, roleOf } from "../../evaluation/analyzed-design.ts";
+import { buildNodeChoice, loadedNodes, type Probe, type ProbeResult, servesAllJourneys } from "../probe.ts";
 
 /** Returns true if the diagram decides an outage's impact, and not the capacity or redundancy assumed for a sketch. */
 function followsFromDiagram({ design, sketch }: AnalyzedDesign, { target, scope }: Outage): boolean {
