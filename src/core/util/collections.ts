@@ -1,0 +1,68 @@
+export function sum(values: Iterable<number>): number {
+  let total = 0;
+  for (const value of values) total += value;
+  return total;
+}
+
+export function sumBy<Item>(items: readonly Item[], amountOf: (item: Item, index: number) => number): number {
+  return items.reduce((total, item, index) => total + amountOf(item, index), 0);
+}
+
+/** Returns the first item with the highest score, or undefined if there are no items. */
+export function maxBy<Item>(items: Iterable<Item>, scoreOf: (item: Item) => number): Item | undefined {
+  let best: { readonly item: Item; readonly score: number } | undefined;
+  for (const item of items) {
+    const score = scoreOf(item);
+    if (best === undefined || score > best.score) best = { item, score };
+  }
+  return best?.item;
+}
+
+/** Returns the first item with the lowest score, or undefined if there are no items. */
+export function minBy<Item>(items: Iterable<Item>, scoreOf: (item: Item) => number): Item | undefined {
+  return maxBy(items, (item) => -scoreOf(item));
+}
+
+/** Keeps the first occurrence of each item. */
+export function unique<Item>(items: Iterable<Item>): Item[] {
+  return [...new Set(items)];
+}
+
+/** Groups and their members keep the order of `items`. */
+export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) appendTo(groups, keyOf(item), item);
+  return groups;
+}
+
+export function appendTo<Key, Item>(groups: Map<Key, Item[]>, key: NoInfer<Key>, item: NoInfer<Item>): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [item]);
+  else group.push(item);
+}
+
+/** A missing total starts at 0. */
+export function addTo<Key>(totals: Map<Key, number>, key: NoInfer<Key>, amount: number): void {
+  totals.set(key, (totals.get(key) ?? 0) + amount);
+}
+
+/** Works with a `Map` or a `WeakMap`. Null counts as a stored value, but undefined doesn't. */
+export function getOrCreate<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: NoInfer<Key>,
+  create: () => NoInfer<Value>,
+): Value {
+  const stored = map.get(key);
+  if (stored !== undefined) return stored;
+  const created = create();
+  map.set(key, created);
+  return created;
+}
+
+/** Runs a generator without pausing and returns its result. */
+export function runToEnd<Value>(steps: Iterator<unknown, Value, undefined>): Value {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}

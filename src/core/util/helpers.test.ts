@@ -1,0 +1,44 @@
+import { expect, test, vi } from "vitest";
+import { getOrCreate, groupBy, maxBy, minBy, sum, sumBy } from "./collections.ts";
+import { reachableFrom } from "./graph.ts";
+import { bisect, clamp, firstInteger, lastInteger } from "./numbers.ts";
+
+test("adds from left to right, so rounding is reproducible", () => {
+  expect(sum([1, 1e16, -1e16])).toBe(0);
+  expect(sumBy([1e16, -1e16, 1], (value) => value)).toBe(1);
+});
+
+test("picks the first extreme item if scores tie or are infinite", () => {
+  expect(maxBy(["a", "bb", "cc"], (text) => text.length)).toBe("bb");
+  expect(minBy(["a", "b"], () => Number.POSITIVE_INFINITY)).toBe("a");
+  expect(minBy([], Number)).toBeUndefined();
+});
+
+test("keeps the input order of groups and members", () => {
+  expect([...groupBy([3, 2, 1], (value) => value % 2).values()]).toEqual([[3, 1], [2]]);
+});
+
+test("creates a value once, even if it's null", () => {
+  const cache = new Map<string, null>();
+  const create = vi.fn(() => null);
+  for (const key of ["a", "a", "b"]) getOrCreate(cache, key, create);
+  expect(create).toHaveBeenCalledTimes(2);
+});
+
+test("visits each vertex of a cycle once, nearest first", () => {
+  const successors: Record<string, string[]> = { a: ["b", "c"], b: ["a", "d"], e: ["a"] };
+  expect([...reachableFrom(["a"], (vertex) => successors[vertex])]).toEqual(["a", "b", "c", "d"]);
+});
+
+test("clamps to the upper bound if the bounds cross", () => {
+  expect([clamp(-1, 0, 1), clamp(2, 0, 1), clamp(0, 5, 3)]).toEqual([0, 1, 3]);
+});
+
+test("brackets a root after the given number of steps", () => {
+  expect(bisect(0, 2, 3, (value) => value * value < 2)).toEqual({ low: 1.25, middle: 1.375, high: 1.5 });
+});
+
+test("finds an integer threshold, or the bound if it's out of range", () => {
+  expect([0, 4, 99].map((threshold) => firstInteger(1, 9, (value) => value >= threshold))).toEqual([1, 4, 9]);
+  expect([0, 4, 99].map((threshold) => lastInteger(1, 9, (value) => value <= threshold))).toEqual([1, 4, 9]);
+});
