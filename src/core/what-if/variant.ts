@@ -1,8 +1,7 @@
 import { type PreparedAnalysis, prepareAnalysis, type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
 import { baselineState } from "#src/core/compile/baseline-state.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { resolveNodes } from "#src/core/compile/resolve/resolve-nodes.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
 import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
