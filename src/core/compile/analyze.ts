@@ -36,7 +36,6 @@ import { nodeReporter } from "./results/node-reports.ts";
 import { withOmissions } from "./results/omissions.ts";
 import { ReportBudget } from "./results/report-budget.ts";
 import { type RetryCollapse, retryCollapse, withCollapseTimes } from "./results/retry-collapse.ts";
-import type { ReusedDetails } from "./results/reused-details.ts";
 import { sloVerdict } from "./results/slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./results/solved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
@@ -195,8 +194,6 @@ export interface ReportOptions {
    * to false.
    */
   readonly isTrial?: boolean;
-  /** Copies the details from a report at another load. Defaults to computing them. */
-  readonly reusedDetails?: ReusedDetails | undefined;
 }
 
 /** Builds the report, without findings, at a positive multiple of the peak load. */
@@ -230,22 +227,17 @@ export function* reportInSteps(
   const meanRateAnalysis = analysis.atMean();
   const solvedAtMean = meanRateAnalysis === null ? solved : solveAt(meanRateAnalysis, load);
   const growth = growthReport(solvedAtMean.compiled, solvedAtMean.solution, breaksFirst);
-  const reused = options.reusedDetails?.from;
-  const costs = costsAt(solvedAtMean.compiled, solvedAtMean.solution, growth, reused?.cost);
+  const costs = costsAt(solvedAtMean.compiled, solvedAtMean.solution, growth);
   yield;
   const isBrief = options.isBrief === true;
   const outages = loadIndependent.outages.details().combined(isBrief);
   const { improvements } =
     meanRateAnalysis === null ? outages : solvedAtMean.loadIndependent.outages.details().combined(isBrief);
-  const reportOf = withDisplayedSolve(() => nodeReporter(solved, stability, costs, outages.nodes, budget, reused));
-  // Without percentiles, a node is too quick to need its own step.
-  const nodeMetrics =
-    reused === undefined
-      ? yield* mapInSteps(compiled.resolved.nodes, (node) => withDisplayedSolve(() => reportOf(node)))
-      : withDisplayedSolve(() => compiled.resolved.nodes.map(reportOf));
+  const reportOf = withDisplayedSolve(() => nodeReporter(solved, stability, costs, outages.nodes, budget));
+  const nodeMetrics = yield* mapInSteps(compiled.resolved.nodes, (node) => withDisplayedSolve(() => reportOf(node)));
   const nodes = withCollapseTimes(nodeMetrics, analysis.retryCollapse(), load);
   const journeys = yield* mapInSteps(solution.journeys, journeyReporter(solved, costs, budget, options));
-  const edges = edgeReports(solved, costs, reused?.edges);
+  const edges = edgeReports(solved, costs);
   yield;
   const loadLimit = isPending ? null : analysis.loadLimit();
   if (loadLimit?.isUpperBound === true) budget.omitted.push({ what: "load-limit" });
@@ -263,14 +255,14 @@ export function* reportInSteps(
     breakingLoads: breaksFirst,
     retrySafeUpToLoad: finiteMin(loadIndependent.retrySafeLoads.values()),
     retryStableUpToLoad: stability?.load ?? null,
-    outages: reused?.outages ?? {
+    outages: {
       ...outages.design,
       improvements: improvements.map((each) => ({ ...each, monthlyCost: costs.ofImprovement(each) })),
     },
     journeys,
     nodes,
     edges,
-    data: dataReport(solved, nodes, growth, reused?.data),
+    data: dataReport(solved, nodes, growth),
     risks: [],
     warnings: [...unmodeled.warnings, ...analysis.loadLimitWarnings(), ...solution.warnings],
     cost: costs.report,

@@ -3,11 +3,9 @@ import { useStore } from "zustand";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { type AnalysisTab, analysisTabs, tabOfPage } from "#src/editor/session/pane-pages.ts";
-import { allDetails } from "#src/editor/session/ports.ts";
 import { locateProblem, type ProblemLocation } from "#src/editor/shared/problem-list.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
 import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -53,7 +51,6 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const shownEditor = useShownEditor();
   const isExplaining = useStore(shownEditor.session.store, (state) => state.explainedMetric !== null);
   const hasNodes = useSession((state) => state.design.nodes.size > 0);
-  useDetails(activeTab === "overview" ? null : allDetails);
   useWhenIdle(hasNodes, preloadViews);
   const showTab = (id: AnalysisTab) => {
     // Clicking the Risks tab clears its component filter.

@@ -8,7 +8,6 @@ import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
 import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/describe-refinement.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { usePaths } from "#src/editor/shared/journeys/use-paths.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
@@ -21,7 +20,6 @@ export function ExplanationPanel() {
   const metric = useSession((state) => state.explainedMetric);
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
-  useDetails();
   usePaths(metric?.of === "path" ? metric.journey : null);
   const explanation = useMemo(
     () => (metric === null || report === null ? null : explainMetric({ design, report, catalog }, metric)),

@@ -6,7 +6,6 @@ import { updateAnnotation } from "#src/core/design/commands/annotation-commands.
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
@@ -19,7 +18,6 @@ import { NodeInspector } from "./node-inspector.tsx";
 import type { Inspected } from "./use-inspected.ts";
 
 export function Inspector({ inspected }: { readonly inspected: Inspected }): JSX.Element {
-  useDetails();
   const design = useSession((state) => state.design);
   if (inspected.type === "design") {
     const tile = (

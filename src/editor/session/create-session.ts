@@ -335,7 +335,6 @@ export function createSession(options: SessionOptions): Session {
       analysis.loadChanged();
     },
     subscribeToPaths: analysis.subscribeToPaths,
-    subscribeToDetails: analysis.subscribeToDetails,
     subscribeToCurve: analysis.subscribeToCurve,
     showPage: (page) => setState({ requestedPage: { page } }),
     setMetricsVisibility: unlessRedacted((nodeMetricsMerger) => setState({ metricsVisibility: nodeMetricsMerger })),

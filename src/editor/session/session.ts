@@ -204,8 +204,6 @@ export interface Session {
   setLoad(load: number): void;
   /** Includes the journey's paths in the report until the returned function is called. */
   subscribeToPaths(journey: string): () => void;
-  /** Updates a journey's details, or `allDetails`, at each load slider step until the returned function is called. */
-  subscribeToDetails(subject: string): () => void;
   /** Computes the load curve until the returned function is called. Large designs have no curve otherwise. */
   subscribeToCurve(): () => void;
   showPage(page: PanePage): void;

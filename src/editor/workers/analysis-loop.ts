@@ -240,11 +240,10 @@ export function createAnalysisLoop({ catalog, post: postEncoded, yieldToEventLoo
     const { load, pathsOf = [], detailsOf = [] } = reportRequest;
     const startMs = nowMs();
     const areDetailsDeferred = from !== null && startMs < deferRisksUntilMs && !detailsOf.includes(allDetails);
-    const reusedDetails = areDetailsDeferred ? { from, exceptJourneys: detailsOf } : undefined;
     const job: ReportJob = {
       preparedDesign,
       reportRequest,
-      steps: reportInSteps(analysis, load, { mayBePending: true, pathsOf, withFlows: true, reusedDetails }),
+      steps: reportInSteps(analysis, load, { mayBePending: true, pathsOf, withFlows: true }),
       areDetailsDeferred,
       searchUntilMs: first === undefined ? 0 : startMs + loadLimitBudgetMs,
       loads: loadsAt(analysis, load),

@@ -96,15 +96,10 @@ export function edgeFailureRate({ callsOfEdge }: CompiledDesign, solution: Solut
   return (callsOfEdge[edge] ?? []).reduce((sum, call) => sum + (solution.calls[call]?.failedPerSecond ?? 0), 0);
 }
 
-export function edgeReports(
-  { compiled, solution }: SolvedDesign,
-  costs: Costs,
-  reused?: readonly EdgeReport[],
-): readonly EdgeReport[] {
+export function edgeReports({ compiled, solution }: SolvedDesign, costs: Costs): readonly EdgeReport[] {
   return compiled.resolved.edges.map((edge) => {
     const callsPerSecond = edgeCallRate(compiled, solution, edge.index);
-    const exactness =
-      reused === undefined ? lowestAccuracy(compiled, solution, edge.index) : reused[edge.index]?.exactness;
+    const exactness = lowestAccuracy(compiled, solution, edge.index);
     const { pool = null, link = null } = compiled.stationsOfEdge.get(edge.index) ?? {};
     const onLink = link === null ? undefined : solution.stations[link];
     return {

@@ -24,12 +24,10 @@ interface JourneyLatencies {
   readonly targets: JourneyReport["targets"];
 }
 
-/** With `reused`, computes only the mean, p99, and the SLOs, and copies the other percentiles. */
 export function journeyLatencies(
   { latencyTargets }: JourneyEntry,
   journey: JourneyResult,
   isBrief = false,
-  reused?: Percentiles,
 ): JourneyLatencies {
   const distribution = hasRequests(journey) ? journey.distribution : null;
   const wantedLevels = latencyTargets.map(({ percentile }) =>
@@ -38,7 +36,7 @@ export function journeyLatencies(
   // Omitting p99.9 from a brief report doesn't change the other percentiles, because they're computed first, in
   // ascending order.
   const skipsHighest = isBrief && wantedLevels.every((level) => (level ?? 0) < highestLevel);
-  const reportedLevels = reused !== undefined ? [0.99] : skipsHighest ? levels.slice(0, -1) : levels;
+  const reportedLevels = skipsHighest ? levels.slice(0, -1) : levels;
   const found =
     distribution === null
       ? null
@@ -47,9 +45,7 @@ export function journeyLatencies(
     latencyMs:
       found === null || distribution === null
         ? unknown
-        : reused !== undefined
-          ? { ...reused, mean: distribution.meanMs, p99: found[0] ?? null }
-          : namedPercentiles(distribution.meanMs, found.slice(0, reportedLevels.length)),
+        : namedPercentiles(distribution.meanMs, found.slice(0, reportedLevels.length)),
     targets: latencyTargets.map(({ percentile, ms }, index) => {
       const actualMs = wantedLevels[index] === null ? null : (found?.[reportedLevels.length + index] ?? null);
       // A journey with no requests meets its SLOs.

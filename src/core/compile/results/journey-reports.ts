@@ -14,7 +14,6 @@ import {
   successRatioOf,
 } from "./journey-latencies.ts";
 import type { ReportBudget } from "./report-budget.ts";
-import type { ReusedDetails } from "./reused-details.ts";
 import { journeySlos } from "./slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./solved-design.ts";
 
@@ -22,14 +21,13 @@ interface JourneyReportOptions {
   readonly pathsOf?: readonly string[];
   readonly isBrief?: boolean;
   readonly withFlows?: boolean;
-  readonly reusedDetails?: ReusedDetails | undefined;
 }
 
 export function journeyReporter(
   { compiled, solution, loadIndependent, unmodeled }: SolvedDesign,
   costs: Costs,
   budget: ReportBudget,
-  { pathsOf, isBrief = false, withFlows = false, reusedDetails }: JourneyReportOptions,
+  { pathsOf, isBrief = false, withFlows = false }: JourneyReportOptions,
 ): (journey: JourneyResult, index: number) => JourneyReport {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
@@ -37,9 +35,7 @@ export function journeyReporter(
     const entry = model.journeys[index];
     if (entry === undefined) throw new Error(`No journey ${index}`);
     const id = model.journeyIds[index] ?? "";
-    const reused = reusedDetails?.exceptJourneys.includes(id) ? undefined : reusedDetails?.from.journeys[index];
-    const latencies = (): ReturnType<typeof journeyLatencies> =>
-      journeyLatencies(entry, journey, isBrief, reused?.latencyMs);
+    const latencies = (): ReturnType<typeof journeyLatencies> => journeyLatencies(entry, journey, isBrief);
     // Skip the compute budget if there are no percentiles to compute, unless that's because the budget already ran out.
     const isFree = !hasRequests(journey) || (journey.distribution === null && solution.isConverged);
     const { latencyMs, targets } = isFree
@@ -60,7 +56,7 @@ export function journeyReporter(
       availability,
       saturated,
     });
-    const { monthlyCost, costPerMillionRequests } = reused ?? costs.ofJourney(index);
+    const { monthlyCost, costPerMillionRequests } = costs.ofJourney(index);
     const hasPaths = pathsOf === undefined || pathsOf.includes(id);
     return {
       id,
@@ -82,21 +78,17 @@ export function journeyReporter(
       saturated,
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
       ...(!hasPaths && { arePathsPending: true as const }),
-      ...(withFlows && { flow: reused?.flow ?? flowReport(model, journey.flow) }),
-      breakdown:
-        reused?.breakdown ??
-        journey.breakdown.map((entry) => ({
-          node: nodeId(entry.node),
-          visits: entry.visits,
-          serviceMs: entry.serviceMs + entry.delayMs,
-          waitMs: entry.waitMs,
-          networkMs: entry.networkMs,
-        })),
-      exactness:
-        reused?.exactness ??
-        ((loadIndependent.nodesOfJourney[index] ?? []).some((node) => unmodeled.nodes.has(node))
-          ? markAsIncomplete(journey.accuracy)
-          : journey.accuracy),
+      ...(withFlows && { flow: flowReport(model, journey.flow) }),
+      breakdown: journey.breakdown.map((entry) => ({
+        node: nodeId(entry.node),
+        visits: entry.visits,
+        serviceMs: entry.serviceMs + entry.delayMs,
+        waitMs: entry.waitMs,
+        networkMs: entry.networkMs,
+      })),
+      exactness: (loadIndependent.nodesOfJourney[index] ?? []).some((node) => unmodeled.nodes.has(node))
+        ? markAsIncomplete(journey.accuracy)
+        : journey.accuracy,
     };
   };
 }

@@ -4,7 +4,7 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
-import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { once } from "#src/core/util/once.ts";
@@ -52,7 +52,6 @@ export function nodeReporter(
   costs: Costs,
   outages: readonly NodeOutages[],
   budget: ReportBudget,
-  reused?: AnalysisReport,
 ): (node: ResolvedNode) => NodeReport {
   const { compiled, solution, loadIndependent, unmodeled } = solved;
   const metricsOf = metricsOfNodes(solved, budget);
@@ -68,13 +67,12 @@ export function nodeReporter(
     const saturatedResource = saturatedEdgeResourceOf(compiled, solution, index);
     const saturatedBy =
       station?.saturated === true ? ({ resource: "servers", edge: null } as const) : saturatedResource;
-    const details = reused?.nodes[index];
-    const exactness = details?.exactness ?? exactnessOf(index, station);
+    const exactness = exactnessOf(index, station);
     const cache = cacheReport(compiled, solution, operations, node);
     const peakBacklog = peakBacklogOf(index);
     return {
       id: node.node.id,
-      ...metricsOf(node, station, peakBacklog, details),
+      ...metricsOf(node, station, peakBacklog),
       ...(peakBacklog !== null && { peakBacklog }),
       ...(saturatedResource !== null && withoutSteadyState),
       availability: loadIndependent.outages.nodeAvailability[index] ?? 1,
@@ -161,7 +159,6 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
     node: ResolvedNode,
     station: StationResult | undefined,
     peakBacklog: PeakBacklogReport | null,
-    reused?: NodeLatencies,
   ): TrafficMetrics => {
     const { index } = node;
     const {
@@ -187,7 +184,7 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
     const modelStation = compiled.model.stations[compiled.stationOfNode[index] ?? -1];
     const waitsFor = blockingCauseAt(loadIndependent, solution.load, index);
     const limited = limit?.report.rejectedPerSecond ?? 0;
-    const { waitMs, residenceMs } = reused ?? latenciesOf(node, station, limit?.shaper ?? null);
+    const { waitMs, residenceMs } = latenciesOf(node, station, limit?.shaper ?? null);
     const { arrivalsPerSecond } = station;
     const headroom = Math.min(
       arrivalsPerSecond > 0 ? station.capacityPerSecond / arrivalsPerSecond : Number.POSITIVE_INFINITY,

@@ -9,7 +9,6 @@ import {
   journeySteps,
 } from "#src/core/metrics/journey-steps.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { PaneLink } from "../pane-text.tsx";
@@ -19,7 +18,6 @@ const maxSteps = 10;
 
 /** Shows a journey's steps as bars that add up to its mean latency. Renders nothing without a report. */
 export function StepWaterfall({ journeyId, name }: { readonly journeyId: string; readonly name: string }) {
-  useDetails(journeyId);
   const flow = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.flow);
   const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
   const [isExpanded, setIsExpanded] = useState(false);

@@ -2,10 +2,8 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatCompactDuration } from "#src/core/util/format.ts";
-import { allDetails } from "#src/editor/session/ports.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { scalingPreviewSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -97,7 +95,6 @@ export function PerformanceTab() {
 function PreviewUtilization() {
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
-  useDetails(allDetails);
   return report === null ? null : <UtilizationSection design={design} report={report} aside="In the preview" />;
 }
 

@@ -6,7 +6,6 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/components/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
@@ -26,7 +25,6 @@ const swipeThreshold = 24;
  * Touch toolbar for the selected node, docked above the component palette. Tapping a suggestion adds and connects it.
  */
 export function DockedBar({ node }: { readonly node: DesignNode }) {
-  useDetails();
   const nodeMetrics = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id));
   const session = useSessionCommands();
   const openSettings = () => showSettings(session, "nodes", node.id);

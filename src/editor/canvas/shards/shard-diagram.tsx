@@ -18,7 +18,6 @@ import { formatCount } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { toggleExpanded } from "#src/editor/shared/shard-view.ts";
-import { useDetails } from "#src/editor/shared/use-details.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -37,7 +36,6 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
   const report = useSession((state) => (shouldShowMetrics(state) && hasTraffic(state.design) ? state.report : null));
-  useDetails();
   const live = useUi(playbackSlice, (state) => state.live?.nodes.get(id));
   const liveReplicas = useUi(playbackSlice, (state) => state.live?.nodes.get(replicaSetId(id)));
   const node = design.nodes.get(id);

@@ -29,13 +29,8 @@ export const slideJourneySlice = defineSlice<string | null>(() => null);
 /** Keeps `journeyHighlightSlice` up to date. Returns a function that stops it. */
 export function syncJourneyHighlight(session: Session): () => void {
   const ui = uiStore(session);
-  let details: { readonly journeyId: string; readonly stop: () => void } | null = null;
   const update = (): void => {
     const [before, after] = [ui.get(journeyHighlightSlice), highlightOf(session)];
-    if (details?.journeyId !== after?.journeyId) {
-      details?.stop();
-      details = after && { journeyId: after.journeyId, stop: session.subscribeToDetails(after.journeyId) };
-    }
     if (before?.journeyId !== after?.journeyId || before?.path !== after?.path) ui.set(journeyHighlightSlice, after);
   };
   update();
@@ -46,7 +41,6 @@ export function syncJourneyHighlight(session: Session): () => void {
   ];
   return () => {
     for (const stop of stops) stop();
-    details?.stop();
   };
 }
 

@@ -12,7 +12,6 @@ import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { ComponentTile } from "../components/component-tile.tsx";
 import { simulate, useShownRun } from "../simulate.ts";
-import { useDetails } from "../use-details.ts";
 import styles from "./risk-card.module.css";
 
 /** Whether the canvas plays a risk's failure in the design itself, or in a copy with a fix. */
@@ -37,7 +36,6 @@ export function RiskImpact({ risk, failure, simulation }: RiskImpactProps) {
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
   const report = useSession((state) => state.report);
-  useDetails();
   const live = useUi(playbackSlice, (state) => (simulation === null ? null : state.live));
   const status = useRef<HTMLDivElement>(null);
   useOutline(simulation === null ? risk.nodes : undefined);

@@ -32,13 +32,7 @@ export interface Costs {
   ofImprovement(improvement: Improvement): number | null;
 }
 
-/** With `reused`, copies the cost at twice the traffic instead of computing it. */
-export function costsAt(
-  compiled: CompiledDesign,
-  solution: Solution,
-  growth: GrowthReport,
-  reused?: CostReport,
-): Costs {
+export function costsAt(compiled: CompiledDesign, solution: Solution, growth: GrowthReport): Costs {
   const { design } = compiled.resolved;
   const { prices } = design;
   const peakFactor = peakFactorOf(design);
@@ -71,7 +65,7 @@ export function costsAt(
       monthlyTotal,
       monthlyByUse: sumCosts(lines.filter(({ paidFor }) => paidFor === "use")) ?? 0,
       peakFactor,
-      doubledMonthlyTotal: monthlyTotal === null ? null : (reused?.doubledMonthlyTotal ?? doubledTotal()),
+      doubledMonthlyTotal: monthlyTotal === null ? null : doubledTotal(),
       lines,
     },
     ofNode: (index) => sumCostsOrZero(nodeItems[index] ?? []),

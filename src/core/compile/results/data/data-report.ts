@@ -21,18 +21,15 @@ import { readReports } from "./read-consistency.ts";
 import { replicaLagsAt, stalenessOffsetsMs } from "./replication-lag.ts";
 import { shardingReports } from "./sharding-reports.ts";
 
-/** With `reused`, computes only the fields that `ReusedDetails` excludes. */
 export function dataReport(
   { compiled, solution }: SolvedDesign,
   reports: readonly NodeReport[],
   growth: GrowthReport,
-  reused?: DataReport,
 ): DataReport {
   const { nodes, design } = compiled.resolved;
   const replicas = replicaLagsAt(compiled, solution).map(({ report }) => report);
   const rates = operationRates(compiled, solution);
   const sharding = shardingReports({ compiled, solution, nodes: reports, replicas }, rates);
-  if (reused !== undefined) return { ...reused, sharding, growth, replicas };
   const quorums = nodes.flatMap((node) => quorumAt(compiled, solution, node) ?? []);
   const stores = storeReports(compiled, solution, replicas, rates);
   return {
