@@ -43,8 +43,9 @@ const licenses = "third-party-licences.md";
 
 const allTests = ["{src,component-library,scripts,tests}/**/*.test.{ts,tsx}"];
 const slowTests = ["tests/slow/**/*.test.ts", "{src,component-library,scripts,tests}/**/*.slow.test.ts"];
-/** `npm test` sets "fast" and `npm run test:slow` sets "slow". Without it, all tests run. */
-const tier = process.env.PLIMSOLL_TESTS;
+const testsByTier: Record<string, string[]> = { slow: slowTests, bench: ["tests/bench/*.bench.ts"] };
+/** The test and benchmark scripts set "fast", "slow", or "bench". Without it, all tests run. */
+const tier = process.env.PLIMSOLL_TESTS ?? "";
 
 export default defineConfig({
   root: "src",
@@ -85,7 +86,7 @@ export default defineConfig({
   worker: { format: "es", plugins: () => [kernelBinary()], rolldownOptions },
   test: {
     root: ".",
-    include: tier === "slow" ? slowTests : allTests,
+    include: testsByTier[tier] ?? allTests,
     exclude: tier === "fast" ? slowTests : [],
     setupFiles: ["tests/support/seed-properties.ts"],
     environment: "node",

@@ -1,10 +1,11 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, rmSync } from "node:fs";
+import { readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./processes.mjs";
 
 /**
- * Writes a commit's files to a new folder without changing this working tree or its index.
+ * Writes a commit's files to a new folder without changing this working tree or its index, and provides the packages in
+ * its lockfile.
  * @param {string} commit
  * @param {string} folder
  */
@@ -14,16 +15,8 @@ export function checkOutInto(commit, folder) {
   git("read-tree", `${commit}^{commit}`);
   git("checkout-index", "--all", `--prefix=${folder}/`);
   rmSync(env.GIT_INDEX_FILE);
-}
 
-/**
- * Returns the path of a script relative to a checkout of any commit. Commits up to 4082c38a have the scripts in tests/tools.
- *
- * @param {string} checkout
- * @param {string} script path within scripts/, such as "lib/bundle.mjs"
- */
-export function scriptPathIn(checkout, script) {
-  return existsSync(join(checkout, "scripts"))
-    ? `scripts/${script}`
-    : `tests/tools/${script.replace(/^lib\//, "support/")}`;
+  const [ours, theirs] = [root, folder].map((checkout) => readFileSync(join(checkout, "package-lock.json"), "utf8"));
+  if (ours === theirs) symlinkSync(join(root, "node_modules"), join(folder, "node_modules"), "junction");
+  else execFileSync(process.execPath, ["scripts/install.mjs"], { cwd: folder, stdio: ["ignore", 2, 2] });
 }

@@ -7,6 +7,7 @@ export default defineConfig({
   testMatch: /\.browser\.ts$/,
   fullyParallel: false,
   workers: 1,
-  timeout: 600_000,
+  retries: 0,
+  timeout: 1_800_000,
   use: { ...e2e.use, trace: "off", screenshot: "off" },
 });

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { createClient } from "redis";
-import { bench, describe } from "vitest";
+import { expect, test } from "vitest";
+import { root } from "../../scripts/lib/processes.mjs";
 import { startRedis, startRelay } from "../support/relays.ts";
-import { measuredOnce, once, printRows } from "./support/ratios.ts";
+import { baselineCommit, withBaselineCheckout } from "./support/baseline.ts";
+import { type Costs, compareCosts } from "./support/ratios.ts";
 import { fillRooms, type RoomLoad } from "./support/room-load.ts";
 
 /**
@@ -35,62 +37,40 @@ async function redisUs(url: string | undefined): Promise<number> {
   return [...times].reduce((sum, [, seconds]) => sum + Number(seconds) * 1e6, 0);
 }
 
-async function measure(load: RoomLoad, redis?: string) {
-  const relay = await startRelay({ nodeFlags, redis: redis ?? "" });
+const load: RoomLoad = { rooms: 200, perSecond: 4, seconds: 4 };
+
+async function measureRelay(checkout: string, redis: string | undefined): Promise<Costs> {
+  const relay = await startRelay({ checkout, nodeFlags, redis: redis ?? "" });
   try {
     const empty = await usageOf(relay);
     const rooms = await fillRooms(relay.port, load);
     await rooms.send(2);
     const [before, redisBefore] = [await usageOf(relay), await redisUs(redis)];
-    const { sent, tookMs, waysMs } = await rooms.send(load.seconds);
+    const { sent, delivered } = await rooms.send(load.seconds);
     const [after, redisAfter] = [await usageOf(relay), await redisUs(redis)];
     rooms.leave();
-    const usedUs = after.beforeUs - before.afterUs;
-    const name = `${load.rooms} rooms, ${load.perSecond}/s each${redis === undefined ? "" : ", Redis"}`;
-    if (waysMs.length !== sent) throw new Error(`${name}: ${waysMs.length} of ${sent} messages arrived`);
-    const latencyQuantileMs = (fraction: number) => waysMs[Math.floor(fraction * sent)] ?? 0;
-    return [
-      name,
-      String(sent - waysMs.length),
-      (sent * 1000) / tookMs,
-      latencyQuantileMs(0.5),
-      latencyQuantileMs(0.99),
-      usedUs / sent,
-      usedUs / load.seconds / 1e4,
-      (redisAfter - redisBefore) / load.seconds / 1e4,
-      (after.held - empty.held) / load.rooms / 1000,
-      after.rss / 1e6,
-    ];
+    expect(delivered).toBe(sent);
+    return {
+      "relay CPU time per message, µs": (after.beforeUs - before.afterUs) / sent,
+      ...(redis !== undefined && { "Redis CPU time per message, µs": (redisAfter - redisBefore) / sent }),
+      "heap per room, kB": (after.held - empty.held) / load.rooms / 1000,
+      "total memory, MB": after.rss / 1e6,
+    };
   } finally {
     await relay.kill();
   }
 }
 
-const header = [
-  "",
-  "lost",
-  "sent/s",
-  "p50 ms",
-  "p99 ms",
-  "µs/message",
-  "% of a core",
-  "Redis %",
-  "kB/room",
-  "total MB",
-];
-const typicalLoad: RoomLoad = { rooms: 200, perSecond: 4, seconds: 8 };
-
-describe("two-member rooms on one relay", () => {
-  bench(
-    "no message is lost",
-    measuredOnce(async () => {
-      const rows = [header, await measure({ ...typicalLoad, rooms: 100 }), await measure(typicalLoad)];
-      rows.push(await measure({ ...typicalLoad, rooms: 1000, perSecond: 0.5 }));
-      const redis = await startRedis();
-      if (redis !== null) rows.push(await measure(typicalLoad, redis.url).finally(redis.stop));
-      // CPU percentages are relative to the planned duration. Latency depends on the other load on the machine.
-      printRows("Two-member rooms on one relay", rows);
-    }),
-    once,
-  );
-});
+test("two-member rooms on one relay", () =>
+  withBaselineCheckout(async (checkout) => {
+    const compare = (title: string, redisUrl?: string) =>
+      compareCosts({
+        title,
+        reference: baselineCommit,
+        measure: () => measureRelay(root, redisUrl),
+        measureReference: () => measureRelay(checkout, redisUrl),
+      });
+    await compare(`${load.rooms} rooms`);
+    const redis = await startRedis();
+    if (redis !== null) await compare(`${load.rooms} rooms with Redis`, redis.url).finally(redis.stop);
+  }));

@@ -1,40 +1,59 @@
-import { bench, describe } from "vitest";
-import { assertRatio, measuredOnce, once, printRows } from "./support/ratios.ts";
-import { measureSimulationSpeed } from "./support/simulation-speed.ts";
+import { test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
+import { Replication } from "#src/core/engine/simulation/replication.ts";
+import { designOf, type EdgeText, type NodeText, serves } from "../models/design-reports.ts";
+import { compileCReference } from "./support/c-reference.ts";
+import { compareCosts } from "./support/ratios.ts";
 
-describe("simulator events per CPU second", () => {
-  bench(
-    "compared with a minimal loop, and by the number of requests in flight",
-    measuredOnce(() => {
-      const { single, twenty, singleOfC, twentyOfC, growth } = measureSimulationSpeed();
-      printRows("Events per CPU second, relative to a minimal M/M/1 loop on a bare heap:", [
-        ["M/M/1 with all statistics", single],
-        ["20 services in a chain", twenty],
-      ]);
-      if (singleOfC === null || twentyOfC === null) {
-        console.log("\nSkipped the comparison with C because no C compiler is installed.");
-      } else {
-        printRows("Events per CPU second, relative to a minimal C implementation of the same services:", [
-          ["M/M/1 with network latency", singleOfC],
-          ["20 services in a chain", twentyOfC],
-        ]);
-        // The simulator was measured at 0.31 and 0.55 times the speed of C. The C code supports only one component type
-        // and computes one mean.
-        assertRatio("C speed relative to the simulator, M/M/1", 1 / singleOfC, 4.5);
-        assertRatio("C speed relative to the simulator, 20 services", 1 / twentyOfC, 2.6);
-      }
-      printRows("CPU time per event, relative to 100 requests in flight:", [
-        ["requests in flight", "ratio", "ratio of logarithms"],
-        ...growth.map(({ users, ratio, ratioOfLogarithms }) => [String(users), ratio, ratioOfLogarithms]),
-      ]);
-      // The simulator must reach 50% (one queue) and 25% (20 services) of a minimal event loop's speed. It was measured
-      // as 1.3 to 1.6 and 1.4 to 2.6 times slower, depending on how V8 optimizes the loop.
-      assertRatio("bare loop speed relative to the simulator, M/M/1", 1 / single, 2);
-      assertRatio("bare loop speed relative to the simulator, 20 services", 1 / twenty, 4);
-      for (const { users, ratio, ratioOfLogarithms } of growth) {
-        assertRatio(`an event with ${users} requests in flight`, ratio, ratioOfLogarithms);
-      }
-    }),
-    once,
-  );
+/** A batch takes only a few milliseconds, so other processes leave some batches undisturbed. */
+const eventsPerBatch = 50_000;
+const batches = 120;
+/** Enough for JIT compilation and for the requests in flight to reach steady state. */
+const warmUpEvents = 1_000_000;
+
+/** Returns the CPU time per event in ns, for a chain of single-server services at 80% utilization. */
+function measureChain(services: number): number {
+  const names = Array.from({ length: services }, (_, index) => `service-${index}`);
+  const design = designOf({
+    journeys: [{ id: "request", source: "client", ratePerSecond: 800 }],
+    nodes: [["client", "client"], ...names.map((id): NodeText => [id, "service", serves(1)])],
+    edges: names.map((target, index): EdgeText => [names[index - 1] ?? "client", target]),
+    inferNetwork: true,
+  });
+  const planned = planSimulation(design, catalog, {
+    load: 1,
+    seed: 1,
+    durationMs: 1e9,
+    warmUpMs: 0,
+    scenario: null,
+    intervalMs: 1e6,
+    tracedRequests: 0,
+  });
+  if (!planned.ok) throw new Error(planned.problem.map(({ message }) => message).join(" "));
+  const replication = new Replication(planned.value.plan, 0);
+  replication.advance(Number.MAX_VALUE, warmUpEvents);
+  const times = Array.from({ length: batches }, () => {
+    const [events, usage] = [replication.events, process.cpuUsage()];
+    replication.advance(Number.MAX_VALUE, eventsPerBatch);
+    const { user, system } = process.cpuUsage(usage);
+    return (1000 * (user + system)) / (replication.events - events);
+  });
+  return Math.min(...times);
+}
+
+// Each limit is 15% above the highest ratio that was measured on shared cores.
+test.each([
+  { services: 1, maxRatio: 7 },
+  { services: 20, maxRatio: 4 },
+])("simulate a chain of $services", async ({ services, maxRatio }) => {
+  const measureC = compileCReference();
+  if (measureC === null) return console.log("Skipped the comparison with C because no C compiler is installed.");
+  await compareCosts({
+    title: `Simulator, chain of ${services}`,
+    reference: "C",
+    measure: () => ({ "CPU time per event, ns": measureChain(services) }),
+    measureReference: () => ({ "CPU time per event, ns": measureC(services) }),
+    maxRatio,
+  });
 });

@@ -48,16 +48,24 @@ interface RelayOptions {
   readonly folder?: string;
   readonly flags?: readonly string[];
   readonly nodeFlags?: readonly string[];
+  readonly checkout?: string;
 }
 
 /** Runs `npm start -- --rooms` as a local child process. */
-export async function startRelay({ redis = "", port, folder, flags = ["--rooms"], nodeFlags = [] }: RelayOptions = {}) {
+export async function startRelay({
+  redis = "",
+  port,
+  folder,
+  flags = ["--rooms"],
+  nodeFlags = [],
+  checkout = root,
+}: RelayOptions = {}) {
   const empty = mkdtempSync(join(tmpdir(), "plimsoll-relay-"));
   writeFileSync(join(empty, "index.html"), "<!doctype html>");
   const at = port ?? (await findFreePort());
   const serverArgs = ["--strict-port", "--port", String(at), "--skip-build", "--folder", folder ?? empty];
   const child = spawn(process.execPath, [...nodeFlags, "scripts/start.mjs", ...serverArgs, ...flags], {
-    cwd: root,
+    cwd: checkout,
     env: { ...process.env, PLIMSOLL_REDIS: redis },
   });
   const lastLine = flags.includes("--rooms") ? /Rooms are open.*\n/ : /is open at/;

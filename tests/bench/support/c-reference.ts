@@ -7,7 +7,7 @@ const cache = join(root, "node_modules", ".cache", "plimsoll");
 
 /**
  * Compiles a minimal C simulation of a chain of single-server services. Returns a function that runs it and returns the
- * CPU time per event in µs, or null if `cc` isn't installed. Callers alternate it with the code under test.
+ * CPU time per event in ns, or null if `cc` isn't installed. Callers alternate it with the code under test.
  */
 export function compileCReference(): ((services: number) => number) | null {
   const program = join(cache, "bare-chain");
@@ -21,6 +21,6 @@ export function compileCReference(): ((services: number) => number) | null {
   }
   return (services) => {
     const [nanoseconds] = execFileSync(program, [String(services)], { encoding: "utf8" }).split(" ");
-    return Number(nanoseconds) / 1000;
+    return Number(nanoseconds);
   };
 }

@@ -6,7 +6,7 @@ import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 
 export const movesPerGesture = 90;
 
-/** The load slider's label once the design is analyzed, in this version and in earlier ones. */
+/** The load slider's label once the design is analyzed. */
 export const metricsText = /^(?:Saturates at|full at|breaks at|max|limit) \d|^Handles|^Carries/;
 
 interface Gesture {

@@ -1,54 +1,45 @@
-/** Returns the median CPU time of several runs in milliseconds. CPU time excludes other processes. */
-export function medianCpuMs(runs: number, work: (run: number) => void): number {
-  const times: number[] = [];
-  for (let run = 0; run < runs; run++) {
-    const before = process.cpuUsage();
-    work(run);
-    const { user, system } = process.cpuUsage(before);
-    times.push((user + system) / 1000);
-  }
-  times.sort((first, second) => first - second);
-  return times[runs >> 1] ?? 0;
+/** Measured values by name. Lower is better. */
+export type Costs = Readonly<Record<string, number>>;
+
+interface Comparison {
+  readonly title: string;
+  /** The name of the baseline commit or the peer. */
+  readonly reference: string;
+  readonly measure: () => Costs | Promise<Costs>;
+  readonly measureReference: () => Costs | Promise<Costs>;
+  readonly maxRatio?: number;
 }
 
-export function printRows(title: string, rows: readonly (readonly (string | number)[])[]): void {
-  const texts = rows.map((row) => row.map((cell) => (typeof cell === "number" ? cell.toFixed(2) : cell)));
-  const widths: number[] = [];
-  for (const row of texts) {
-    for (const [column, text] of row.entries()) widths[column] = Math.max(widths[column] ?? 0, text.length);
-  }
-  const lines = texts.map((row) =>
-    row.map((text, column) => (column === 0 ? text.padEnd(widths[column] ?? 0) : text.padStart(widths[column] ?? 0))),
-  );
-  console.log(`\n${title}\n${lines.map((row) => row.join("  ")).join("\n")}`);
+/** On shared cores, the ratio between two runs of the same code varies by about 20%. */
+const maxRegressionRatio = 1.3;
+const minRounds = Number(process.env["PLIMSOLL_ROUNDS"] ?? 1);
+const maxExtraRounds = 3;
+
+/**
+ * Alternates two measurements, prints their ratios, and throws if one exceeds the limit. It uses each value's minimum,
+ * because other processes only add time, and runs extra rounds before it fails.
+ */
+export async function compareCosts(comparison: Comparison): Promise<void> {
+  const { title, reference, measure, measureReference, maxRatio = maxRegressionRatio } = comparison;
+  const [ours, theirs]: [Costs[], Costs[]] = [[], []];
+  const names = () => Object.keys(ours[0] ?? {});
+  const lowest = (rounds: Costs[], name: string) => Math.min(...rounds.map((costs) => costs[name] ?? Number.NaN));
+  const ratioOf = (name: string) => lowest(ours, name) / lowest(theirs, name);
+  const failures = () => names().filter((name) => !(ratioOf(name) > 0 && ratioOf(name) <= maxRatio));
+  do {
+    ours.push(await measure());
+    theirs.push(await measureReference());
+  } while (ours.length < minRounds + (failures().length > 0 ? maxExtraRounds : 0));
+
+  const rows = names().map((name) => {
+    const values = [lowest(ours, name), lowest(theirs, name), ratioOf(name), maxRatio];
+    return [`  ${name}`, ...values.map((value) => value.toFixed(2))];
+  });
+  console.log(["", ...[[title, "measured", reference, "ratio", "limit"], ...rows].map(formatRow)].join("\n"));
+  if (failures().length > 0)
+    throw new Error(`${title} isn't within ${maxRatio}× ${reference}: ${failures().join("; ")}`);
 }
 
-export function assertRatio(name: string, ratio: number, limit: number): void {
-  if (!(ratio <= limit)) throw new Error(`${name}: ${ratio.toFixed(2)} exceeds ${limit}`);
-}
-
-/** A measurement, its reference value, and the max allowed ratio. */
-export type RatioRow = readonly [name: string, ours: number, other: number, maxRatio: number];
-
-/** Prints all ratios, and then checks each against its limit. */
-export function assertRatios(title: string, other: string, rows: readonly RatioRow[]): void {
-  const cells = rows.map(([name, ours, theirs, limit]) => [name, ours, theirs, ours / theirs, limit]);
-  printRows(title, [["", "measured", other, "ratio", "limit"], ...cells]);
-  for (const [name, ours, theirs, limit] of rows) assertRatio(name, ours / theirs, limit);
-}
-
-/** Options for a benchmark that does its own timing. */
-export const once = { iterations: 1, time: 0, warmupIterations: 0, warmupTime: 0 } as const;
-
-/** Runs the work only on the first call, because Vitest calls a benchmark more often than configured. */
-export function measuredOnce(work: () => void | Promise<void>): () => Promise<void> {
-  let result: Promise<void> | null = null;
-  return () => {
-    if (result === null) {
-      result = (async () => work())();
-      // Suppress the unhandled rejection warning. Callers still get the error from the returned promise.
-      result.catch(() => {});
-    }
-    return result;
-  };
+function formatRow([name = "", ...cells]: readonly string[]): string {
+  return name.padEnd(56) + cells.map((cell) => cell.padStart(12)).join("");
 }

@@ -21,7 +21,7 @@ export async function fillRooms(port: number, { rooms, perSecond }: RoomLoad) {
   // Like a proxy, this uses one connection per stream and a pool for other requests.
   const pool = new Agent({ keepAlive: true, maxSockets: 64 });
   const streams: IncomingMessage[] = [];
-  let latenciesMs: number[] = [];
+  let delivered = 0;
 
   const sendRequest = (method: string, path: string, headers: Record<string, string>, body?: Buffer) =>
     new Promise<IncomingMessage>((resolve, reject) => {
@@ -41,14 +41,9 @@ export async function fillRooms(port: number, { rooms, perSecond }: RoomLoad) {
     stream.on("data", (chunk) => {
       const events = (rest + chunk).split("\n\n");
       rest = events.pop() ?? "";
-      for (const event of events.filter((one) => one.startsWith("event: message")))
-        latenciesMs.push(performance.now() - Buffer.from(event.slice(event.lastIndexOf(" ")), "base64").readDoubleBE());
+      delivered += events.filter((event) => event.startsWith("event: message")).length;
     });
-    return () => {
-      const body = Buffer.alloc(messageBytes);
-      body.writeDoubleBE(performance.now());
-      return sendRequest("POST", path, headers, body);
-    };
+    return () => sendRequest("POST", path, headers, Buffer.alloc(messageBytes));
   }
 
   async function room() {
@@ -63,9 +58,9 @@ export async function fillRooms(port: number, { rooms, perSecond }: RoomLoad) {
     senders.push(...(await Promise.all(Array.from({ length: Math.min(batchSize, rooms - created) }, room))).flat());
 
   return {
-    /** Sends each member's messages at even intervals. Returns the sorted latencies of the delivered messages. */
+    /** Sends each member's messages at even intervals, and waits for their delivery. */
     async send(seconds: number) {
-      latenciesMs = [];
+      delivered = 0;
       const [startMs, perMember] = [performance.now(), Math.round(perSecond * seconds)];
       await Promise.all(
         senders.map(async (send, at) => {
@@ -76,8 +71,8 @@ export async function fillRooms(port: number, { rooms, perSecond }: RoomLoad) {
         }),
       );
       const [sent, endMs] = [perMember * senders.length, performance.now()];
-      while (latenciesMs.length < sent && performance.now() < endMs + deliveryTimeoutMs) await sleep(20);
-      return { sent, tookMs: endMs - startMs, waysMs: latenciesMs.sort((one, other) => one - other) };
+      while (delivered < sent && performance.now() < endMs + deliveryTimeoutMs) await sleep(20);
+      return { sent, delivered };
     },
     leave(): void {
       for (const stream of streams) stream.destroy();

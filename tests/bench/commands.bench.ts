@@ -1,0 +1,17 @@
+import { readFileSync } from "node:fs";
+import { test } from "vitest";
+import { compareCommands } from "./support/compare-commands.ts";
+
+const files = {
+  "food.json": readFileSync("tests/support/realistic/designs/food.plimsoll.json", "utf8"),
+  "links.json": readFileSync("src/io/templates/url-shortener.plimsoll.json", "utf8"),
+};
+
+test.each([
+  "--version",
+  "report food.json --out report.pdf --force",
+  "what-if food.json",
+  "plan food.json --steps --load 10",
+  "simulate food.json",
+  "interview judge links.json --question url-shortener",
+])("%s", (line) => compareCommands(line, files));

@@ -1,0 +1,43 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { root } from "../../../scripts/lib/processes.mjs";
+import { baselineCommit, bundleBaselineCli, bundleCli } from "./baseline.ts";
+import { type Costs, compareCosts } from "./ratios.ts";
+
+const usageHook = `data:text/javascript,process.on("exit", () => console.error("USAGE", JSON.stringify(process.resourceUsage())))`;
+
+/** A small process starts the command, because a child process inherits its parent's peak memory usage. */
+const launcher = `process.exitCode = child_process.spawnSync(process.execPath, process.argv.slice(1), { stdio: "inherit" }).status ?? 1`;
+
+const [cli, baselineCli] = [bundleCli(root), await bundleBaselineCli()];
+
+/** Compares a command line with the baseline's CLI, in a folder that has the given texts by file name. */
+export async function compareCommands(line: string, files: Readonly<Record<string, string>> = {}): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "plimsoll-bench-"));
+  try {
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    await compareCosts({
+      title: line,
+      reference: baselineCommit,
+      measure: () => measureProcess(cli, line, folder),
+      measureReference: () => measureProcess(baselineCli, line, folder),
+    });
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Includes startup and all threads. */
+function measureProcess(program: string, line: string, cwd: string): Costs {
+  const args = ["--eval", launcher, "--", "--import", usageHook, program, ...line.split(" ")];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    cwd,
+    stdio: ["ignore", "ignore", "pipe"],
+    encoding: "utf8",
+  });
+  if (status !== 0) throw new Error(`${program} exited with ${status}: ${stderr}`);
+  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(stderr.split("USAGE").at(-1) ?? "");
+  return { "CPU time, s": (userCPUTime + systemCPUTime) / 1e6, "peak memory, MB": maxRSS / 1024 };
+}
