@@ -14,7 +14,7 @@ export type Route =
   /** An invitation to a remote interview. */
   | { readonly screen: "join"; readonly ticket: string }
   | { readonly screen: "interviews"; readonly ids: readonly string[] }
-  /** `page` is the name of a documentation file, or an empty string for the index. */
+  /** `page` is the name of a documentation file with an optional `/ANCHOR`, or an empty string for the index. */
   | { readonly screen: "manual"; readonly page: string }
   | { readonly screen: "on-call"; readonly id: string; readonly seed: number }
   | { readonly screen: "shared"; readonly data: string }

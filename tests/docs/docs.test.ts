@@ -28,28 +28,57 @@ test.each(pages.filter((page) => !["shortcuts.md", "real-software.md"].includes(
   },
 );
 
-function formatPageTable(): string {
-  const rows = pages.map((page) => {
-    const [, title, firstSentence] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(`docs/${page}`)) ?? [];
-    return [`[${title}](${page})`, firstSentence?.replaceAll("\n", " ")];
-  });
-  return formatTable(["Page", "Description"], rows);
+/** The user manual, by task. The contributor pages aren't part of it. */
+const pagesByTask: Readonly<Record<string, readonly string[]>> = {
+  Design: [
+    "getting-started",
+    "text-syntax",
+    "importing",
+    "inference",
+    "cards",
+    "shards-and-replicas",
+    "load-balancers",
+    "entities-and-endpoints",
+  ],
+  Analyze: ["analysis", "journeys", "risks", "scaling", "simulation", "calibration", "models", "real-software"],
+  Share: ["exports", "collaboration", "storage", "deploying"],
+  Practice: ["interviews", "interview-review"],
+  Automate: ["command-line", "json-outputs", "library", "mcp"],
+  "Look up": ["components", "design-file", "shortcuts", "glossary", "performance"],
+};
+
+function describePage(name: string, folder = ""): { readonly link: string; readonly summary: string } {
+  const [, title, firstSentence = ""] = /^# (.*)\n+([\s\S]*?\.)\s/.exec(readText(`docs/${name}.md`)) ?? [];
+  return { link: `[${title}](${folder}${name}.md)`, summary: firstSentence.replaceAll("\n", " ") };
 }
 
-test("the manual's index lists every page with its first sentence", () =>
-  checkGeneratedSections("docs/README.md", formatPageTable));
+test("the manual's index lists the pages by task, each with its first sentence", () => {
+  const sections = Object.entries(pagesByTask).map(([task, names]) => {
+    const items = names.map((name) => describePage(name)).map(({ link, summary }) => `- ${link}: ${summary}`);
+    return `## ${task}\n\n${items.join("\n")}`;
+  });
+  checkGeneratedSections("docs/README.md", () => sections.join("\n\n"));
+  expect(pages.filter((page) => !readText("docs/README.md").includes(`(${page})`))).toEqual([]);
+});
+
+test("the README has the current URL shortener metrics and list of pages", async () => {
+  const context = contextOf(await templateDesign("url-shortener"));
+  const metrics = keyMetrics(context).map(({ value, label }) => `**${value}** ${label}`);
+  const headline = `> ${verdictOf(context)}\n>\n> ${metrics.join(" · ")}`;
+  const topics = formatTable(
+    ["Topic", "Pages"],
+    Object.entries(pagesByTask).map(([task, names]) => [
+      task,
+      names.map((name) => describePage(name, "docs/").link).join(", "),
+    ]),
+  );
+  checkGeneratedSections("README.md", (name) => (name === "topics" ? topics : headline));
+});
 
 test("the README links every page and has at most 600 words", () => {
   const readme = readText("README.md");
   expect(pages.filter((page) => !readme.includes(`(docs/${page})`))).toEqual([]);
   expect(readme.split(/\s+/).length).toBeLessThanOrEqual(600);
-});
-
-test("the README has the current URL shortener metrics", async () => {
-  const context = contextOf(await templateDesign("url-shortener"));
-  const metrics = keyMetrics(context).map(({ value, label }) => `**${value}** ${label}`);
-  const headline = `> ${verdictOf(context)}\n>\n> ${metrics.join(" · ")}`;
-  checkGeneratedSections("README.md", () => headline);
 });
 
 test("the published JSON Schema is current", () =>

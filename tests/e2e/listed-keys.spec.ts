@@ -11,13 +11,16 @@ test("docs/shortcuts.md lists the same shortcuts as the editor", async ({ page }
   const groups = await help.locator("section").evaluateAll((sections) =>
     sections.map((section) => ({
       title: section.querySelector("h3")?.textContent,
+      column: section.querySelector("[data-keys]") === null ? "Example" : "Keys",
       rows: [...section.querySelectorAll("dd")].map((keys) => [
         keys.previousSibling?.textContent,
-        keys.dataset["keys"],
+        keys.dataset["keys"] ?? `\`${keys.textContent}\``,
       ]),
     })),
   );
   checkGeneratedSections("docs/shortcuts.md", () =>
-    groups.map(({ title, rows }) => `## ${title}\n\n${formatTable(["Action", "Keys"], rows.sort())}`).join("\n\n"),
+    groups
+      .map(({ title, column, rows }) => `## ${title}\n\n${formatTable(["Action", column], rows.sort())}`)
+      .join("\n\n"),
   );
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { loadManualPage } from "./load-manual-page.ts";
+import { anchorOf, loadManualPage } from "./load-manual-page.ts";
 
 test.each([
   ["assistants", "mcp"],
@@ -12,4 +12,28 @@ test.each([
   const page = await loadManualPage(current);
   expect(page).not.toBeNull();
   expect(await loadManualPage(released)).toEqual(page);
+});
+
+test.each([
+  ["import-formats", "Importing", "Import formats"],
+  ["import-formats#drawio", "Importing", "draw.io"],
+  ["load-test-formats", "Calibration", "Load test formats"],
+  ["load-test-formats/caveats", "Calibration", "Caveats"],
+  ["invite-a-friend", "Collaboration", "Invite a remote friend"],
+  ["interview-evaluation", "Interview review and scoring", "How interview diagrams are evaluated"],
+  ["command-line#coverage", "Reading the analysis", "Coverage"],
+  ["command-line#quotas-and-rate-limits", "Reading the analysis", "Quotas and rate limits"],
+  ["command-line#slo-verdict-and-max-throughput", "Reading the analysis", "SLO verdict and max throughput"],
+  ["command-line#scaling-plan", "Scaling plan", "Use the plan on the command line"],
+  ["command-line#simulation-summary", "Simulation", "Simulation summary"],
+])("the moved route %s opens %s at the section %s", async (route, title, heading) => {
+  const page = await loadManualPage(route);
+  expect(page).toMatchObject({ title, anchor: anchorOf(heading) });
+  expect(page?.source).toContain(`# ${heading}\n`);
+});
+
+test("links to sections of the same page and other pages become routes", async () => {
+  const page = await loadManualPage("import-formats");
+  expect(page?.source).toContain("](#/manual/importing/docker-compose)");
+  expect(page?.source).toContain("](#/manual/models/cpu-limits)");
 });

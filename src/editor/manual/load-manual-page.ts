@@ -1,32 +1,61 @@
 const files = import.meta.glob<string>("../../../docs/*.md", { query: "?raw", import: "default" });
 
-/** Maps old page names to current ones, so that published links keep working. */
-const renamedPages: ReadonlyMap<string, string> = new Map([
+/** Maps old pages and sections to their current routes, so that published links keep working. */
+const movedRoutes: ReadonlyMap<string, string> = new Map([
   ["assistants", "mcp"],
   ["findings", "risks"],
   ["keys", "shortcuts"],
   ["parts", "components"],
   ["programs", "library"],
   ["together", "collaboration"],
+  ["import-formats", "importing/import-formats"],
+  ["interview-evaluation", "interview-review/how-interview-diagrams-are-evaluated"],
+  ["invite-a-friend", "collaboration/invite-a-remote-friend"],
+  ["load-test-formats", "calibration/load-test-formats"],
+  ["command-line/coverage", "analysis/coverage"],
+  ["command-line/quotas-and-rate-limits", "analysis/quotas-and-rate-limits"],
+  ["command-line/scaling-plan", "scaling/use-the-plan-on-the-command-line"],
+  ["command-line/simulation-summary", "simulation/simulation-summary"],
+  ["command-line/slo-verdict-and-max-throughput", "analysis/slo-verdict-and-max-throughput"],
 ]);
 
 export interface ManualText {
   readonly title: string;
   /** Markdown, with links rewritten to in-app routes. Screenshots are omitted to keep the offline cache small. */
   readonly source: string;
+  /** The section to scroll to. */
+  readonly anchor?: string | undefined;
 }
 
-/** Loads a documentation page by file name, or the index if `name` is empty. Returns null if the page doesn't exist. */
-export async function loadManualPage(name: string): Promise<ManualText | null> {
-  const text = await files[`../../../docs/${renamedPages.get(name) ?? (name || "README")}.md`]?.();
+/** Returns the anchor that GitHub gives a heading, so that the same links work in the repository and the editor. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, "")
+    .replaceAll(" ", "-");
+}
+
+function resolveRoute(route: string): readonly (string | undefined)[] {
+  const [name = "", anchor] = route.split(/[/#]/);
+  const movedSection = movedRoutes.get(`${name}/${anchor}`);
+  if (movedSection !== undefined) return movedSection.split("/");
+  const [page, firstSection] = (movedRoutes.get(name) ?? (name || "README")).split("/");
+  return [page, anchor ?? firstSection];
+}
+
+/** Loads `PAGE`, `PAGE/ANCHOR`, or `PAGE#ANCHOR`, or the index if `route` is empty. Returns null if the page doesn't exist. */
+export async function loadManualPage(route: string): Promise<ManualText | null> {
+  const [page, anchor] = resolveRoute(route);
+  const text = await files[`../../../docs/${page}.md`]?.();
   if (text === undefined) return null;
   const [, title = "", rest = ""] = /^# (.*?)\r?\n(.*)$/s.exec(text) ?? [];
   return {
     title,
+    anchor,
     source: rest
       .replace(/^(<!--.*-->|!\[.*\]\(.*\))/gm, "")
-      // The fragment holds the app's route, so a link within the page becomes plain text.
-      .replace(/\[([^\]]+)\]\(#[\w-]+\)/g, "$1")
-      .replace(/\]\(([\w-]+)\.md(?:#[\w-]+)?\)/g, "](#/manual/$1)"),
+      .replace(/\]\(#([\w-]+)\)/g, `](#/manual/${page}/$1)`)
+      .replace(/\]\(([\w-]+)\.md#([\w-]+)\)/g, "](#/manual/$1/$2)")
+      .replace(/\]\(([\w-]+)\.md\)/g, "](#/manual/$1)"),
   };
 }

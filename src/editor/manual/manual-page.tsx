@@ -1,10 +1,10 @@
 import { ArrowLeft } from "lucide-react";
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { MarkdownView } from "#src/editor/shared/markdown-view.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
-import { loadManualPage, type ManualText } from "./load-manual-page.ts";
+import { anchorOf, loadManualPage, type ManualText } from "./load-manual-page.ts";
 import styles from "./manual.module.css";
 
 const notFound: ManualText = { title: "Page not found", source: "The manual has no page with this name." };
@@ -25,6 +25,16 @@ export function ManualPage({ name, onHome }: { readonly name: string; readonly o
       document.title = "Plimsoll";
     };
   }, [page]);
+  const main = useRef<HTMLElement>(null);
+  useEffect(() => {
+    const headings = [...(main.current?.querySelectorAll("h2") ?? [])];
+    const heading = headings.find(({ textContent }) => anchorOf(textContent ?? "") === page?.anchor);
+    if (heading === undefined) return;
+    // Focus moves too, so that keyboard and screen reader users continue from the section.
+    heading.tabIndex = -1;
+    heading.focus();
+    heading.scrollIntoView();
+  }, [page]);
   return (
     <>
       <PageBar>
@@ -32,7 +42,7 @@ export function ManualPage({ name, onHome }: { readonly name: string; readonly o
           All designs
         </Button>
       </PageBar>
-      <main className={styles["page"]}>
+      <main ref={main} className={styles["page"]}>
         {name !== "" && <a href="#/manual">Manual contents</a>}
         {page === null ? (
           <Skeleton lines={8} />
