@@ -3,6 +3,7 @@ import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { proxyRules } from "#src/core/component-api/rules/proxy/proxy-rules.ts";
+import { minBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import type { ApiGatewaySettings } from "./settings.ts";
@@ -95,7 +96,7 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
     const downstream = node.callees.flatMap(({ to }) =>
       to.metrics.headroom === null ? [] : [{ to, headroom: to.metrics.headroom }],
     );
-    const [nextBottleneck] = [...downstream].sort((first, second) => first.headroom - second.headroom);
+    const nextBottleneck = minBy(downstream, (item) => item.headroom);
     if (
       gatewayHeadroom === null ||
       nextBottleneck === undefined ||

@@ -2,6 +2,7 @@ import { totalPoolConnections } from "#src/core/component-api/rules/connection-p
 import { hangMinutesPerYear, minutesAboveLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import type { PoolerSettings } from "./settings.ts";
 
@@ -19,17 +20,14 @@ const sessionPoolExceeded: FailureRule<PoolerSettings> = {
   supersedes: ["edge.connections-above-safe-line", "edge.connections-saturated"],
   check({ node, settings: { poolMode, waitTimeoutMs } }) {
     const clients = totalPoolConnections(node.callers);
-    const servers = node.callees.reduce((sum, { connections }) => sum + (connections?.size ?? 0), 0);
+    const servers = sumBy(node.callees, ({ connections }) => connections?.size ?? 0);
     if (poolMode !== "session" || servers === 0 || clients <= servers) return null;
     const outcome =
       waitTimeoutMs === null
         ? "wait until another connection closes"
         : `can wait ${formatDurationMs(waitTimeoutMs)} and then fail`;
     // Pools grow to their peak use and keep those connections, which is about three standard deviations above the mean.
-    const busy = node.callees.reduce(
-      (sum, { connections: pool }) => sum + (pool ? pool.size * pool.utilization : 0),
-      0,
-    );
+    const busy = sumBy(node.callees, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
     const load = (Math.sqrt(9 / 4 + servers) - 3 / 2) ** 2 / busy;
     return {
       title: `Client pools exceed the session pool of ${node.name}`,

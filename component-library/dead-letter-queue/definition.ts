@@ -5,6 +5,7 @@ import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { servingOf, servingSettings } from "#src/core/component-api/serving-settings.ts";
 import { acknowledgeThenDeliver, parallelReliability } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 
 const settings = v.intersect([
   servingSettings({
@@ -78,7 +79,7 @@ export default defineKind({
   caption: ({ instances, retentionHours }) =>
     joinClauses(
       instances > 1 && formatUnits(instances, "broker"),
-      `${Number((retentionHours / 24).toPrecision(3))}-day retention`,
+      `${roundToDigits(retentionHours / 24, 3)}-day retention`,
     ),
   presets: [
     {

@@ -7,6 +7,7 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published, quantity } from "#src/core/design/setting-builders.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
+import { dayMs } from "#src/core/util/time-units.ts";
 
 const group = "Heartbeats";
 
@@ -64,8 +65,6 @@ const settings = v.intersect([
   }),
 ]);
 
-const msPerDay = 86_400_000;
-
 /**
  * Computes detection time and false alarm rate for a threshold of m missed heartbeats at interval T. Detection takes at
  * most mT, and (m − 1/2)T on average. If heartbeats are dropped independently with probability p, the false alarm rate
@@ -80,7 +79,7 @@ export function computeFailureDetection(settings: {
   return {
     longestMs: heartbeatIntervalMs * missedHeartbeats,
     meanMs: heartbeatIntervalMs * (missedHeartbeats - 0.5),
-    falseAlarmsPerDay: ((1 - lostRatio) * lostRatio ** missedHeartbeats * msPerDay) / heartbeatIntervalMs,
+    falseAlarmsPerDay: ((1 - lostRatio) * lostRatio ** missedHeartbeats * dayMs) / heartbeatIntervalMs,
   };
 }
 

@@ -6,6 +6,7 @@ import {
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
 
@@ -24,8 +25,8 @@ export const singleBalancerRule: FailureRule<LoadBalancerSettings> = {
     // A managed load balancer isn't a single point of failure, because the provider runs it on many machines.
     const isManaged = metrics.availabilityFrom === "service-level";
     if (isManaged || metrics.units > 1 || hasAlternative || metrics.availability === 1) return null;
-    const totalRate = design.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
-    const lost = visits.reduce((sum, { journey, share }) => sum + journey.offeredPerSecond * share, 0);
+    const totalRate = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
+    const lost = sumBy(visits, ({ journey, share }) => journey.offeredPerSecond * share);
     const minutesPerYear = (1 - metrics.availability) * minutesPerAverageYear;
     return {
       title: `${name} has no failover instance`,

@@ -2,6 +2,7 @@ import { failureMinutesPerYear, minutesPerAverageYear } from "#src/core/componen
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { countTargetInstances, targetsOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { effectivePolicy } from "./behavior.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
@@ -21,7 +22,7 @@ export const stickySessionLossRule: FailureRule<LoadBalancerSettings> = {
     const sessionFraction = 1 / instances;
     const { arrivalsPerSecond } = node.metrics;
     const targetMtbfHours = targets.map(({ to }) => Number(to.settings["mtbfHours"]) / (to.metrics.instances ?? 1));
-    const combinedMtbfHours = 1 / targetMtbfHours.reduce((sum, hours) => sum + 1 / hours, 0);
+    const combinedMtbfHours = 1 / sumBy(targetMtbfHours, (hours) => 1 / hours);
     return {
       title: `Users behind ${node.name} lose their sessions if an instance fails`,
       nodes: targets.map(({ to }) => to.id),

@@ -4,6 +4,7 @@ import { countTargetInstances, targetsOf } from "#src/core/component-api/rules/p
 import type { CallFacts, ChangedDesign, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { checksDependencies } from "#src/core/component-api/upstream-settings.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMultiple,
@@ -70,9 +71,7 @@ export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 20: load balancing in the datacenter.",
   supersedes: ["node.above-safe-line"],
   check({ node, settings }) {
-    const [hottest] = targetsOf(node).toSorted(
-      (first, second) => second.to.metrics.offeredUtilization - first.to.metrics.offeredUtilization,
-    );
+    const hottest = maxBy(targetsOf(node), (item) => item.to.metrics.offeredUtilization);
     const loads = targetsOf(node)
       .filter(({ copyGroup }) => copyGroup === hottest?.copyGroup)
       .map(({ to }) => ({
@@ -83,7 +82,7 @@ export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
     const [first] = loads;
     // Targets of different types aren't expected to have equal utilization.
     if (first === undefined || loads.some(({ to }) => to.kind !== first.to.kind)) return null;
-    const mean = loads.reduce((sum, load) => sum + load.mean, 0) / loads.length;
+    const mean = sumBy(loads, (load) => load.mean) / loads.length;
     const busiest = loads.reduce((worstSoFar, load) => (load.hottest > worstSoFar.hottest ? load : worstSoFar));
     if (busiest.hottest <= unevenFactor * mean || busiest.hottest <= 0.5) return null;
     return {
@@ -116,7 +115,7 @@ export const slowBackendRule: FailureRule<LoadBalancerSettings> = {
   firesWhen: "A journey that meets its latency SLO misses it if one target instance is 10 times slower.",
   source: "Dean and Barroso 2013, The Tail at Scale (CACM).",
   *check({ node, settings }) {
-    const [mainTarget] = [...targetsOf(node)].sort((first, second) => second.callsPerSecond - first.callsPerSecond);
+    const mainTarget = maxBy(targetsOf(node), (item) => item.callsPerSecond);
     const instances = countTargetInstances(node, mainTarget?.copyGroup);
     if (!loadUnawarePolicies.has(effectivePolicy(settings)) || instances < 2 || mainTarget === undefined) return null;
     // If no request queues at an instance, a slow one gets new requests only as it finishes others, under any policy.

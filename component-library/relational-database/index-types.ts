@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { byDefinition, choice, estimate, published, quantity, toggle } from "#src/core/design/setting-builders.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 const commonOptions = { group: "Index types", advanced: true } as const;
 
@@ -119,14 +120,13 @@ export function findMissingIndexes(settings: IndexSettings): readonly (typeof in
 export function unindexedReadFraction(settings: IndexSettings): number {
   return Math.min(
     1,
-    findMissingIndexes(settings).reduce((sum, { ratioSetting }) => sum + settings[ratioSetting], 0),
+    sumBy(findMissingIndexes(settings), ({ ratioSetting }) => settings[ratioSetting]),
   );
 }
 
 /** Returns the total write cost of the enabled specialized indexes, as a multiple of one B-tree. */
 export function specializedIndexCost(settings: IndexSettings): number {
-  return indexRequirements.reduce(
-    (sum, { setting }) => sum + (setting !== "indexKind" && settings[setting] ? indexWriteCosts[setting] : 0),
-    0,
+  return sumBy(indexRequirements, ({ setting }) =>
+    setting !== "indexKind" && settings[setting] ? indexWriteCosts[setting] : 0,
   );
 }

@@ -8,9 +8,8 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { storageSpecOf } from "#src/core/component-api/storage-settings.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 import { formatBytes } from "#src/core/util/format.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { settings } from "./settings.ts";
-
-const secondsPerDay = 86_400;
 
 export default defineKind({
   id: "time-series-database",

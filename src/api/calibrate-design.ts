@@ -8,6 +8,7 @@ import {
   measurementsOf,
   targetRecordOf,
 } from "#src/core/design/measurements.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { readLoadTest } from "#src/io/load-tests/read-load-test.ts";
 import { caveatsOf, mergeMeasurements, type NamedRun, toMeasurements } from "#src/io/measurements/to-measurements.ts";
 import { throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
@@ -37,7 +38,7 @@ export function calibrateDesign(
 ): { readonly report: CalibrationReport; readonly design: Design } {
   const { endpoint = null, adjust, instances, measurements: typed = [] } = options;
   if (!Array.isArray(typed)) throwInvalidValue("measurements", "isn't an array", "an array of measurements");
-  const names = [...new Set(readings.flatMap(({ run }) => run.endpoints.map(({ name }) => name)))];
+  const names = unique(readings.flatMap(({ run }) => run.endpoints.map(({ name }) => name)));
   if (endpoint !== null && !names.includes(endpoint))
     throwInvalidValue("endpoint", "isn't in the results", names.length === 0 ? "no endpoint" : listOf(names));
   const target = targetOf(design, options, readings.length + typed.length === 0);
@@ -59,7 +60,7 @@ export function calibrateDesign(
       version: 1,
       ...result.calibration,
       readings,
-      caveats: [...new Set(caveats)],
+      caveats: unique(caveats),
     },
   };
 }

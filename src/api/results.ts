@@ -10,6 +10,7 @@ import { loadCurve } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
@@ -52,7 +53,7 @@ type RunTask = <Output>(label: string, work: Generator<Progress, Output, undefin
 export function reportContextOf(
   design: Design,
   { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
-  run: RunTask = (_, work) => runToCompletion(work),
+  run: RunTask = (_, work) => runToEnd(work),
 ): ReportContext {
   const state = solvedStateOf(design, { load, ...(scenario !== undefined && { scenario }) });
   const { analysis, whatIfEffects } = state;
@@ -63,7 +64,7 @@ export function reportContextOf(
     catalog,
     report: withOfferedFixes(report, full ? offeredFixes(state) : {}),
     actions: topActions(state, report),
-    curve: runToCompletion(loadCurve(analysis, charted)),
+    curve: runToEnd(loadCurve(analysis, charted)),
     scalingPlan:
       scalingOmission(state) === null
         ? unwrapOrThrow(run("Designs tried for the scaling plan", planScaling(design, catalog)))
@@ -89,11 +90,4 @@ export function reportContextOf(
     certainty: unwrapOrThrow(analyzeInputRanges(design, load, scenario)),
     whatIf: withStressedStates(analysis, catalog, run("Analyzing outages", outages)),
   };
-}
-
-function runToCompletion<Output>(work: Generator<unknown, Output, undefined>): Output {
-  for (;;) {
-    const step = work.next();
-    if (step.done) return step.value;
-  }
 }

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from "react";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { readRawRecords } from "#src/editor/storage/raw-records.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -25,7 +26,7 @@ export class FailureScreen extends Component<{ readonly children: ReactNode }, F
         <h1>Something went wrong</h1>
         <p>
           Your designs are still in this browser. Reload the page. If the error persists, download your designs. To
-          restore them, drop the file on Plimsoll's home page. {error instanceof Error ? error.message : String(error)}
+          restore them, drop the file on Plimsoll's home page. {errorMessageOf(error)}
         </p>
         <div className={styles["row"]}>
           <Button variant="primary" onClick={() => location.reload()}>

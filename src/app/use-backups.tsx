@@ -1,4 +1,5 @@
 import { type ReactNode, useCallback, useRef, useState } from "react";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { backupName, describeBackup } from "#src/editor/shared/backup-text.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -47,7 +48,7 @@ export function useBackups(): Backups {
         const message = await work((done, total) => setRunning({ name, done, total }), current.signal);
         if (message !== null) showToast({ message });
       } catch (error) {
-        const message = error instanceof Error ? error.message : String(error);
+        const message = errorMessageOf(error);
         if (!current.signal.aborted) showToast({ message: `${name} failed: ${message}`, tone: "over" });
       } finally {
         abortRef.current = null;

@@ -5,6 +5,7 @@ import { formatScalingSummary, isScalingPlanMet, scalingFieldsOf } from "#src/ap
 import type { Problem } from "#src/core/design/document.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { exitCodes, formatErrorLine, InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
@@ -51,7 +52,7 @@ export function plan(file: string, options: PlanCommandOptions, print: (text: st
   }
   if (load < 1) throw new InvalidInputError([`--load is ${load}; expected at least 1 with --steps`]);
   const scalingPlan = unwrap(withProgress("Plan trials", planScaling(design, catalog, { load, headroom })));
-  const width = Math.min(textWidth.max, Math.max(textWidth.min, process.stdout.columns || textWidth.default));
+  const width = clamp(process.stdout.columns || textWidth.default, textWidth.min, textWidth.max);
   print(
     options.json === true
       ? formatJson({ ...planInstances(), ...scalingFieldsOf(scalingPlan) })

@@ -7,6 +7,7 @@ import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rat
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { ComparisonRow } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured, SimulationReport } from "#src/core/results/simulation-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatTextTable } from "./table.ts";
 
@@ -144,5 +145,5 @@ function missingReasons({ journeys, nodes }: SimulationReport): readonly string[
     ...nodes.flatMap(({ servers, waitMs, residenceMs }) => (servers === null ? [] : [waitMs.mean, residenceMs.p99])),
   ];
   const reasons = measured.flatMap(({ reason }) => (reason === undefined ? [] : [reason.replace(/, .*/, ".")]));
-  return [...new Set(reasons)];
+  return unique(reasons);
 }

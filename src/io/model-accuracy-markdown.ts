@@ -4,6 +4,7 @@ import {
   type SolverDifferences,
   solverDifferenceCaption,
 } from "#src/core/metrics/accuracy/solver-differences.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { type Column, escapeMarkdown, markdownTable } from "./markdown-text.ts";
 
 /**
@@ -15,7 +16,7 @@ export function renderModelAccuracyMarkdown(
   differences: SolverDifferences,
 ): string {
   const rows = sections.flatMap((section) => section.rows);
-  const cases = rows.reduce((sum, row) => sum + row.cases, 0);
+  const cases = sumBy(rows, (row) => row.cases);
   return [
     "# Model accuracy",
     "",

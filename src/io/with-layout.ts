@@ -4,12 +4,12 @@ import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { searchLayout } from "#src/core/design/layout/search-layout.ts";
-import { rowGap, type Size } from "#src/core/design/node-sizes.ts";
+import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import type { Placement } from "#src/core/design/quick-layout.ts";
 

@@ -16,6 +16,7 @@ import { formatRateAndLoad } from "#src/core/metrics/format-verdict.ts";
 import { bottleneckOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import { describeConsequence, formatOutageName, formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
@@ -33,7 +34,7 @@ export function formatKindSearch(query: string): ToolResponse {
   const matches = [query, ...query.split(/[\s,]+/)].flatMap((term) =>
     searchComponents(catalog.values(), term).slice(0, 4),
   );
-  const kinds = [...new Set(matches.map(({ choice }) => choice.kind))];
+  const kinds = unique(matches.map(({ choice }) => choice.kind));
   return {
     lines:
       kinds.length === 0

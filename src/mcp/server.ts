@@ -1,6 +1,7 @@
 import { type CallToolResult, fromJsonSchema, type JsonSchemaType, McpServer } from "@modelcontextprotocol/server";
 import { serveStdio } from "@modelcontextprotocol/server/stdio";
 import { checkOptions } from "#src/api/options.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { readableFormats } from "#src/io/formats/formats.ts";
 import { schemaText } from "#src/io/schema/json-schema.ts";
 import { templates } from "#src/io/templates/templates.ts";
@@ -106,7 +107,7 @@ async function callTool({ handler }: Tool, args: ToolArguments, context: ToolCon
       structuredContent: { summary, isTruncated, ...fields, ...(designFile && { design: JSON.parse(designFile) }) },
     };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessageOf(error);
     return { isError: true, content: [{ type: "text", text: truncate(message, maxChars) }] };
   }
 }

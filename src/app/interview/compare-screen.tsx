@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
+import { unique } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { PageBar } from "#src/editor/widgets/page-bar.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -15,7 +16,7 @@ export function CompareScreen({ ids }: { readonly ids: readonly string[] }) {
   const [page, setPage] = useState<ReactNode>(null);
   useEffect(() => {
     const engine = createInterviewEngine();
-    evaluateInterviews([...new Set(ids)], engine, setDone).then(
+    evaluateInterviews(unique(ids), engine, setDone).then(
       (all) => setPage(<ComparePage interviews={all} />),
       (error: Error) =>
         setPage(<OpenErrorScreen title="Can't compare these interviews">{error.message}</OpenErrorScreen>),

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { SourceLines, SourceSummary } from "#src/editor/import/import-engine.ts";
 import { type BuiltImport, buildImport } from "#src/io/import/build-import.ts";
@@ -12,7 +13,7 @@ import { type RenderedDiagram, type RenderOptions, renderDiagram } from "#src/io
 export function summarizeSource(source: ImportSource, openDesign: Design | null): SourceSummary {
   return {
     formats: source.formats,
-    paths: [...new Set(source.files.map(({ path }) => path))],
+    paths: unique(source.files.map(({ path }) => path)),
     pages: source.graph.pages,
     matchesOpenDesign: openDesign !== null && matchesDesign(source, openDesign),
   };
@@ -56,7 +57,6 @@ export function readRedactedLines(
 ): SourceLines {
   const file = files.find((other) => other.path === path);
   if (file === undefined) return { first, lines: [], total: 0 };
-  const all = redactedLines.get(file) ?? redactSource(file.text, path).replace(/\n$/, "").split("\n");
-  redactedLines.set(file, all);
+  const all = getOrCreate(redactedLines, file, () => redactSource(file.text, path).replace(/\n$/, "").split("\n"));
   return { first, lines: all.slice(first - 1, first - 1 + count), total: all.length };
 }

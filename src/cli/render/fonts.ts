@@ -1,4 +1,5 @@
 import { brotliDecompressSync } from "node:zlib";
+import { unique } from "#src/core/util/collections.ts";
 import { InvalidInputError } from "../cli-errors.ts";
 import { readBytes } from "../read-design.ts";
 import { printToStderr } from "../standard-streams.ts";
@@ -26,7 +27,7 @@ const maxFontBytes = 500_000_000;
  */
 export async function loadFontsFor(text: string, fontFiles: readonly string[] = []): Promise<Uint8Array[]> {
   const fonts: Uint8Array[] = [];
-  let missing = [...new Set(text)].filter((char) => !/[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/u.test(char));
+  let missing = unique(text).filter((char) => !/[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/u.test(char));
   const add = (name: string, font: Buffer) => {
     const supported = findSupportedChars((at, length) => font.subarray(at, at + length), missing);
     if (supported === null)

@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readdirSync, readSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, join } from "node:path";
+import { ascending } from "#src/core/util/collections.ts";
 import { findSupportedChars } from "./font-coverage.ts";
 
 /** Font directories on Linux, macOS, and Windows. */
@@ -16,10 +17,7 @@ const folders = [
 /** Lists system font files in a stable order. Regular faces are first because they match Inter best. */
 export function listSystemFonts(): readonly string[] {
   const rank = (file: string) => Number(/bold|black|light|thin|medium|italic|oblique|serif|mono/i.test(basename(file)));
-  return folders
-    .flatMap(findFontFiles)
-    .sort()
-    .sort((a, b) => rank(a) - rank(b));
+  return folders.flatMap(findFontFiles).sort().sort(ascending(rank));
 }
 
 function findFontFiles(folder: string): readonly string[] {

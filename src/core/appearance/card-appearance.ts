@@ -6,6 +6,7 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { type LoadState, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
 import { countBadge, machineCount, nodeCaption } from "./node-appearance.ts";
 import { unnamedProductOf } from "./products-of.ts";
@@ -126,8 +127,6 @@ export function withUtilization(card: CardAppearance, utilization: number, state
 export function downAppearance(card: CardAppearance): CardAppearance {
   return { ...card, ...noMetrics, state: "down", isBottleneck: false };
 }
-
-const secondsPerDay = 86_400;
 
 /** A slow rate uses a longer period, such as "36 req/h". */
 export function throughputMetric(ratePerSecond: number, noun: DesignFacts["rateNoun"]): CardMetric {

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import { addTo, getOrCreate } from "#src/core/util/collections.ts";
 
 /** Facts for a card that depend on the rest of the design. */
 export interface DesignFacts {
@@ -23,11 +24,7 @@ const internedFacts = new Map<string, DesignFacts>();
 
 /** Equal facts are the same object, so an edit doesn't recompute the cards that it doesn't affect. */
 export function designFactsOf(design: Design, catalog: Catalog, id: string): DesignFacts {
-  let facts = factsByDesign.get(design);
-  if (facts === undefined) {
-    facts = collectDesignFacts(design, catalog);
-    factsByDesign.set(design, facts);
-  }
+  const facts = getOrCreate(factsByDesign, design, () => collectDesignFacts(design, catalog));
   return facts.get(id) ?? defaultFacts;
 }
 
@@ -35,7 +32,7 @@ function collectDesignFacts(design: Design, catalog: Catalog): ReadonlyMap<strin
   const { nodes, edges, journeys } = design;
   const roleOf = (id: string) => catalog.get(nodes.get(id)?.kind ?? "")?.role;
   const journeyCounts = new Map<string, number>();
-  for (const { source } of journeys.values()) journeyCounts.set(source, (journeyCounts.get(source) ?? 0) + 1);
+  for (const { source } of journeys.values()) addTo(journeyCounts, source, 1);
   const hasOnlyBrokerCallers = new Map<string, boolean>();
   const replicationRoles = new Map<string, "primary" | "replica">();
   for (const edge of edges.values()) {
@@ -70,11 +67,7 @@ export interface ReportFacts {
 const factsByReport = new WeakMap<AnalysisReport, ReadonlyMap<string, ReportFacts>>();
 
 export function reportFactsOf(report: AnalysisReport, id: string): ReportFacts | undefined {
-  let facts = factsByReport.get(report);
-  if (facts === undefined) {
-    facts = collectReportFacts(report);
-    factsByReport.set(report, facts);
-  }
+  const facts = getOrCreate(factsByReport, report, () => collectReportFacts(report));
   return facts.get(id);
 }
 

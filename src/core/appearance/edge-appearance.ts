@@ -9,6 +9,7 @@ import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metri
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 
 /** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
@@ -135,7 +136,7 @@ export function indexReports(report: Pick<AnalysisReport, "nodes" | "edges"> | n
   readonly edges: ReadonlyMap<string, EdgeReport>;
 } {
   return {
-    nodes: new Map(withReplicaLoads(report?.nodes ?? []).map((node) => [node.id, node])),
+    nodes: indexById(withReplicaLoads(report?.nodes ?? [])),
     edges: new Map(report?.edges.map((edge) => [edge.id, edge])),
   };
 }

@@ -3,6 +3,7 @@ import { formatGuessedTraffic, guessedTraffic } from "#src/core/assumptions/gues
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { edgeAppearance, withHitRatio } from "./edge-appearance.ts";
 
 export interface EdgeText {
@@ -29,9 +30,7 @@ export interface EdgeTextOptions {
 const userEdges = new WeakMap<DesignEdge, DesignEdge>();
 
 function withoutGuesses(edge: DesignEdge): DesignEdge {
-  const userEdge = userEdges.get(edge) ?? { ...edge, settings: userSettings(edge) };
-  userEdges.set(edge, userEdge);
-  return userEdge;
+  return getOrCreate(userEdges, edge, () => ({ ...edge, settings: userSettings(edge) }));
 }
 
 /** A write journey still checks the cache before a read, or before a write whose miss condition the user set. */

@@ -4,6 +4,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { JourneyStep, JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { addTo, ascending, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";
 import { designFactsOf } from "./card-facts.ts";
@@ -54,7 +55,10 @@ export function groupAppearance(
   });
   const total = components.length;
   const downCount = components.filter(({ card }) => card.state === "down").length;
-  const [worst] = components.filter((member) => severityOf(member) >= 0).sort((a, b) => severityOf(b) - severityOf(a));
+  const worst = maxBy(
+    components.filter((member) => severityOf(member) >= 0),
+    severityOf,
+  );
   const isDown = total > 0 && downCount === total;
   const isDegraded = downCount > 0 && !isDown;
   const loadState = (["over", "near"] as const).find((state) => components.some(({ card }) => card.state === state));
@@ -87,7 +91,7 @@ export function groupAppearance(
         const inCategory = components.filter(({ card }) => card.category === category);
         return { category, count, kind: countBy(inCategory, ({ kind }) => kind.id)[0]?.[0] ?? "" };
       })
-      .sort((first, second) => categories.indexOf(first.category) - categories.indexOf(second.category)),
+      .sort(ascending((item) => categories.indexOf(item.category))),
     inventory: kinds.map(([{ title }, count]) => `${title} ×${formatCount(count)}`).join(", "),
   };
 }
@@ -102,7 +106,7 @@ function severityOf({ card, utilization }: MemberState): number {
 /** Returns each key with its count, most common first. */
 function countBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): readonly (readonly [Key, number])[] {
   const counts = new Map<Key, number>();
-  for (const key of items.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const key of items.map(keyOf)) addTo(counts, key, 1);
   return [...counts].sort(([, first], [, second]) => second - first);
 }
 
@@ -163,6 +167,6 @@ export function groupStep(path: JourneySteps | null | undefined, ids: readonly s
   const [first] = steps;
   if (first === undefined || steps.length === 1) return first;
   const isBounded = steps.every(({ addedMs }) => addedMs !== null);
-  const addedMs = isBounded ? steps.reduce((sum, step) => sum + (step.addedMs ?? 0), 0) : null;
+  const addedMs = isBounded ? sumBy(steps, (step) => step.addedMs ?? 0) : null;
   return { ...first, visits: null, addedMs, hiddenMs: addedMs === 0 ? first.hiddenMs : null };
 }

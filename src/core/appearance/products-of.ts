@@ -5,6 +5,7 @@ import { productName } from "#src/core/component-api/product-name.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 
 /** Returns the products that a component runs, best match first. A product in its name overrides the stored one. */
 export function productsOf(node: DesignNode, kind: ComponentKind): readonly string[] {
@@ -27,7 +28,7 @@ export function productsInName(name: string, { id, category }: ComponentKind): r
   return parsed.entries
     .filter(({ nameClass }) => nameClass === "product")
     .filter(({ kind }) => kind === parsed.kind || catalog.get(kind)?.category === category)
-    .sort((first, second) => Number(second.kind === id) - Number(first.kind === id))
+    .sort(descending((item) => Number(item.kind === id)))
     .map(({ spelling }) => spelling);
 }
 
@@ -57,7 +58,7 @@ export function productsOfKind({ id }: ComponentKind): readonly string[] {
   if (products === undefined) {
     const kinds = [id, ...(relatedKinds[id] ?? [])];
     const entries = nameEntries.filter(({ kind, nameClass }) => nameClass === "product" && kinds.includes(kind));
-    products = [...new Set(entries.map(({ spelling }) => spelling))].sort((first, second) =>
+    products = unique(entries.map(({ spelling }) => spelling)).sort((first, second) =>
       first.toLowerCase() < second.toLowerCase() ? -1 : 1,
     );
     productsByKind.set(id, products);

@@ -1,6 +1,7 @@
 import { type LiveNode, shardsDownOf } from "#src/core/metrics/simulation/live-state.ts";
 import { type LoadState, utilizationState } from "#src/core/metrics/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import { sum } from "#src/core/util/collections.ts";
 
 export interface Bar {
   /** The filled fraction, rounded to 1% so that an invisible change doesn't render the card again. */
@@ -44,7 +45,7 @@ function groupedBars(loads: readonly (number | null)[]): readonly Bar[] {
 
 export function hasHotShard(shards: readonly ShardReport[]): boolean {
   const loads = loadsOf(shards).filter((load) => load !== null);
-  return Math.max(...loads) * loads.length > hotFactor * loads.reduce((sum, load) => sum + load, 0);
+  return Math.max(...loads) * loads.length > hotFactor * sum(loads);
 }
 
 /** A shard's load is that of its busiest instance, which can be a replica. It's null if the primary is down. */

@@ -1,5 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { createSketch, type SketchNode } from "#src/core/inference/sketch.ts";
+import { appendTo, indexById } from "#src/core/util/collections.ts";
 
 type Index = ReadonlyMap<string, readonly DesignEdge[]>;
 
@@ -13,9 +14,7 @@ export function callsAt({ edges }: Design, end: "source" | "target", id: string)
   const index = new Map<string, DesignEdge[]>();
   for (const edge of edges.values()) {
     if (edge.drawnOnly === true) continue;
-    const calls = index.get(edge[end]) ?? [];
-    calls.push(edge);
-    index.set(edge[end], calls);
+    appendTo(index, edge[end], edge);
   }
   indexes[end].set(edges, index);
   return index.get(id) ?? [];
@@ -26,8 +25,8 @@ export function sketchCaller(design: Design, id: string): SketchNode | undefined
   const edges = callsAt(design, "source", id);
   const nodes = [id, ...edges.map(({ target }) => target)].flatMap((each) => design.nodes.get(each) ?? []);
   const neighbors = {
-    nodes: new Map(nodes.map((node) => [node.id, node])),
-    edges: new Map(edges.map((edge) => [edge.id, edge])),
+    nodes: indexById(nodes),
+    edges: indexById(edges),
   };
   return createSketch({ ...design, ...neighbors }, []).nodes.get(id);
 }

@@ -5,6 +5,7 @@ import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/d
 import { nodeName } from "#src/core/design/names.ts";
 import { presetOf } from "#src/core/metrics/definitions/matching-preset.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
@@ -71,9 +72,7 @@ type GuessText = Pick<Guess, "question" | "label" | "reason" | "effect" | "alter
 const productTexts = new WeakMap<DesignNode, GuessText>();
 
 function productText(node: DesignNode, kind: ComponentKind, values: Settings): GuessText {
-  const text = productTexts.get(node) ?? describeProduct(node, kind, values);
-  productTexts.set(node, text);
-  return text;
+  return getOrCreate(productTexts, node, () => describeProduct(node, kind, values));
 }
 
 function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings): GuessText {

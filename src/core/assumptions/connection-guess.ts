@@ -4,7 +4,9 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 import type { TrafficRule } from "./guessed-traffic.ts";
@@ -168,10 +170,10 @@ export function fractionValues(design: Design, edge: DesignEdge, fraction: numbe
   const peers = peersOf(design, edge);
   if (peers.length === 0 || fraction >= 1) return { calls: fraction };
   const weights = peers.map((peer) => userSettings(peer)["weight"]);
-  const fixed = weights.reduce((sum: number, weight) => sum + Number(weight ?? 0), 0);
+  const fixed = sumBy(weights, (weight) => Number(weight ?? 0));
   // If a competing connection has no explicit weight, inference gives it the remaining traffic.
   const isRestGuessed = peers.some((peer, index) => weights[index] === undefined && peer.guessed !== undefined);
   if (isRestGuessed && fixed + fraction < 1) return { weight: fraction };
-  const others = weights.reduce((sum: number, weight) => sum + Number(weight ?? 1), 0);
-  return { weight: Number(((others * fraction) / (1 - fraction)).toPrecision(12)) };
+  const others = sumBy(weights, (weight) => Number(weight ?? 1));
+  return { weight: roundToDigits((others * fraction) / (1 - fraction), 12) };
 }

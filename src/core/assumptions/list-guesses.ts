@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { componentGuesses } from "./component-guesses.ts";
 import { connectionGuess } from "./connection-guess.ts";
 import { type Guess, type GuessKey, guessId, isMinor } from "./guess.ts";
@@ -22,7 +23,7 @@ export function listGuesses(design: Design, report: Edges, changes: VerdictChang
     ...[...design.edges.values()].flatMap((edge) => connectionGuess(design, edge, reports.get(edge.id)) ?? []),
     ...[...design.nodes.values()].flatMap((node) => targetGuess(design, node) ?? []),
     ...[...design.nodes.values()].flatMap((node) => componentGuesses(design, node)),
-  ].sort((first, second) => rank(first) - rank(second));
+  ].sort(ascending(rank));
 }
 
 export function findGuess(design: Design, report: Edges, { type, record }: GuessKey): Guess | null {

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { type Guess, guessId, isMinor, verdictNote } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
@@ -32,8 +33,7 @@ export function groupGuesses(guesses: readonly GuessReport[]): {
 } {
   const isGrouped = (guess: GuessReport): boolean => isMinor(guess) && guess.changesVerdict !== true;
   const subjects = new Map<string, string[]>();
-  for (const { label, subject } of guesses.filter(isGrouped))
-    subjects.set(label, [...(subjects.get(label) ?? []), subject]);
+  for (const { label, subject } of guesses.filter(isGrouped)) appendTo(subjects, label, subject);
   const groups = [...subjects].map(([label, names]) => `${label} (${names.join(", ")})`);
   return {
     rows: guesses.filter((guess) => !isGrouped(guess)),

@@ -12,6 +12,7 @@ import {
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareMeasurements, type MeasurementComparison } from "./compare-measurements.ts";
 import { intensityOf } from "./fit-capacity.ts";
@@ -107,7 +108,7 @@ export function calibrate(
     adjusted,
     candidates,
     changes: changes.map((change) => describeChange(design, catalog, change)),
-    refusals: [...new Set([...all.flatMap(({ refusal }) => refusal ?? []), ...(outcome.ok ? [] : [outcome.problem])])],
+    refusals: unique([...all.flatMap(({ refusal }) => refusal ?? []), ...(outcome.ok ? [] : [outcome.problem])]),
     notes: outcome.ok ? [...describeMiss(after), ...outcome.value] : [],
     before,
     after,
@@ -131,9 +132,12 @@ function describeChange(design: Design, catalog: Catalog, change: FittedSetting)
 }
 
 function describeMiss(comparisons: readonly MeasurementComparison[]): readonly string[] {
-  const [worst] = comparisons
-    .flatMap(({ load, metrics }) => metrics.filter((each) => !isMatch(each)).map((each) => ({ load, ...each })))
-    .sort((a, b) => Math.abs(b.difference ?? 1e9) - Math.abs(a.difference ?? 1e9));
+  const worst = maxBy(
+    comparisons.flatMap(({ load, metrics }) =>
+      metrics.filter((each) => !isMatch(each)).map((each) => ({ load, ...each })),
+    ),
+    (item) => Math.abs(item.difference ?? 1e9),
+  );
   if (worst === undefined) return [];
   const miss =
     worst.difference === null

@@ -3,6 +3,7 @@ import type { Settings } from "#src/core/design/document.ts";
 import type { LatencyKey } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { countLoadLevels, fitCapacity, hasKnee, hasMeasuredCapacity } from "./fit-capacity.ts";
@@ -113,9 +114,12 @@ function estimateOwnLatency(draft: FitDraft, id: string): Result<number | null, 
   const rest = predictIdle(replay, draft.catalog, withNodeValues(replay.design, id, unblocked));
   const restMs = rest?.latencies?.[key as LatencyKey] ?? 0;
   const hops = rest?.hops() ?? [];
-  const visits = hops.reduce((sum, hop) => sum + (hop.id === id ? hop.visits : 0), 0);
+  const visits = sumBy(hops, (hop) => (hop.id === id ? hop.visits : 0));
   if (restMs < measuredMs) return succeed((measuredMs - restMs) / Math.max(visits, 0.01));
-  const [slowest] = hops.filter((hop) => hop.id !== id).sort((a, b) => b.ms - a.ms);
+  const slowest = maxBy(
+    hops.filter((hop) => hop.id !== id),
+    (item) => item.ms,
+  );
   const next =
     slowest !== undefined && slowest.ms > restMs / 4
       ? `Measure ${nodeName(draft.design, slowest.id)} first, or check that the tested requests call it.`

@@ -5,6 +5,7 @@ import type { Design, DesignNode, Settings } from "#src/core/design/document.ts"
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { type CalibrationStatus, calibrationStatusOf, type LatencyKey } from "#src/core/design/measurements.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
 import { predict, saturationPoints } from "./predict.ts";
@@ -144,4 +145,4 @@ export function isUserSet(node: DesignNode, key: string): boolean {
 }
 
 /** Rounds to the digits that a fit can justify. Latency near saturation is sensitive to the fourth. */
-export const rounded = (value: number, digits = 4): number => Number(value.toPrecision(digits));
+export const rounded = (value: number, digits = 4): number => roundToDigits(value, digits);

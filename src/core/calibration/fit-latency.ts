@@ -1,6 +1,7 @@
 import { fitDistribution } from "#src/core/component-api/service-time-distribution.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { latencyKeys } from "#src/core/design/measurements.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { type Fit, type FitDraft, rounded } from "./fit-draft.ts";
 import { fitLeastSquares, type Parameter } from "./least-squares.ts";
 import { percentileOf } from "./predict.ts";
@@ -120,7 +121,7 @@ function fitPercentiles(draft: FitDraft, id: string, ownMs: number): Fit | null 
     const percentiles = Object.fromEntries(
       keys.map((key, index) => {
         logMs += steps[index] ?? 0;
-        return [percentileOf(key), Math.min(1e9, Math.max(1e-3, rounded(Math.exp(logMs), digits)))];
+        return [percentileOf(key), clamp(rounded(Math.exp(logMs), digits), 1e-3, 1e9)];
       }),
     );
     const slots = Math.ceil((capacityPerSecond * fitDistribution({ percentiles }).meanMs) / 1000);

@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+
 export interface Parameter {
   readonly start: number;
   readonly min: number;
@@ -20,7 +22,7 @@ const maxStep = 2;
 const negligibleError = 5e-4;
 const negligibleGain = 0.005;
 
-const dot = (a: readonly number[], b: readonly number[]) => a.reduce((sum, x, index) => sum + x * (b[index] ?? 0), 0);
+const dot = (a: readonly number[], b: readonly number[]) => sumBy(a, (x, index) => x * (b[index] ?? 0));
 const errorOf = (residuals: readonly number[]) => Math.sqrt(dot(residuals, residuals) / Math.max(1, residuals.length));
 
 /**

@@ -9,6 +9,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { type Replay, withMeasuredUsers } from "./replay-design.ts";
 
 export interface Prediction {
@@ -42,7 +43,7 @@ function predictAt(replay: Replay, catalog: Catalog, design: Design, level: numb
 function readPrediction({ load, fractions }: Replay, { compiled }: PreparedAnalysis, solution: Solution): Prediction {
   const { journeyIds, nodeIds } = compiled.model;
   const results = solution.journeys.filter((_, index) => fractions.has(journeyIds[index] ?? ""));
-  const ratePerSecond = results.reduce((sum, { completedPerSecond }) => sum + completedPerSecond, 0);
+  const ratePerSecond = sumBy(results, ({ completedPerSecond }) => completedPerSecond);
   const members = results.flatMap(({ distribution, completedPerSecond }) =>
     distribution === null ? [] : [{ distribution, probability: completedPerSecond / ratePerSecond }],
   );

@@ -8,6 +8,7 @@ import { confirmGuesses } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { indexById, sumBy } from "#src/core/util/collections.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
 
 /** A design under the traffic of one measurement, with fixed instance counts. */
@@ -59,7 +60,7 @@ export function buildReplays(
           : { ...journey, users: Math.max(1, journey.users * level) },
       ),
     ];
-    const loaded = { ...traffic.design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) };
+    const loaded = { ...traffic.design, journeys: indexById(journeys) };
     const count = target.type === "component" ? (instances ?? fixedInstancesOf(design, catalog, target.id)) : undefined;
     const tested =
       count === undefined
@@ -112,7 +113,7 @@ function directTraffic(design: Design, catalog: Catalog, id: string, journeyCoun
   const visits = visitsByJourney(design, catalog, id);
   const main = visits.toSorted((a, b) => b.perSecond - a.perSecond).slice(0, journeyCount);
   if (main.length === 0) main.push({ journey: { id: generatorId, source: "" }, perSecond: 1, work: 1 });
-  const total = (list: readonly Visits[]) => list.reduce((sum, { perSecond }) => sum + perSecond, 0);
+  const total = (list: readonly Visits[]) => sumBy(list, ({ perSecond }) => perSecond);
   const work = Object.fromEntries(main.map((entry) => [entry.journey.id, entry.work]));
   const settings = { mode: "synchronous", condition: "always", networkMs: 0, work };
   return {
@@ -142,7 +143,7 @@ function visitsByJourney(design: Design, catalog: Catalog, id: string): readonly
   const journeys = [...design.journeys.values()].map((journey) =>
     atRate(journey, journey.users ?? (journeyPeakRate(design, journey) || 1e-6)),
   );
-  const compiled = compileDesign({ ...design, journeys: new Map(journeys.map((each) => [each.id, each])) }, catalog);
+  const compiled = compileDesign({ ...design, journeys: indexById(journeys) }, catalog);
   const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
   if (prepared?.ok !== true) return [];
   const { model, unthrottled, routinesOfJourney } = prepared.value;

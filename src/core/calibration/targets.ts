@@ -2,12 +2,11 @@ import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 
 /** A load test usually calls the system from outside, so the default is the busiest journey. Null without journeys. */
 export function defaultTargetOf(design: Design): MeasurementTarget | null {
-  const [busiest] = [...design.journeys.values()].sort(
-    (a, b) => journeyPeakRate(design, b) - journeyPeakRate(design, a),
-  );
+  const busiest = maxBy(design.journeys.values(), (item) => journeyPeakRate(design, item));
   return busiest === undefined ? null : { type: "journey", id: busiest.id };
 }
 

@@ -6,6 +6,7 @@ import { metricHeadingOf, metricUnitOf } from "#src/core/metrics/definitions/hea
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import { compareValues, type MetricComparison, toComparedValue } from "./metric-comparison.ts";
 
@@ -103,7 +104,7 @@ function compareLatencies(compared: VersionPair): readonly MetricComparison[] {
       (version) => {
         if (!version.design.journeys.has(id)) return "journey doesn't exist";
         return withTraffic(version, (report) => {
-          const journey = report.journeys.find((candidate) => candidate.id === id);
+          const journey = itemById(report.journeys, id);
           return journey?.latencyMs.p99 ?? "overloaded";
         });
       },

@@ -1,4 +1,5 @@
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ChangeLine, ChangeType } from "./design-change.ts";
@@ -68,9 +69,10 @@ function formatCostSuffix(cost: MetricComparison | undefined): string {
 /** Describes the latency, downtime, or cost change if max throughput is unchanged. */
 function describeOtherEffects(metrics: readonly MetricComparison[], cost: MetricComparison | undefined): string {
   const costSuffix = formatCostSuffix(cost);
-  const [largestChange] = metrics
-    .filter(({ id, verdict }) => id.startsWith("p99") && (verdict === "better" || verdict === "worse"))
-    .sort((first, second) => logChangeOf(second) - logChangeOf(first));
+  const largestChange = maxBy(
+    metrics.filter(({ id, verdict }) => id.startsWith("p99") && (verdict === "better" || verdict === "worse")),
+    logChangeOf,
+  );
   if (largestChange !== undefined && logChangeOf(largestChange) > minLogChange)
     return `${largestChange.name} is ${largestChange.difference}${costSuffix}`;
   const downtime = metrics.find(({ id }) => id === "downtime");

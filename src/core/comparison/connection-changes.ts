@@ -2,6 +2,7 @@ import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeSettingFields, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
@@ -70,12 +71,12 @@ function groupBySource(
   for (const edge of edges) {
     const verb = verbsByMode[modes.get(edge.id) ?? edgeSettingsOf(edge).mode ?? "synchronous"];
     const key = `${edge.source} ${verb}`;
-    groups.set(key, [...(groups.get(key) ?? []), edge]);
+    appendTo(groups, key, edge);
   }
   return [...groups].flatMap(([key, group]): readonly DesignChange[] => {
     const source = group[0]?.source ?? "";
     const verb = key.slice(source.length + 1);
-    const targets = joinWithAnd([...new Set(group.map(({ target }) => nodeName(design, target)))]);
+    const targets = joinWithAnd(unique(group.map(({ target }) => nodeName(design, target))));
     return [
       {
         changeType,

@@ -1,3 +1,4 @@
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 
 /** An item exists only in the later design ("new"), only in the earlier one ("gone"), or differs ("changed"). */
@@ -32,9 +33,7 @@ export function toChangeLines(changes: readonly DesignChange[]): readonly Change
   for (const change of changes) {
     const { changeType, description, subject, isSentence = false, isStandalone = false } = change;
     const key = JSON.stringify([changeType, description, isSentence, isStandalone ? subject : null]);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [change]);
-    else group.push(change);
+    appendTo(groups, key, change);
   }
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
@@ -43,7 +42,7 @@ export function toChangeLines(changes: readonly DesignChange[]): readonly Change
     return [
       {
         changeType: first.changeType,
-        text: formatChange(first, [...new Set(group.map(({ subject }) => subject))]),
+        text: formatChange(first, unique(group.map(({ subject }) => subject))),
         elementIds,
       },
     ];

@@ -1,6 +1,7 @@
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatNumber, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 
 export interface ComparedValue {
   /** Infinity if unbounded. Null if unavailable, in which case `unavailableReason` is set. */
@@ -26,7 +27,7 @@ export interface MetricComparison {
 
 /** Subtracts the values as displayed (three significant digits), so that the result matches the table. */
 function roundedDifference(before: number, after: number): number {
-  return Number((Number(after.toPrecision(3)) - Number(before.toPrecision(3))).toPrecision(6));
+  return roundToDigits(roundToDigits(after, 3) - roundToDigits(before, 3), 6);
 }
 
 const minRatioForMultiple = 3;

@@ -15,6 +15,8 @@ import {
 import type { AnalysisReport, LoadCurvePoint, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
@@ -153,7 +155,7 @@ function meanAnalysis(design: Design, catalog: Catalog, state?: ScenarioState): 
 
 function finiteMin(loads: Iterable<number>): number | null {
   const min = Math.min(...loads);
-  return Number.isFinite(min) ? min : null;
+  return finiteOrNull(min);
 }
 
 function solveAt({ prepared, compiled, loadIndependent, unmodeled }: PreparedAnalysis, load: number): SolvedDesign {
@@ -198,11 +200,7 @@ export interface ReportOptions {
 
 /** Builds the report, without findings, at a positive multiple of the peak load. */
 export function reportAt(analysis: PreparedAnalysis, load: number, options: ReportOptions = {}): AnalysisReport {
-  const steps = reportInSteps(analysis, load, options);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-  }
+  return runToEnd(reportInSteps(analysis, load, options));
 }
 
 /** Builds the same report as `reportAt`, but yields after each node and journey so that the caller can cancel. */

@@ -1,4 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { getOrCreate, indexById, sumBy } from "#src/core/util/collections.ts";
 import { type RequiredRates, requiredRates } from "./requirement-estimates.ts";
 
 /**
@@ -26,7 +27,7 @@ export function linkedRatePerSecond(design: Design, journey: Journey): number | 
   const others = [...design.journeys.values()].filter(
     (other) => other.id !== journey.id && (rates.split === null || operationOf(other) === operationOf(journey)),
   );
-  const explicitTotal = others.reduce((sum, other) => sum + (explicitRatePerSecond(other) ?? 0), 0);
+  const explicitTotal = sumBy(others, (other) => explicitRatePerSecond(other) ?? 0);
   return (
     Math.max(0, peakForOperation(rates, operationOf(journey)) - explicitTotal) /
     (1 + others.filter(isLinkedToRequirements).length)
@@ -69,18 +70,16 @@ export function withExplicitRates(design: Design): Design {
   const journeys = [...design.journeys.values()].map((journey) =>
     journey.users === undefined ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
   );
-  return { ...design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) };
+  return { ...design, journeys: indexById(journeys) };
 }
 
 const hasTrafficCache = new WeakMap<Design, boolean>();
 
 /** Whether any journey has traffic. Without traffic, there are no metrics to report. */
 export function hasTraffic(design: Design): boolean {
-  const cached = hasTrafficCache.get(design);
-  if (cached !== undefined) return cached;
-  const result = [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey));
-  hasTrafficCache.set(design, result);
-  return result;
+  return getOrCreate(hasTrafficCache, design, () =>
+    [...design.journeys.values()].some((journey) => journeyHasTraffic(design, journey)),
+  );
 }
 
 /** Whether a journey has a positive rate or a fixed number of users. */

@@ -1,6 +1,7 @@
 import type { AutoscalingSettings, ServingSettings } from "#src/core/component-api/kind.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { scaledStation } from "#src/core/engine/sizing/autoscaling.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 /**
  * Returns how many instances a rolling deployment replaces at a time, with no surge instances. Defaults to 25%, rounded
@@ -13,7 +14,7 @@ export function deploymentBatchSize({ instances, autoscaling }: ServingSettings,
 
 /** Returns the instance count for a scheduled scaling action, clamped to the autoscaling range. */
 export function scheduledInstances({ minInstances, maxInstances }: AutoscalingSettings, amount = maxInstances): number {
-  return Math.min(maxInstances, Math.max(minInstances, Math.round(amount)));
+  return clamp(Math.round(amount), minInstances, maxInstances);
 }
 
 /**

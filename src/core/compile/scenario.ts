@@ -2,6 +2,8 @@ import type { Design, DesignNode, Problem, Scenario, ScenarioEffect } from "#src
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isDerivedId, ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { scaleDistributionTimes } from "#src/core/design/service-percentiles.ts";
+import { addTo } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { baselineState } from "./baseline-state.ts";
@@ -139,8 +141,7 @@ export function applyEffects(
         effect.type === "release" && serving !== null ? deploymentBatchSize(serving, effect.amount) : 0;
       if (serving?.autoscaling !== undefined && (replacedInstances > 0 || effect.type === "scale")) {
         const minInstances = scheduledInstances(serving.autoscaling, effect.amount);
-        if (replacedInstances > 0)
-          deployingInstances.set(target.id, (deployingInstances.get(target.id) ?? 0) + replacedInstances);
+        if (replacedInstances > 0) addTo(deployingInstances, target.id, replacedInstances);
         else nodes.set(target.id, { ...target, settings: { ...target.settings, minInstances } });
         continue;
       }
@@ -159,8 +160,7 @@ export function applyEffects(
       }
       if (effect.type === "cold") flushedCaches.add(target.id);
       if (effect.type === "errors")
-        for (const id of ids)
-          errorRatio.set(id, Math.min(1, Math.max(0, effect.amount ?? defaultEffectAmounts.errors)));
+        for (const id of ids) errorRatio.set(id, clamp(effect.amount ?? defaultEffectAmounts.errors, 0, 1));
     }
     if (effect.type === "partition") {
       for (const crossing of design.edges.values()) {

@@ -4,6 +4,7 @@ import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
 import { effectiveMode } from "./resolve/batches.ts";
@@ -21,9 +22,7 @@ const routings = new WeakMap<Design, Routing>();
  * enough for the main thread, and its result doesn't depend on rates or instance counts.
  */
 export function traceRouting(design: Design, catalog: Catalog): Routing {
-  const routing = routings.get(design) ?? computeRouting(design, catalog);
-  routings.set(design, routing);
-  return routing;
+  return getOrCreate(routings, design, () => computeRouting(design, catalog));
 }
 
 function computeRouting(design: Design, catalog: Catalog): Routing {

@@ -4,6 +4,8 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { nameOf } from "./resolve/display-names.ts";
@@ -22,9 +24,7 @@ export function linkOneRound(resolved: ResolvedDesign, link: (loops: Loops) => C
   const byLoop = new Map<number, ResolvedEdge[]>();
   for (const edge of resolved.edges.filter(({ index }) => closing.has(index))) {
     const loop = loops.loopAt(edge.source);
-    const edges = byLoop.get(loop) ?? [];
-    edges.push(edge);
-    byLoop.set(loop, edges);
+    appendTo(byLoop, loop, edge);
   }
   return { ...link(new Loops(resolved, closing)), unboundedLoops: [...byLoop.values()] };
 }
@@ -44,8 +44,10 @@ function closingEdges(model: AnalysisModel): ReadonlySet<number> {
   const hopsFrom = unboundedHops(model, graph);
   const closing = new Set<number>();
   if (hopsFrom.size === 0) return closing;
-  const byDistance = new Set(model.journeys.map(({ routine }) => routine));
-  for (const routine of byDistance) for (const callee of graph.callees[routine] ?? []) byDistance.add(callee);
+  const byDistance = reachableFrom(
+    model.journeys.map(({ routine }) => routine),
+    (routine) => graph.callees[routine],
+  );
   const nextHop = new Map<number, number>();
   const finished = new Set<number>();
   for (const routine of byDistance) {
@@ -78,8 +80,7 @@ function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<n
     if (isLoopGainBelowOne(members, callMultiplicities(model, members, conditions()))) continue;
     const inside = new Set(members);
     for (const caller of members.flatMap((member) => model.routines[member] ?? [])) {
-      const hops = hopsFrom.get(caller.node) ?? [];
-      hopsFrom.set(caller.node, hops);
+      const hops = getOrCreate(hopsFrom, caller.node, () => []);
       forEachStep(caller.program, (step) => {
         for (const { edge, routine } of callsOf(step).flatMap(({ call }) => model.calls[call] ?? [])) {
           const callee = model.routines[routine];

@@ -11,6 +11,7 @@ import {
   toggle,
 } from "#src/core/design/setting-builders.ts";
 import { type CacheConfig, computeCache } from "#src/core/engine/caching/cache-config.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { type MemorySettings, objectsThatFit } from "./memory-layout.ts";
 
 interface CachedContentDefaults {
@@ -226,9 +227,9 @@ const hitRatioCache = new WeakMap<ContentSettings, number>();
  */
 export function hitRatioOf(settings: ContentSettings): number {
   if (settings.hitRatio !== null) return settings.hitRatio;
-  const cached = hitRatioCache.get(settings);
-  if (cached !== undefined) return cached;
-  const computed = computeCache(contentOf(settings), null, settings.readsPerSecond).cache.hitRatio;
-  hitRatioCache.set(settings, computed);
-  return computed;
+  return getOrCreate(
+    hitRatioCache,
+    settings,
+    () => computeCache(contentOf(settings), null, settings.readsPerSecond).cache.hitRatio,
+  );
 }

@@ -1,3 +1,4 @@
+import { ascending, getOrCreate } from "#src/core/util/collections.ts";
 import { type MatchRank, matchesAllTerms, normalizeForSearch, rankMatch } from "#src/core/util/search-match.ts";
 import { findPresets } from "./find-presets.ts";
 import type { ComponentKind } from "./kind.ts";
@@ -70,11 +71,9 @@ const searchTexts = new WeakMap<ComponentKind, string>();
 
 /** Returns one normalized string per type, so that a search can skip most types without comparing each name. */
 function searchTextOf(kind: ComponentKind): string {
-  const text =
-    searchTexts.get(kind) ??
-    normalizeForSearch([kind.title, kind.id, ...kind.keywords, ...kind.presets.map(({ title }) => title)].join(" "));
-  searchTexts.set(kind, text);
-  return text;
+  return getOrCreate(searchTexts, kind, () =>
+    normalizeForSearch([kind.title, kind.id, ...kind.keywords, ...kind.presets.map(({ title }) => title)].join(" ")),
+  );
 }
 
 /**
@@ -93,7 +92,7 @@ function matchPresets(
       match: rankMatch(title, query) ?? matchProductAndKind(title, kind.title, query.split(" ")),
     }))
     .filter(({ match }) => match !== null)
-    .sort((first, second) => rank(first) - rank(second));
+    .sort(ascending(rank));
   return matching.length === 0 && defaultPreset !== null ? [{ title: defaultPreset, match: 0 }] : matching;
 }
 

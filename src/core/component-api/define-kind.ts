@@ -1,6 +1,7 @@
 import * as v from "valibot";
 import { readForm, type SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withFailureDefaults } from "./failure-defaults.ts";
@@ -92,9 +93,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     const results = new WeakMap<object, Result>();
     return (raw: unknown): Result => {
       const settings = parse(raw);
-      const result = results.get(settings) ?? compute(settings);
-      results.set(settings, result);
-      return result;
+      return getOrCreate(results, settings, () => compute(settings));
     };
   }
 
@@ -116,7 +115,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     category: definition.category,
     role: definition.role,
     summary: definition.summary,
-    keywords: [...new Set([...definition.keywords, ...namesOfKind(definition.id)])],
+    keywords: unique([...definition.keywords, ...namesOfKind(definition.id)]),
     version: definition.version,
     balancesTargets: definition.balancesTargets === true,
     isContainer: definition.role === "container",

@@ -1,4 +1,5 @@
 import { byDefinition, optionalQuantity } from "#src/core/design/setting-builders.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "./rules/failure-impact.ts";
 import type { FailureRule } from "./rules/failure-rule.ts";
@@ -35,7 +36,7 @@ export const gatewayTimeoutRule: FailureRule<{ readonly longestAnswerMs: number 
       .sort((first, second) => second.ratio - first.ratio);
     const [worst] = calls;
     if (worst === undefined || worst.ratio <= maxTimeoutRatio) return null;
-    const timeoutsPerSecond = calls.reduce((sum, { call, ratio }) => sum + ratio * call.callsPerSecond, 0);
+    const timeoutsPerSecond = sumBy(calls, ({ call, ratio }) => ratio * call.callsPerSecond);
     return {
       title: `${node.name} times out on calls to ${worst.call.to.name}`,
       budgetImpact: {

@@ -1,5 +1,6 @@
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { searchComponents } from "./component-search.ts";
 import { findPresets } from "./find-presets.ts";
@@ -29,7 +30,7 @@ const maxNameLength = 64;
 function searchFormsOf(word: string): readonly string[] {
   const short = word.slice(0, maxNameLength);
   const spaced = short.replaceAll("_", " ");
-  return [...new Set([spaced, spaced.replace(/(\p{Ll})(?=\p{Lu})/gu, "$1 ")])];
+  return unique([spaced, spaced.replace(/(\p{Ll})(?=\p{Lu})/gu, "$1 ")]);
 }
 
 /** Returns the types that match the whole name, by ID or title first, then by alias, product name, or preset. */
@@ -40,7 +41,7 @@ function findKindsByName(catalog: ReadonlyMap<string, ComponentKind>, word: stri
     );
     if (titled !== undefined) return [titled.id];
     const named = searchComponents(catalog.values(), form).filter((entry) => entry.named !== null);
-    if (named.length > 0) return [...new Set(named.map(({ choice }) => choice.kind))];
+    if (named.length > 0) return unique(named.map(({ choice }) => choice.kind));
   }
   return findPresets(catalog.values(), word).map(({ kind }) => kind.id);
 }
@@ -53,7 +54,7 @@ function suggestKinds(catalog: ReadonlyMap<string, ComponentKind>, word: string)
   const found = searchFormsOf(word).flatMap((form) =>
     searchComponents(catalog.values(), form).map(({ choice }) => choice.kind),
   );
-  const kinds = named.length > 0 ? named : [...new Set(found)];
+  const kinds = named.length > 0 ? named : unique(found);
   if (kinds.length > 0) return kinds.slice(0, maxSuggestions);
   const byTitle = [...catalog.values()].flatMap(({ id, title }) => [[id, id] as const, [title, id] as const]);
   const byKeyword = [...catalog.values()].flatMap(({ id, keywords }) => keywords.map((name) => [name, id] as const));

@@ -5,6 +5,7 @@ import {
   quantity,
   type SettingSource,
 } from "#src/core/design/setting-builders.ts";
+import { hoursPerYear } from "#src/core/util/time-units.ts";
 import type { ReliabilitySpec } from "./kind.ts";
 
 /** Outage settings for a zone or region. An outage takes down every component inside it. */
@@ -64,11 +65,6 @@ export function optionalOutageSettings(groupLabel: string) {
     }),
   };
 }
-
-/**
- * Placeholder mean time between failures for a group that never fails. Its repair time is 0, so availability is 100%.
- */
-const hoursPerYear = 8766;
 
 export function groupReliability({
   mtbfHours,

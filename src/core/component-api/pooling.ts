@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+
 /** How a connection pooler shares its server connections. Sizes are per instance. */
 export interface Pooling {
   readonly poolMode: "transaction" | "session";
@@ -29,6 +31,6 @@ export function maxOpenConnections(poolTotal: number, clients: readonly (number 
   if (clients === null) return poolTotal;
   return Math.min(
     poolTotal,
-    clients.reduce<number>((sum, connections) => sum + (connections ?? Number.POSITIVE_INFINITY), 0),
+    sumBy(clients, (connections) => connections ?? Number.POSITIVE_INFINITY),
   );
 }

@@ -10,6 +10,7 @@ import {
 } from "#src/core/engine/latency/time-shapes.ts";
 import type { TimeShape } from "#src/core/engine/model/time-shape.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** Times in ms by percentile, such as `{ "50": 4, "99.9": 200 }`. */
 export type Percentiles = Readonly<Record<string, number>>;
@@ -190,7 +191,7 @@ export function findTimingConflict(
   tolerance: number,
 ): { readonly key: keyof Timing; readonly message: string; readonly expected: string } | null {
   const { concurrency, capacityPerSecond, latencyMs, serviceTimeDistribution } = settings;
-  const round = (value: number) => Number(value.toPrecision(4));
+  const round = (value: number) => roundToDigits(value, 4);
   const limitMs = paretoMaxMs(serviceTimeDistribution);
   const serviceMs = (concurrency / capacityPerSecond) * 1000;
   if (limitMs !== null && limitMs <= serviceMs * (1 + tolerance)) {

@@ -10,6 +10,7 @@ import {
   toggle,
   weights,
 } from "#src/core/design/setting-builders.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type CpuSettings, cpusOf, cpuThrottlingFactor } from "./cpu-settings.ts";
 import type { ServingSettings } from "./kind.ts";
 import {
@@ -301,14 +302,12 @@ export function servingSettings(defaults: ServingDefaults) {
       const minLatencyMs = serviceTimeMs(dataset.value);
       if (latencyMs === undefined || latencyMs >= minLatencyMs * (1 - roundingTolerance)) return;
       addIssue({
-        message: `The latency of ${latencyMs} ms is below the service time of ${Number(minLatencyMs.toPrecision(6))} ms (concurrency ${dataset.value.concurrency} / capacity ${dataset.value.capacityPerSecond} req/s).`,
+        message: `The latency of ${latencyMs} ms is below the service time of ${roundToDigits(minLatencyMs, 6)} ms (concurrency ${dataset.value.concurrency} / capacity ${dataset.value.capacityPerSecond} req/s).`,
         expected: [
-          `at least ${Number(minLatencyMs.toPrecision(6))} ms`,
+          `at least ${roundToDigits(minLatencyMs, 6)} ms`,
           // A latency of 0 would require infinite capacity.
           ...(latencyMs > 0
-            ? [
-                `a capacity of at least ${Number(((dataset.value.concurrency / latencyMs) * 1000).toPrecision(6))} req/s`,
-              ]
+            ? [`a capacity of at least ${roundToDigits((dataset.value.concurrency / latencyMs) * 1000, 6)} req/s`]
             : []),
         ].join(", or "),
         path: [{ type: "object", origin: "value", input: dataset.value, key: "latencyMs", value: latencyMs }],

@@ -1,9 +1,9 @@
+import { groupBy, indexById } from "#src/core/util/collections.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
-import type { Design, DesignNode, Position, Table } from "./document.ts";
+import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { collapsedViewOf } from "./geometry/collapsed-view.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
-import { groupBy } from "./layout/grid-graph.ts";
 import { shownSize } from "./layout/shown-size.ts";
 import { withAnnotationMoves, withMarksPinned } from "./layout-annotations.ts";
 import { growContainers } from "./place-new-nodes.ts";
@@ -109,7 +109,7 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
   ];
 
   return {
-    subgraph: { ...design, nodes: tableOf(nodes), edges: tableOf(edges), annotations: tableOf(pinned) },
+    subgraph: { ...design, nodes: indexById(nodes), edges: indexById(edges), annotations: indexById(pinned) },
     toPlacement({ positions, sizes }) {
       const laidOut = roots.flatMap((id): readonly Box[] => {
         const [at, node] = [positions.get(id), design.nodes.get(id)];
@@ -133,10 +133,6 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
       return { positions: finalPositions, sizes };
     },
   };
-}
-
-function tableOf<Item extends { readonly id: string }>(items: readonly Item[]): Table<Item> {
-  return new Map(items.map((item) => [item.id, item]));
 }
 
 /**

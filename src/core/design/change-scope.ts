@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Change, RecordChange, TableChange } from "./change.ts";
 import type { TableName } from "./document.ts";
@@ -65,7 +66,7 @@ function recordScopeOf(
   if (before === undefined || after === undefined) return recordScope;
   const oldFields = new Map<string, unknown>(Object.entries(before));
   const newFields = new Map<string, unknown>(Object.entries(after));
-  const changed = [...new Set([...oldFields.keys(), ...newFields.keys()])].filter(
+  const changed = unique([...oldFields.keys(), ...newFields.keys()]).filter(
     (key) => !sameJson(oldFields.get(key), newFields.get(key)),
   );
   return widestScope(changed.map((key) => fields.get(key) ?? recordScope));

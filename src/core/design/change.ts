@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
 import type { Design, Requirements, Table, TableName } from "./document.ts";
@@ -150,7 +151,7 @@ function withRetiredIds(
 ): NonNullable<Design["newIds"]> {
   const records = tableNames.flatMap((name): readonly RecordChange<unknown>[] => change[name]?.records ?? []);
   const removed = records.filter(({ after }) => after === undefined).map(({ id }) => id);
-  return { ending, spent: removed.length === 0 ? spent : [...new Set([...spent, ...removed])] };
+  return { ending, spent: removed.length === 0 ? spent : unique([...spent, ...removed]) };
 }
 
 function applyFieldChanges<Value extends object>(

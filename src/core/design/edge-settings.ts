@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { circuitBreakerSchema } from "./circuit-breaker.ts";
 import type { DesignEdge } from "./document.ts";
 import { isPlainRecord } from "./json-value.ts";
@@ -360,9 +361,7 @@ export type EdgeSettingsWithDefaults = {
 /** Parses the settings that an edge sets explicitly. Throws if they're invalid. */
 export function edgeSettingsOf(edge: DesignEdge): EdgeSettings {
   const raw = edge.settings ?? emptySettings;
-  const parsed = parsedSettingsCache.get(raw) ?? v.parse(edgeSettingsSchema, raw);
-  parsedSettingsCache.set(raw, parsed);
-  return parsed;
+  return getOrCreate(parsedSettingsCache, raw, () => v.parse(edgeSettingsSchema, raw));
 }
 
 const emptySettings = {};

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { Design, Position } from "./document.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
 import { sceneOf } from "./geometry/scene.ts";
@@ -35,7 +36,7 @@ export function withFrameContents(design: Design, ids: Iterable<string>, isConta
   const frames = items.filter((id) => design.annotations.get(id)?.type === "frame");
   if (frames.length === 0) return items;
   const boxes = itemBoxesOf(design, isContainer);
-  return [...new Set([...items, ...frames.flatMap((frame) => itemsInFrame(design, boxes, frame))])];
+  return unique([...items, ...frames.flatMap((frame) => itemsInFrame(design, boxes, frame))]);
 }
 
 /**

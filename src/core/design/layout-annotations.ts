@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { moveNodes } from "./commands/move-nodes.ts";
 import type { Annotation, Design, Position } from "./document.ts";
 import { itemBoxesOf, itemsInFrame } from "./frame-contents.ts";
@@ -62,7 +63,7 @@ export function withAnnotationMoves(
   // Refit inner frames first, because they're contents of the outer ones.
   const frames = [...design.annotations.values()]
     .filter(({ type, locked, pinnedTo }) => type === "frame" && !locked && pinnedTo === undefined)
-    .sort((first, second) => areaOf(first) - areaOf(second));
+    .sort(ascending(areaOf));
   for (const frame of frames) {
     const contents = itemsInFrame(design, before, frame.id);
     if (contents.every((id) => isSameBox(before.get(id), after.get(id)))) continue;

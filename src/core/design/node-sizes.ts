@@ -1,7 +1,3 @@
-import type { Box } from "./geometry/box.ts";
-
-export type Size = Pick<Box, "width" | "height">;
-
 /** Size of a node on the canvas, in canvas units. */
 export const nodeSize = { width: 194, height: 76 } as const;
 

@@ -1,15 +1,10 @@
 import type { Position } from "./document.ts";
+import type { Size } from "./geometry/box.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
 import { type LabelShape, labelShapes } from "./geometry/label-shapes.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
 import { nodeSize, rowGap } from "./node-sizes.ts";
-import {
-  approximateRoute,
-  type Neighbor,
-  type PlacementContext,
-  placementCost,
-  type ViewportSize,
-} from "./placement-cost.ts";
+import { approximateRoute, type Neighbor, type PlacementContext, placementCost } from "./placement-cost.ts";
 
 /** An edge between two sibling nodes. */
 export interface LevelLink {
@@ -29,7 +24,7 @@ interface Level {
   readonly links: readonly LevelLink[];
   /** The minimum x and y inside the container, or null for nodes outside any container. */
   readonly corner: Position | null;
-  readonly viewport: ViewportSize;
+  readonly viewport: Size;
 }
 
 /**

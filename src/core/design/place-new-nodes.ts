@@ -1,11 +1,12 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
-import type { Box } from "./geometry/box.ts";
+import type { Box, Size } from "./geometry/box.ts";
 import { annotationSize, boundingBoxOf } from "./geometry/scene.ts";
 import { noteOverhangs } from "./layout/note-overhangs.ts";
 import { type IsContainer, shownSize } from "./layout/shown-size.ts";
-import { containerPadding, emptyContainerSize, type Size } from "./node-sizes.ts";
+import { containerPadding, emptyContainerSize } from "./node-sizes.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
-import { defaultViewport, type ViewportSize } from "./placement-cost.ts";
+import { defaultViewport } from "./placement-cost.ts";
 import { type Placement, quickLayout, sizeAround, subtreesOf } from "./quick-layout.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
@@ -13,7 +14,7 @@ export interface PlacementArea {
   /** Center point for new nodes if the canvas is empty. Defaults to the origin. */
   readonly center?: Position;
   /** The viewport whose aspect ratio the diagram should match. Defaults to landscape. */
-  readonly viewport?: ViewportSize;
+  readonly viewport?: Size;
 }
 
 export interface PlaceNewOptions extends PlacementArea {
@@ -53,9 +54,7 @@ class NodePlacer {
     this.options = options;
     for (const node of design.nodes.values()) {
       const parentId = node.parent ?? null;
-      const siblings = this.childrenByParent.get(parentId);
-      if (siblings === undefined) this.childrenByParent.set(parentId, [node]);
-      else siblings.push(node);
+      appendTo(this.childrenByParent, parentId, node);
     }
   }
 
@@ -102,9 +101,7 @@ class NodePlacer {
       const target = to[to.indexOf(parentId) - 1];
       if (typeof source !== "string" || typeof target !== "string" || source === target) continue;
       const link = { source, target, isAsync: this.options.isAsync(edge), label: edge.name ?? "" };
-      const level = links.get(parentId);
-      if (level === undefined) links.set(parentId, [link]);
-      else level.push(link);
+      appendTo(links, parentId, link);
     }
     return links;
   }

@@ -1,5 +1,6 @@
 import type { Position } from "./document.ts";
-import { type Box, overlaps } from "./geometry/box.ts";
+import type { Size } from "./geometry/box.ts";
+import { type Box, centerOf, overlaps } from "./geometry/box.ts";
 import { facingSides } from "./geometry/edge-ports.ts";
 
 /** An existing node that is connected to the node being placed. */
@@ -10,9 +11,6 @@ export interface Neighbor {
   readonly isAsync: boolean;
 }
 
-/** The canvas area that fits on the screen at a readable zoom level, in canvas units. */
-export type ViewportSize = Pick<Box, "width" | "height">;
-
 /** The existing diagram content around the node being placed. */
 export interface PlacementContext {
   readonly boxes: readonly Box[];
@@ -21,7 +19,7 @@ export interface PlacementContext {
   readonly bounds: Box;
   /** Width to reserve on the right for the nodes that the new node calls. */
   readonly reservedWidth: number;
-  readonly viewport: ViewportSize;
+  readonly viewport: Size;
 }
 
 /** Placement penalties, expressed as the equivalent edge length in canvas units. */
@@ -38,7 +36,7 @@ const costs = {
 } as const;
 
 /** The default viewport is landscape. A diagram with the screen's aspect ratio keeps its labels readable. */
-export const defaultViewport: ViewportSize = { width: 1200, height: 700 };
+export const defaultViewport: Size = { width: 1200, height: 700 };
 
 /** Computes the cost of placing a new node in a grid cell. Lower is better. */
 export function placementCost(cell: Box, neighbors: readonly Neighbor[], context: PlacementContext): number {
@@ -101,10 +99,9 @@ export function approximateRoute(source: Box, target: Box): readonly Box[] {
 }
 
 const sideCoordinate = (start: number, length: number, isFar: boolean) => (isFar ? start + length : start);
-const centerOf = ({ x, y, width, height }: Box): Position => ({ x: x + width / 2, y: y + height / 2 });
 
 /** Returns the diagram size as a multiple of the viewport size, or 1 if the diagram fits. */
-function viewportRatio(viewport: ViewportSize, { width, height }: Pick<Box, "width" | "height">): number {
+function viewportRatio(viewport: Size, { width, height }: Pick<Box, "width" | "height">): number {
   return Math.max(1, width / viewport.width, height / viewport.height);
 }
 

@@ -1,6 +1,6 @@
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Annotation, Design, DesignNode, Position } from "./document.ts";
-import type { Size } from "./node-sizes.ts";
+import type { Size } from "./geometry/box.ts";
 
 export interface Placements {
   /** New positions by node or annotation ID, relative to each item's container. */

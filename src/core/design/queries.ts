@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position } from "./document.ts";
 
 /** Returns a container's direct children in file order. Pass null for the top level. */
@@ -14,9 +15,7 @@ export function descendantsOf(design: Design, container: string): string[] {
   const byParent = new Map<string, string[]>();
   for (const node of design.nodes.values()) {
     if (node.parent === undefined) continue;
-    const siblings = byParent.get(node.parent);
-    if (siblings === undefined) byParent.set(node.parent, [node.id]);
-    else siblings.push(node.id);
+    appendTo(byParent, node.parent, node.id);
   }
   const found: string[] = [];
   const seen = new Set([container]);

@@ -1,11 +1,12 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignNode, Position } from "./document.ts";
-import type { Box } from "./geometry/box.ts";
+import type { Box, Size } from "./geometry/box.ts";
 import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./layout/grid-boxes.ts";
-import { connectedSets, type GridGraph, gridGraphsOf, groupBy, isCard } from "./layout/grid-graph.ts";
+import { connectedSets, type GridGraph, gridGraphsOf, isCard } from "./layout/grid-graph.ts";
 import { assignLayeredCells } from "./layout/layered-cells.ts";
 import { packBlocks } from "./layout/pack-blocks.ts";
 import { type IsContainer, minContainerWidth, shownSize } from "./layout/shown-size.ts";
-import { containerPadding, emptyContainerSize, rowGap, type Size } from "./node-sizes.ts";
+import { containerPadding, emptyContainerSize, rowGap } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 

@@ -1,10 +1,11 @@
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Settings } from "./document.ts";
 import { isPlainRecord } from "./json-value.ts";
 
 /** Returns a numeric setting's effective value, as `KindDirectory.numberOf` does for one kind. */
 type NumberOf = (settings: Settings, name: string) => unknown;
 
-const roundTo4 = (value: number): number => Number(value.toPrecision(4));
+const roundTo4 = (value: number): number => roundToDigits(value, 4);
 
 export function hasServicePercentiles(settings: Settings | undefined): boolean {
   const distribution = settings?.["serviceTimeDistribution"];
@@ -60,7 +61,7 @@ export function scalePercentilesToTiming(settings: Settings, numberOf: NumberOf)
 export function scaleDistributionTimes(settings: Settings, factor: number): Settings {
   const distribution = settings["serviceTimeDistribution"];
   if (!isPlainRecord(distribution)) return settings;
-  const scale = (ms: unknown) => Math.min(1e9, Math.max(1e-3, Number((Number(ms) * factor).toPrecision(9))));
+  const scale = (ms: unknown) => clamp(roundToDigits(Number(ms) * factor, 9), 1e-3, 1e9);
   const scaled = Object.entries(distribution).map(([family, times]) => [
     family,
     Object.fromEntries(Object.entries(times ?? {}).map(([key, ms]) => [key, scale(ms)])),

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { getOrCreate } from "#src/core/util/collections.ts";
 
 export interface SettingField {
   readonly name: string;
@@ -269,8 +270,7 @@ export function fieldsOf<Name extends string>(
   const names = Object.keys(settings) as Name[];
   return names.map((name) => {
     const schema = settings[name];
-    const field = fieldCache.get(schema) ?? v.safeParse(fieldShape, metadataOf(schema)["field"]);
-    fieldCache.set(schema, field);
+    const field = getOrCreate(fieldCache, schema, () => v.safeParse(fieldShape, metadataOf(schema)["field"]));
     if (!field.success) throw new Error(`Setting "${name}" has no form metadata.`);
     return { name, ...field.output };
   });

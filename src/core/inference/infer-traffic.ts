@@ -1,6 +1,7 @@
 import type { Design, DesignEdge, Table } from "#src/core/design/document.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
 import { guessFromLabels } from "./rules/guess-from-labels.ts";
@@ -93,5 +94,5 @@ function reuse<Item extends { readonly id: string }>(before: Table<Item>, after:
     return old !== undefined && sameJson(old, item) ? old : item;
   });
   const isSame = items.length === before.size && items.every((item) => before.get(item.id) === item);
-  return isSame ? before : new Map(items.map((item) => [item.id, item]));
+  return isSame ? before : indexById(items);
 }

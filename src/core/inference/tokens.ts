@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 export type Tokens = ReadonlySet<string>;
@@ -42,9 +43,7 @@ const stems = new WeakMap<Tokens, Tokens>();
 export function stemsOf(text: string, ignored?: Tokens): Tokens {
   const tokens = tokenize(text);
   if (ignored !== undefined) return new Set([...tokens].filter((token) => !ignored.has(token)).map(stem));
-  const result = stems.get(tokens) ?? new Set([...tokens].map(stem));
-  stems.set(tokens, result);
-  return result;
+  return getOrCreate(stems, tokens, () => new Set([...tokens].map(stem)));
 }
 
 const baseNames = new WeakMap<Tokens, string>();
@@ -52,9 +51,7 @@ const ordinal = /^(?:[a-z]|\d+|[a-z]\d+|one|two|three|four|high|medium|low|prior
 
 /** Strips numbering from a name, so that "Shard 1" and "Shard B" both become "shard". */
 export function baseName(tokens: Tokens): string {
-  const name =
-    baseNames.get(tokens) ??
-    [...tokens].flatMap((token) => (ordinal.test(token) ? [] : token.replace(/(?<=\p{L}{2})\d+$/u, ""))).join(" ");
-  baseNames.set(tokens, name);
-  return name;
+  return getOrCreate(baseNames, tokens, () =>
+    [...tokens].flatMap((token) => (ordinal.test(token) ? [] : token.replace(/(?<=\p{L}{2})\d+$/u, ""))).join(" "),
+  );
 }

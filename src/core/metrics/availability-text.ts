@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/results/outage-report.ts";
+import { descending, minBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 
 export const availabilitySourceLabels = {
@@ -28,9 +29,7 @@ export function failsWithoutOutage({ availability, answeredRatio, saturated }: J
  * is up.
  */
 export function formatLoadCaveat(design: Design, { journeys }: AnalysisReport): string {
-  const [worst] = journeys
-    .filter(failsWithoutOutage)
-    .sort((first, second) => first.answeredRatio - second.answeredRatio);
+  const worst = minBy(journeys.filter(failsWithoutOutage), (item) => item.answeredRatio);
   if (worst === undefined) return "";
   const name = journeyName(design, worst.id);
   const state = worst.saturated
@@ -105,7 +104,7 @@ export function worthwhileImprovements({ outages }: AnalysisReport): readonly Im
 
 /** Sorts improvements by downtime saved per dollar. Free ones are first, and unpriced ones are last. */
 export function sortByCostEffectiveness(improvements: readonly ImprovementReport[]): readonly ImprovementReport[] {
-  return [...improvements].sort((first, second) => savedPerDollar(second) - savedPerDollar(first));
+  return [...improvements].sort(descending(savedPerDollar));
 }
 
 function savedPerDollar({ downtimeSavedMinutesPerYear, monthlyCost }: ImprovementReport): number {

@@ -3,6 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { formatLimitCause } from "./format-verdict.ts";
 import { peakRateOf } from "./headline-metrics.ts";
@@ -24,7 +25,7 @@ export interface BottleneckRow {
 /** Returns the first components to saturate as load grows. The first row is that of `bottleneckOf`. */
 export function bottleneckRows(design: Design, report: AnalysisReport, count: number): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
-  const nodes = new Map(report.nodes.map((node) => [node.id, node]));
+  const nodes = indexById(report.nodes);
   return firstToSaturate(report, count).map((point) => {
     const resource = formatLimitingResource(design, point);
     const name = nodeName(design, point.node);

@@ -6,6 +6,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
+import { appendTo, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { costOwnerName } from "./definitions/cost-metrics.ts";
 
@@ -22,12 +23,12 @@ export function costsByElement(design: Design, { cost }: AnalysisReport): readon
   const linesByElement = new Map<string, CostLine[]>();
   for (const line of cost.lines) {
     const key = `${line.of} ${line.of === "node" ? ownerId(line.id) : line.id}`;
-    linesByElement.set(key, [...(linesByElement.get(key) ?? []), line]);
+    appendTo(linesByElement, key, line);
   }
   return [...linesByElement.values()]
     .flatMap((lines): readonly ElementCost[] => {
       const [first] = lines;
-      const monthlyCost = lines.reduce((sum, line) => sum + (line.monthlyCost ?? 0), 0);
+      const monthlyCost = sumBy(lines, (line) => line.monthlyCost ?? 0);
       if (first === undefined || monthlyCost === 0) return [];
       // A database's lines come before those of its replicas.
       return [{ id: first.id, of: first.of, name: costOwnerName(design, first), monthlyCost, lines }];
@@ -47,14 +48,14 @@ export interface ResourceCost {
 /** Returns the resources with a nonzero cost, most expensive first. Their costs add up to the total. */
 export function costsByResource({ cost }: { readonly cost: Pick<CostReport, "lines"> }): readonly ResourceCost[] {
   const billed = cost.lines.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0);
-  return [...new Set(billed.map(({ resource }) => resource))]
+  return unique(billed.map(({ resource }) => resource))
     .map((resource): ResourceCost => {
       const lines = billed.filter((line) => line.resource === resource);
       return {
         resource,
-        quantity: lines.reduce((sum, line) => sum + (line.quantity ?? 0), 0),
+        quantity: sumBy(lines, (line) => line.quantity ?? 0),
         price: lines[0]?.price ?? null,
-        monthlyCost: lines.reduce((sum, line) => sum + (line.monthlyCost ?? 0), 0),
+        monthlyCost: sumBy(lines, (line) => line.monthlyCost ?? 0),
         lines,
       };
     })
@@ -85,7 +86,7 @@ function excludedCosts(design: Design, { cost: { lines } }: AnalysisReport): str
   const priced = new Set(
     lines.filter(({ of, monthlyCost }) => of === "node" && (monthlyCost ?? 0) > 0).map(({ id }) => id),
   );
-  const components = [...new Set(missing.filter(({ of }) => of === "node").map(({ id }) => id))];
+  const components = unique(missing.filter(({ of }) => of === "node").map(({ id }) => id));
   const namesOf = (ids: readonly string[]) => formatNameList(ids.map((id) => nodeName(design, id)));
   const unpriced = components.filter((id) => !priced.has(id));
   const incomplete = components.filter((id) => priced.has(id));
@@ -125,7 +126,7 @@ export function describeCostBasis({ cost }: AnalysisReport): string {
 
 export function describeMissingCosts(design: Design, { cost }: AnalysisReport): readonly string[] {
   const names = (lines: readonly CostLine[]): string =>
-    [...new Set(lines.map((line) => costOwnerName(design, line)))].join(", ");
+    unique(lines.map((line) => costOwnerName(design, line))).join(", ");
   const missing = cost.lines.filter(({ monthlyCost }) => monthlyCost === null);
   const unsized = missing.filter(({ quantity }) => quantity === null);
   const traffic = unsized.filter(({ of }) => of === "edge");

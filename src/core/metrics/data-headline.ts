@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { DataReport } from "#src/core/results/data-report.ts";
+import { minBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDays, formatDurationMs } from "#src/core/util/format.ts";
 import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { describeFullRecovery, growthLimitTitles } from "./data-text.ts";
@@ -45,7 +46,7 @@ function capacityWarnings(design: Design, { growth }: DataReport): readonly stri
   const exhausted = growth.limits.filter(
     ({ fullAfterDays }) => fullAfterDays !== null && fullAfterDays <= growth.horizonDays,
   );
-  const [first] = [...exhausted].sort((a, b) => (a.fullAfterDays ?? 0) - (b.fullAfterDays ?? 0));
+  const first = minBy(exhausted, (item) => item.fullAfterDays ?? 0);
   if (first === undefined) return [];
   const name = nodeName(design, first.node);
   const resourceName = growthLimitTitles[first.resource].toLowerCase();

@@ -1,4 +1,5 @@
 import type { OutageReport } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 export interface DowntimeCause {
   /** The components that are down together. Empty for the entry that combines all smaller causes. */
@@ -29,5 +30,5 @@ export function downtimeCauses({ cutSets, downtimeMinutesPerYear }: OutageReport
 }
 
 function sumOf(causes: readonly { readonly fraction: number }[]): number {
-  return causes.reduce((sum, { fraction }) => sum + fraction, 0);
+  return sumBy(causes, ({ fraction }) => fraction);
 }

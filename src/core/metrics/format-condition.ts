@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 
 /** Longer lists of journeys are shown as a count. */
 const maxNamedJourneys = 2;
@@ -16,7 +17,7 @@ export function formatConditionOverrides(
   { conditionByJourney = {} }: Pick<EdgeReport, "conditionByJourney">,
 ): readonly string[] {
   const overrides = Object.entries(conditionByJourney);
-  return [...new Set(overrides.map(([, condition]) => condition))].map((condition) => {
+  return unique(overrides.map(([, condition]) => condition)).map((condition) => {
     const names = overrides.flatMap(([id, journeyCondition]) =>
       journeyCondition === condition ? [journeyName(design, id)] : [],
     );

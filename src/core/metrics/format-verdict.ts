@@ -5,6 +5,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -15,6 +16,7 @@ import {
   formatRoughDuration,
 } from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { hasAssumedLimit } from "./assumed-limits.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { failsBelowLimit, maxLoadOf, peakRateOf } from "./headline-metrics.ts";
@@ -144,7 +146,7 @@ function formatExceededLimit(
 
 /** Returns a sentence about the most throttled component, or null if there is none. */
 export function describeThrottling(design: Design, { nodes }: AnalysisReport): string | null {
-  const [node] = nodes.filter(isThrottled).sort((a, b) => b.offeredUtilization - a.offeredUtilization);
+  const node = maxBy(nodes.filter(isThrottled), (item) => item.offeredUtilization);
   return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
 }
 
@@ -190,7 +192,7 @@ function formatSymptom(design: Design, report: AnalysisReport): string | null {
     return worst === undefined ? null : formatSlo(design, worst);
   }
   const overload = findOverloadedNode(design, report);
-  const overloaded = report.nodes.find(({ id }) => id === overload?.node);
+  const overloaded = itemById(report.nodes, overload?.node);
   if (overloaded?.limitBasis === "quota" && !overloaded.saturated) return formatExceededLimit(design, overloaded);
   if (overload !== null)
     return `${nodeName(design, overload.node)} is saturated${overload.isAssumed ? " at its assumed capacity" : ""}`;
@@ -207,7 +209,7 @@ export function formatLimitCause(
   if (cause === "latency")
     return journey === null ? "a latency SLO" : `the latency SLO of ${journeyName(design, journey)}`;
   const name = node === null ? "a component" : nodeName(design, node);
-  const limitBasis = report.nodes.find(({ id }) => id === node)?.limitBasis;
+  const limitBasis = itemById(report.nodes, node)?.limitBasis;
   if (cause === "saturation" && limitBasis !== undefined) return `the ${limitNames[limitBasis]} of ${name}`;
   if (cause === "saturation" && load < 1 && node !== null && hasAssumedLimit(design, report, node))
     return `the assumed capacity of ${name}`;

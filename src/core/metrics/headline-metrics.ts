@@ -1,5 +1,6 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /** Whether too many requests already fail below the load limit. Spare capacity then isn't usable throughput. */
 export function failsBelowLimit({ verdict, loadLimit, load }: AnalysisReport): boolean {
@@ -32,7 +33,7 @@ export function bottleneckOf({ breaksFirst: [first] }: AnalysisReport): string |
 
 /** Returns the request rate of all journeys at 1× load, in req/s. */
 export function peakRateOf(report: AnalysisReport): number {
-  return report.journeys.reduce((total, journey) => total + journeyPeakRateOf(report, journey), 0);
+  return sumBy(report.journeys, (journey) => journeyPeakRateOf(report, journey));
 }
 
 function journeyPeakRateOf({ load, breakingLoads }: AnalysisReport, journey: JourneyReport): number {

@@ -1,6 +1,7 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatNumber, formatPercent } from "#src/core/util/format.ts";
 
 export interface JourneyStep {
@@ -40,11 +41,11 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   if (cached !== undefined) return cached;
   const merged = mergeReplicas(flow.steps);
   const isBounded = merged.every(({ latency }) => latency !== null);
-  const totalMs = merged.reduce((sum, { latency }) => sum + (latency?.addedMs ?? 0), 0);
+  const totalMs = sumBy(merged, ({ latency }) => latency?.addedMs ?? 0);
   const groups = new Map<number, FlowStepReport[]>();
   for (const step of merged) {
     if (step.position === 0 && (step.latency?.addedMs ?? 0) <= minSourceFraction * totalMs) continue;
-    groups.set(step.position, [...(groups.get(step.position) ?? []), step]);
+    appendTo(groups, step.position, step);
   }
   const steps: JourneyStep[] = [];
   let elapsedMs = 0;

@@ -3,7 +3,9 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { maxShardColumns, type Topology } from "./shard-diagram-layout.ts";
 import { type LiveNode, shardsDownOf } from "./simulation/live-state.ts";
 
@@ -58,15 +60,15 @@ export function shardShares(
   report: AnalysisReport | null,
 ): readonly number[] {
   const loads = reportedUtilizations(report, node.id).map((utilization) => utilization ?? Number.NaN);
-  const total = loads.reduce((sum, load) => sum + load, 0);
+  const total = sum(loads);
   if (loads.length === shards && total > 0) return loads.map((load) => load / total);
   const hot = kind.partitioning(node.settings ?? {})?.hotShardShare ?? 1 / shards;
   return Array.from({ length: shards }, (_, index) => (index === 0 ? hot : (1 - hot) / (shards - 1)));
 }
 
 export function analyzedLoad(report: AnalysisReport, id: string, { shards }: Topology): DatabaseLoad | null {
-  const primaries = report.nodes.find((row) => row.id === id);
-  const replicas = report.nodes.find((row) => row.id === replicaSetId(id));
+  const primaries = itemById(report.nodes, id);
+  const replicas = itemById(report.nodes, replicaSetId(id));
   if (primaries === undefined) return null;
   const down = reportedUtilizations(report, id).filter((utilization) => utilization === null).length;
   return {

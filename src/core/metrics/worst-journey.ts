@@ -1,5 +1,6 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { indexById, maxBy } from "#src/core/util/collections.ts";
 import { sortWorstFirst } from "./format-verdict.ts";
 
 /**
@@ -19,13 +20,10 @@ export function selectedOrWorstJourney(
     .filter((journey) => isStalled(journey) || (metric === "availability" && journey.id === verdict.failing?.journey))
     .sort((a, b) => a.answeredRatio - b.answeredRatio || hasSlo(b.id) - hasSlo(a.id));
   if (failing !== undefined) return failing;
-  const active = new Map(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0).map((row) => [row.id, row]));
+  const active = indexById(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0));
   const [slo] = sortWorstFirst(verdict.slos.filter((each) => each.type === metric && active.has(each.journey)));
   const badness = (journey: JourneyReport): number =>
     metric === "availability" ? 1 - journey.answeredRatio : (journey.latencyMs.p99 ?? 0);
-  const worst =
-    slo === undefined || slo.type === "budget"
-      ? [...active.values()].toSorted((a, b) => badness(b) - badness(a))[0]
-      : active.get(slo.journey);
+  const worst = slo === undefined || slo.type === "budget" ? maxBy(active.values(), badness) : active.get(slo.journey);
   return worst ?? journeys[0] ?? null;
 }

@@ -1,16 +1,12 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 
 /**
  * Returns the risks that have no match in `known`. Two risks match if they have the same rule and one affects a subset
  * of the other's elements.
  */
 export function risksMissingFrom(known: readonly Risk[], risks: readonly Risk[]): readonly Risk[] {
-  const byRule = new Map<string, Risk[]>();
-  for (const risk of known) {
-    const sameRule = byRule.get(risk.rule) ?? [];
-    sameRule.push(risk);
-    byRule.set(risk.rule, sameRule);
-  }
+  const byRule = groupBy(known, (risk) => risk.rule);
   return risks.filter(
     (risk) => !byRule.get(risk.rule)?.some(({ at }) => isSubset(at, risk.at) || isSubset(risk.at, at)),
   );

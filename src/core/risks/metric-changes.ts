@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import {
   capitalize,
   formatAvailability,
@@ -115,7 +116,7 @@ function journeyChanges(
   metric: JourneyMetric,
   { before, after }: ReportChange,
 ): readonly SizedChange[] {
-  const later = new Map(after.journeys.map((journey) => [journey.id, journey]));
+  const later = indexById(after.journeys);
   const changes = before.journeys
     .flatMap((journey) => {
       const [from, to] = [metric.read(journey), metric.read(later.get(journey.id) ?? journey)];

@@ -1,6 +1,7 @@
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { isDesignGap, isHint, isMinorRisk, unboundedLoopRuleId } from "./classify-risk.ts";
 import { outageOf } from "./risk-failure.ts";
@@ -14,18 +15,15 @@ const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string, readonly Ri
  * here. The same input returns the same array, so store selectors can call it.
  */
 export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
-  const risks =
-    openRisksCache.get(findings) ??
-    findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding)).sort(byPriority);
-  openRisksCache.set(findings, risks);
-  return risks;
+  return getOrCreate(openRisksCache, findings, () =>
+    findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding)).sort(byPriority),
+  );
 }
 
 /** Returns a component's open risks. A risk belongs to the component that causes it, not to those that it affects. */
 export function openRisksOf(findings: readonly Risk[] | undefined, nodeId: string): readonly Risk[] {
   const risks = openRisks(findings);
-  const byNode = byNodeCache.get(risks) ?? groupByNode(risks);
-  byNodeCache.set(risks, byNode);
+  const byNode = getOrCreate(byNodeCache, risks, () => groupByNode(risks));
   return byNode.get(nodeId) ?? noRisks;
 }
 
@@ -86,9 +84,7 @@ function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[
   for (const risk of risks) {
     const [id] = risk.nodes;
     if (id === undefined) continue;
-    const group = byNode.get(id) ?? [];
-    group.push(risk);
-    byNode.set(id, group);
+    appendTo(byNode, id, risk);
   }
   return byNode;
 }

@@ -1,6 +1,7 @@
 import { storesBehind } from "#src/core/compile/resolve/call-conditions.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { MoveContext } from "./move-context.ts";
 
 /** Whether a node is the primary of a database, as opposed to a replica, a disk, or a bucket. */
@@ -50,7 +51,7 @@ export function entryOf(context: MoveContext, database: ResolvedNode): ResolvedN
 
 /** Returns the IDs of the caches whose outcome decides whether any journey makes a call. */
 export function guardingCaches({ of, exceptions }: ResolvedEdge): readonly string[] {
-  return [...new Set([of, ...[...exceptions.values()].map((exception) => exception.of)])].filter((id) => id !== null);
+  return unique([of, ...[...exceptions.values()].map((exception) => exception.of)]).filter((id) => id !== null);
 }
 
 /** Returns the container for a component that's added next to a node. It never shares the node's machine. */

@@ -4,6 +4,7 @@ import { cpusOf } from "#src/core/component-api/cpu-settings.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isSingleThreaded } from "./data-access.ts";
 
@@ -44,7 +45,7 @@ export function machineSettingsFor(resolved: ResolvedNode, vcpus: number): Setti
   const factor = vcpus / currentMachineSize(resolved);
   if (factor === 1 || !Number.isFinite(factor)) return {};
   if (kind.isContainer) return { cores: vcpus };
-  const scale = (key: string, by: number): number => Number((Number(settings[key]) * by).toPrecision(12));
+  const scale = (key: string, by: number): number => roundToDigits(Number(settings[key]) * by, 12);
   const concurrency = Math.max(1, Math.round(scale("concurrency", factor)));
   return {
     concurrency,

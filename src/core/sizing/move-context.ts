@@ -4,6 +4,7 @@ import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resol
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { MoveDescription } from "./move.ts";
 
@@ -89,9 +90,9 @@ export const isWrite = ({ operation }: Flow): boolean => operation === "write";
 export const isEventual = ({ consistency = "eventual" }: Journey): boolean => consistency === "eventual";
 
 export function journeysOf(flows: readonly Flow[]): readonly Journey[] {
-  return [...new Set(flows.map(({ journey }) => journey))];
+  return unique(flows.map(({ journey }) => journey));
 }
 
 export function recordsPerSecond(flows: readonly Flow[]): number {
-  return flows.reduce((sum, { perSecond, records }) => sum + perSecond * records, 0);
+  return sumBy(flows, ({ perSecond, records }) => perSecond * records);
 }

@@ -1,3 +1,5 @@
+import { roundToDigits } from "./numbers.ts";
+
 /**
  * Returns round tick values for a linear axis. Uses at most `maxSteps` steps of 1, 2, 2.5, or 5 times a power of ten.
  */
@@ -11,7 +13,7 @@ export function linearTicks(min: number, max: number, maxSteps: number): readonl
   const ticks: number[] = [];
   const first = Math.ceil(min / step - 1e-9);
   for (let count = 0; (first + count) * step <= max + step * 1e-9; count += 1) {
-    ticks.push(Number(((first + count) * step).toPrecision(12)));
+    ticks.push(roundToDigits((first + count) * step, 12));
   }
   return ticks;
 }

@@ -66,3 +66,24 @@ export function runToEnd<Value>(steps: Iterator<unknown, Value, undefined>): Val
     if (step.done) return step.value;
   }
 }
+
+export function indexById<Item extends { readonly id: string }>(items: readonly Item[]): Map<Item["id"], Item> {
+  return new Map(items.map((item) => [item.id, item]));
+}
+
+/** Returns a comparator that sorts the lowest score first. */
+export function ascending<Item>(scoreOf: (item: Item) => number): (first: Item, second: Item) => number {
+  return (first, second) => scoreOf(first) - scoreOf(second);
+}
+
+/** Returns a comparator that sorts the highest score first. */
+export function descending<Item>(scoreOf: (item: Item) => number): (first: Item, second: Item) => number {
+  return (first, second) => scoreOf(second) - scoreOf(first);
+}
+
+/** Omits undefined values, so that you can spread the result into an object with optional fields. */
+export function definedFields<const Fields extends object>(fields: Fields): DefinedFields<Fields> {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as DefinedFields<Fields>;
+}
+
+type DefinedFields<Fields> = { [Key in keyof Fields]?: Exclude<Fields[Key], undefined> };

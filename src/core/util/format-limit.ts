@@ -1,4 +1,5 @@
 import { type FormatOptions, formatMultiple, formatRate, NO_VALUE, RATE_SCALES, UNIT_SPACE } from "./format.ts";
+import { roundToDigits } from "./numbers.ts";
 
 /**
  * Rounds a limit down to `digits` significant digits so that it's never overstated. Ignores floating-point error below
@@ -7,7 +8,7 @@ import { type FormatOptions, formatMultiple, formatRate, NO_VALUE, RATE_SCALES, 
 export function roundDown(limit: number, digits = 3): number {
   if (!(limit > 0 && Number.isFinite(limit))) return limit;
   const unit = 10 ** (Math.floor(Math.log10(limit)) - digits + 1);
-  return Number((Math.floor((limit / unit) * (1 + 1e-9)) * unit).toPrecision(digits));
+  return roundToDigits(Math.floor((limit / unit) * (1 + 1e-9)) * unit, digits);
 }
 
 /** Formats a load limit as a multiple, rounded down: `1.83×` for 1.8357. */

@@ -1,3 +1,5 @@
+import { clamp, roundToDigits } from "./numbers.ts";
+
 /**
  * Number formatters. They use three significant digits by default, separate thousands with commas, and always show the
  * unit. Null, NaN, and infinite values are formatted as an en dash.
@@ -22,8 +24,8 @@ function isNumber(amount: Amount): amount is number {
 }
 
 function roundTo(amount: number, digits: number): number {
-  const precision = Math.min(15, Math.max(1, Math.round(digits)));
-  return Number(amount.toPrecision(precision));
+  const precision = clamp(Math.round(digits), 1, 15);
+  return roundToDigits(amount, precision);
 }
 
 /**
@@ -35,7 +37,7 @@ function formatDecimal(rounded: number, digits: number): string {
   if (magnitude === 0) return "0";
   if (magnitude >= 1e21) return `${rounded < 0 ? MINUS : ""}10^${Math.round(Math.log10(magnitude))}`;
   const exponent = Math.floor(Math.log10(magnitude));
-  const decimals = Math.min(20, Math.max(0, digits - 1 - exponent));
+  const decimals = clamp(digits - 1 - exponent, 0, 20);
   const [whole = "0", fraction = ""] = magnitude.toFixed(decimals).split(".");
   const grouped = whole.length <= 3 ? whole : whole.replace(/\B(?=(\d{3})+$)/g, ",");
   const fractionDigits = fraction.replace(/0+$/, "");
@@ -134,7 +136,7 @@ export function formatPercent(fraction: Amount, { digits = 3 }: FormatOptions = 
   const remainder = 1 - fraction;
   if (fraction > 0.9 && remainder > 0) {
     // Show two significant digits of the gap to 100%, to distinguish 99.9% from 99.99%.
-    const decimals = Math.min(12, Math.max(0, 1 - Math.floor(Math.log10(remainder * 100))));
+    const decimals = clamp(1 - Math.floor(Math.log10(remainder * 100)), 0, 12);
     const precision = Math.max(digits, Math.min(15, 2 + decimals));
     const text = formatDecimal(roundTo(fraction * 100, fraction * 100 < 99 ? digits : precision), precision);
     if (text !== "100") return `${text}%`;

@@ -1,3 +1,6 @@
+import { appendTo } from "./collections.ts";
+import { roundToDigits } from "./numbers.ts";
+
 /** Rows that differ only in the component they describe. `row` is the first one in report order. */
 export interface SimilarRowGroup<Row> {
   readonly row: Row;
@@ -21,12 +24,10 @@ export function groupSimilarRows<Row extends object>(
       (ignoredFields as readonly string[]).includes(name)
         ? undefined
         : typeof value === "number"
-          ? Number(value.toPrecision(digits))
+          ? roundToDigits(value, digits)
           : value,
     );
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [row]);
-    else group.push(row);
+    appendTo(groups, key, row);
   }
   return [...groups.values()].flatMap((all) => (all[0] === undefined ? [] : [{ row: all[0], all }]));
 }

@@ -37,3 +37,11 @@ export function lastInteger(low: number, high: number, test: (value: number) => 
   }
   return low;
 }
+
+export function finiteOrNull(value: number): number | null {
+  return Number.isFinite(value) ? value : null;
+}
+
+export function roundToDigits(value: number, significantDigits: number): number {
+  return Number(value.toPrecision(significantDigits));
+}

@@ -10,3 +10,8 @@ export function succeed<Value>(value: Value): { readonly ok: true; readonly valu
 export function fail<Problem>(problem: Problem): { readonly ok: false; readonly problem: Problem } {
   return { ok: false, problem };
 }
+
+/** Returns the message of a caught value, which may not be an `Error`. */
+export function errorMessageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

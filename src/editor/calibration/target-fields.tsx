@@ -5,6 +5,7 @@ import { canCalibrate, defaultTargetOf } from "#src/core/calibration/targets.ts"
 import type { Design } from "#src/core/design/document.ts";
 import { type MeasurementTarget, targetNameOf } from "#src/core/design/measurements.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -58,7 +59,7 @@ const maxEndpoints = 200;
 export function TargetFields(props: TargetFieldsProps): JSX.Element {
   const { design, input, calibration, adjust, onTarget, onAdjust, onEndpoint } = props;
   const targets = targetsOf(design);
-  const endpoints = [...new Set(input.runs.flatMap(({ run }) => run.endpoints.map(({ name }) => name)))];
+  const endpoints = unique(input.runs.flatMap(({ run }) => run.endpoints.map(({ name }) => name)));
   const isJourney = input.target.type === "journey";
   const candidates = isJourney && calibration?.target.type === "journey" ? calibration.candidates : [];
   return (

@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent, useState } from "react";
+import { unique } from "#src/core/util/collections.ts";
 import type { NamedRun } from "#src/io/measurements/to-measurements.ts";
 import type { CalibrationEngine } from "./calibration-engine.ts";
 
@@ -41,7 +42,7 @@ export function useResultFiles(
         }
       }
       deliver(runs);
-      setErrors([...new Set(problems)]);
+      setErrors(unique(problems));
       setBatch((queued) => queued.slice(1));
     });
     return () => {

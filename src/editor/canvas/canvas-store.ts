@@ -4,11 +4,13 @@ import { kindDirectory } from "#library/catalog.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { layoutShardDiagram } from "#src/core/metrics/shard-diagram-layout.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedDesign, unsavedGroupsSlice, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -19,7 +21,6 @@ import { collapsedGroupAt, containerAt, outermost, withDescendants } from "./con
 import { storedPositionAfterMove, withArrowBoxes } from "./edges/arrow-nodes.ts";
 import {
   avoidNodeOverlap,
-  boxCenter,
   canInsertIntoEdge,
   dropBetween,
   findEdgeAt,
@@ -120,15 +121,15 @@ export function createCanvasStore(session: Session): CanvasStore {
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
-    stored = new Map(storedNodes.map((node) => [node.id, node]));
+    stored = indexById(storedNodes);
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
     const topology = topologyIn(design, expandedId);
     const expansion =
       topology && planExpansion(storedNodes, expandedId, layoutShardDiagram(topology), getState().expansion);
     const latestNodes = withArrowBoxes(expansion ? expandNodes(storedNodes, expansion, derived) : storedNodes, derived);
-    derived = new Map(latestNodes.map((node) => [node.id, node]));
+    derived = indexById(latestNodes);
     const edges = flowEdgesOf(positioned, selectedEdges, derivedEdges, groups.merged);
-    derivedEdges = new Map(edges.map((edge) => [edge.id, edge]));
+    derivedEdges = indexById(edges);
     const draggedNodes = new Map(
       getState().nodes.flatMap((node) => (dragged.has(node.id) ? [[node.id, node] as const] : [])),
     );
@@ -179,7 +180,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       boxes,
       routes,
       guides,
-      ...(box === undefined ? {} : findDropTargets(boxCenter(box), boxes, routes)),
+      ...(box === undefined ? {} : findDropTargets(centerOf(box), boxes, routes)),
     });
   }
 

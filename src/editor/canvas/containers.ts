@@ -1,4 +1,5 @@
 import type { Design, Position } from "#src/core/design/document.ts";
+import { containsPoint } from "#src/core/design/geometry/box.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
@@ -20,7 +21,7 @@ export function containerAt(
   for (const node of design.nodes.values()) {
     if (!isContainer(node.kind) || node.collapsed === true) continue;
     const box = boxes.get(node.id);
-    if (box === undefined || !contains(box, point)) continue;
+    if (box === undefined || !containsPoint(box, point)) continue;
     const ancestors = ancestorsOf(design, node.id);
     if (excludedIds.has(node.id) || ancestors.some((id) => excludedIds.has(id))) continue;
     const depth = ancestors.length;
@@ -40,13 +41,9 @@ export function collapsedGroupAt(
 ): string | null {
   for (const id of members.keys()) {
     const box = boxes.get(id);
-    if (box !== undefined && contains(box, point)) return id;
+    if (box !== undefined && containsPoint(box, point)) return id;
   }
   return null;
-}
-
-function contains(box: Box, { x, y }: Position): boolean {
-  return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 }
 
 /** Returns an item's ancestors, innermost first. A pinned note's first ancestor is its node. */

@@ -1,4 +1,5 @@
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { minZoomLevels, minZoomOf } from "./detail-levels.ts";
 
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
@@ -23,7 +24,7 @@ export function findBestFitArea(
   maxZoom: number,
 ): FitArea {
   const edges = (length: number, boundsOf: (box: Box) => readonly [number, number]) =>
-    [...new Set([0, length, ...covered.flatMap(boundsOf)])]
+    unique([0, length, ...covered.flatMap(boundsOf)])
       .filter((edge) => edge >= 0 && edge <= length)
       .sort(ascending);
   const xs = edges(frame.width, ({ x, width }) => [x, x + width]);

@@ -2,6 +2,7 @@ import { useEffect, useRef } from "react";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import type { RequestDot } from "#src/core/metrics/simulation/request-dot-position.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { findRun, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -51,7 +52,7 @@ function Dots() {
       if (canvas.height !== Math.round(height * pixelRatio)) canvas.height = Math.round(height * pixelRatio);
       context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
       context.clearRect(0, 0, width, height);
-      const radius = Math.min(5, Math.max(2.5, 3.75 * zoom));
+      const radius = clamp(3.75 * zoom, 2.5, 5);
       for (const dot of paths.dotsAt(atMs, speed, withHidden(routes, groups), withHidden(boxes, groups))) {
         drawDot(context, dot, { x: dot.x * zoom + x, y: dot.y * zoom + y }, radius, colors);
       }

@@ -1,5 +1,6 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationSize } from "#src/core/design/geometry/scene.ts";
@@ -124,11 +125,6 @@ function flowAnnotationSize(annotation: Annotation): Size {
   if (type !== "freehand") return annotationSize(annotation);
   const farthest = (start: 0 | 1) => Math.max(1, ...points.filter((_, index) => index % 2 === start));
   return { width: farthest(0), height: farthest(1) };
-}
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
 }
 
 function baseNodeProps(record: DesignNode | Annotation, selected: boolean, size: Size) {

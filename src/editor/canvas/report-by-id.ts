@@ -1,6 +1,7 @@
 import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { openRisksOf } from "#src/core/risks/open-risks.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 
 interface ReportById {
   readonly nodes: ReadonlyMap<string, NodeReport>;
@@ -11,11 +12,7 @@ const indexed = new WeakMap<AnalysisReport, ReportById>();
 
 /** Indexes each report once and caches the result. */
 function byId(report: AnalysisReport): ReportById {
-  const cached = indexed.get(report);
-  if (cached !== undefined) return cached;
-  const index = indexReports(report);
-  indexed.set(report, index);
-  return index;
+  return getOrCreate(indexed, report, () => indexReports(report));
 }
 
 export function nodeReport(report: AnalysisReport | null, id: string): NodeReport | undefined {

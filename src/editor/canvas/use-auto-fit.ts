@@ -1,5 +1,5 @@
 import { useLayoutEffect } from "react";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -136,7 +136,7 @@ function isFitted({ session, view }: CanvasTools): boolean {
 }
 
 function isSameViewport(first: Viewport, second: Viewport): boolean {
-  return Math.hypot(first.x - second.x, first.y - second.y) < 1 && Math.abs(first.zoom - second.zoom) < 0.001;
+  return distanceBetween(second, first) < 1 && Math.abs(first.zoom - second.zoom) < 0.001;
 }
 
 function toScreen(box: Box, { x, y, zoom }: Viewport): Box {

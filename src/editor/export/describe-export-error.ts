@@ -1,4 +1,5 @@
 import { isLoadError } from "#src/core/util/load-error.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 
 export function describeExportError(error: unknown): string {
   if (isLoadError(error)) return "The exporter didn't load. Reload the page, then export again.";
@@ -6,5 +7,5 @@ export function describeExportError(error: unknown): string {
     const cause = window.isSecureContext ? "the browser blocked clipboard access" : "the clipboard requires HTTPS";
     return `Nothing was copied because ${cause}. In Share, select the text and copy it, or download a file.`;
   }
-  return `Export failed. ${error instanceof Error ? error.message : String(error)}`;
+  return `Export failed. ${errorMessageOf(error)}`;
 }

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { ascending } from "#src/core/util/collections.ts";
 import type { DesignStorage, DesignSummary } from "#src/editor/session/ports.ts";
 import { ConfirmDialog } from "#src/editor/widgets/confirm-dialog.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -117,5 +118,5 @@ export function DesignList({
 
 /** Sorts designs by their index in `order`. Unlisted designs, such as new ones, sort first. */
 function sortByIdOrder(designs: readonly DesignSummary[], order: readonly string[]): readonly DesignSummary[] {
-  return designs.toSorted((left, right) => order.indexOf(left.id) - order.indexOf(right.id));
+  return designs.toSorted(ascending((item) => order.indexOf(item.id)));
 }

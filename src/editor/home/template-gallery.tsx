@@ -1,6 +1,7 @@
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
@@ -19,7 +20,7 @@ interface TemplateGalleryProps {
   readonly onProblem: (message: string) => void;
 }
 
-const groups = [...new Set(templates.map(({ group }) => group))];
+const groups = unique(templates.map(({ group }) => group));
 
 const blankCardId = "blank canvas";
 
@@ -195,5 +196,5 @@ function findCardInNextRow(others: readonly HTMLElement[], card: HTMLElement | u
   const boxes = others.map((other) => ({ other, box: other.getBoundingClientRect() }));
   const row = boxes.find(({ box }) => Math.abs(box.top - top) > 1)?.box.top;
   const inRow = boxes.filter(({ box }) => box.top === row);
-  return inRow.sort((a, b) => Math.abs(a.box.left - left) - Math.abs(b.box.left - left))[0]?.other ?? null;
+  return inRow.sort(ascending((item) => Math.abs(item.box.left - left)))[0]?.other ?? null;
 }

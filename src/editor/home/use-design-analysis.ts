@@ -1,6 +1,7 @@
 import { createContext, useContext, useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 
 /** Analyzes an unopened design. Resolves to null if the design can't be analyzed. */
 export type Analyze = (design: Design) => Promise<AnalysisReport | null>;
@@ -34,8 +35,7 @@ export function useDesignAnalysis(
   useEffect(() => {
     if (!isVisible) return;
     let isCurrent = true;
-    const pending = analysisCache.get(version) ?? loadAndAnalyze(load, analyze);
-    analysisCache.set(version, pending);
+    const pending = getOrCreate(analysisCache, version, () => loadAndAnalyze(load, analyze));
     const [oldest] = analysisCache.keys();
     if (analysisCache.size > maxCacheEntries && oldest !== undefined) analysisCache.delete(oldest);
     void pending.then((analysis) => {

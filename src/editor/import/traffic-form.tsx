@@ -1,4 +1,5 @@
 import { type FormEvent, type ReactNode, useCallback, useId } from "react";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { useLabelsWithDrafts } from "#src/editor/widgets/fields/use-text-editing.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
@@ -66,7 +67,7 @@ export function TrafficForm({ traffic, choices, onChange, onSubmit, children }: 
             max={100}
             placeholder="100"
             isDerived
-            value={choices.samplingRate === undefined ? null : Number((choices.samplingRate * 100).toPrecision(12))}
+            value={choices.samplingRate === undefined ? null : roundToDigits(choices.samplingRate * 100, 12)}
             onCommit={(percent) => onChange("samplingRate", percent / 100)}
             onClear={() => onChange("samplingRate", null)}
           />

@@ -8,9 +8,10 @@ import {
   useState,
 } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { fitViewport, panViewport, type Size, type Viewport, zoomViewport } from "./viewport.ts";
+import { fitViewport, panViewport, type Viewport, zoomViewport } from "./viewport.ts";
 
 export const zoomStep = 1.3;
 /** In pixels. A shorter drag is a click. */
@@ -56,7 +57,7 @@ export function useViewport(element: HTMLElement | null, bounds: Box): ViewportC
     event.preventDefault();
     const { deltaX, deltaY, clientX, clientY } = event;
     const pointer = { x: clientX - x - width / 2, y: clientY - y - height / 2 };
-    const factor = 2 ** (-Math.max(-40, Math.min(40, deltaY)) / 100);
+    const factor = 2 ** (-clamp(deltaY, -40, 40) / 100);
     setViewport((current) =>
       event.ctrlKey || event.metaKey
         ? zoomViewport(current ?? fitted, factor, pointer)

@@ -1,7 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
-
-export type Size = Pick<Box, "width" | "height">;
+import type { Size } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
 
 /** The point of the diagram at the center of the pane, in canvas units, and the scale. */
 export interface Viewport extends Position {
@@ -15,8 +14,6 @@ export const minDetailZoom = 0.6;
 
 /** The zoom for a selected item in a diagram that's too large to read as a whole. */
 const readableZoom = 0.8;
-
-const centerOf = ({ x, y, width, height }: Box): Position => ({ x: x + width / 2, y: y + height / 2 });
 
 export function fitViewport(bounds: Box, pane: Size): Viewport {
   const zoom = Math.min(1, pane.width / bounds.width, pane.height / bounds.height);

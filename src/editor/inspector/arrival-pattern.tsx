@@ -1,5 +1,6 @@
 import type { Arrivals } from "#src/core/design/document.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import styles from "./journey-inspector.module.css";
@@ -77,8 +78,8 @@ function PatternFields({ arrivals, onWrite }: Pick<ArrivalPatternProps, "onWrite
             unit="%"
             min={0}
             max={100}
-            value={Number((arrivals.burstShare * 100).toPrecision(12))}
-            onCommit={(percent) => onWrite({ ...arrivals, burstShare: Number((percent / 100).toPrecision(12)) })}
+            value={roundToDigits(arrivals.burstShare * 100, 12)}
+            onCommit={(percent) => onWrite({ ...arrivals, burstShare: roundToDigits(percent / 100, 12) })}
           />
           <NumberField
             label="Mean burst duration"
@@ -105,8 +106,8 @@ function PatternFields({ arrivals, onWrite }: Pick<ArrivalPatternProps, "onWrite
             label="Cycle length"
             unit="s"
             min={0}
-            value={Number((arrivals.periodMs / 1000).toPrecision(12))}
-            onCommit={(seconds) => onWrite({ ...arrivals, periodMs: Number((seconds * 1000).toPrecision(12)) })}
+            value={roundToDigits(arrivals.periodMs / 1000, 12)}
+            onCommit={(seconds) => onWrite({ ...arrivals, periodMs: roundToDigits(seconds * 1000, 12) })}
           />
         </div>
       );

@@ -11,6 +11,7 @@ import type { JsonValue } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { FieldRow } from "./field-row.tsx";
@@ -28,7 +29,7 @@ const commonPercentiles = { 50: null, 90: null, 95: null, 99: null, 99.9: null }
 const initialParetoRange = 50;
 
 const timeField = { unit: "ms", input: "number", defaultValue: null, minimum: 0.001, maximum: 1e9 } as const;
-const roundTime = (ms: number): number => Math.min(1e9, Math.max(0.001, Number(ms.toPrecision(3))));
+const roundTime = (ms: number): number => clamp(roundToDigits(ms, 3), 0.001, 1e9);
 
 /** Describes one request without queueing: its service time plus any constant delay. */
 function baseLatencyOf({ fields, values, ranges }: SettingsForm) {

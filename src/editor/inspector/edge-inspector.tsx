@@ -12,6 +12,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";
 import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -51,7 +52,7 @@ export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element
   const report = useSession((state) => state.report?.edges.find(({ id }) => id === edge.id));
   const edgeName = `${nodeName(design, edge.source)} → ${nodeName(design, edge.target)}`;
   const isCall = edge.drawnOnly !== true;
-  const ends = [...new Set([edge.source, edge.target])].flatMap((id) => design.nodes.get(id) ?? []);
+  const ends = unique([edge.source, edge.target]).flatMap((id) => design.nodes.get(id) ?? []);
   return (
     <InspectorFrame
       tile={

@@ -7,6 +7,7 @@ import type { Command, Design, DesignNode, JsonValue, ScenarioEffect, Settings }
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { addTo, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
@@ -88,7 +89,7 @@ function summarizeTotals(report: AnalysisReport | null, ids: ReadonlySet<string>
   const costs = rows.flatMap(({ monthlyCost }) => monthlyCost ?? []);
   return [
     loads.length === 0 ? "" : `Max utilization ${formatUtilization(Math.max(...loads))}.`,
-    costs.length === 0 ? "" : `Total cost ${formatMoney(costs.reduce((sum, cost) => sum + cost, 0))}/month.`,
+    costs.length === 0 ? "" : `Total cost ${formatMoney(sum(costs))}/month.`,
   ].join(" ");
 }
 
@@ -165,7 +166,7 @@ function formatKindCounts(nodes: readonly DesignNode[]): string {
   const counts = new Map<string, number>();
   for (const { kind } of nodes) {
     const title = (catalog.get(kind)?.title ?? kind).toLowerCase();
-    counts.set(title, (counts.get(title) ?? 0) + 1);
+    addTo(counts, title, 1);
   }
   return [...counts].map(([title, count]) => (count === 1 ? title : `${count} × ${title}`)).join(", ");
 }

@@ -2,6 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 
 /** Most types have these groups, so their settings don't characterize one. */
@@ -64,7 +65,7 @@ export function groupSettings(
   const groups = new Map<string, SettingField[]>();
   for (const field of fields) {
     const title = titleOf(field.group) || "More settings";
-    if (!shown.includes(field.name)) groups.set(title, [...(groups.get(title) ?? []), field]);
+    if (!shown.includes(field.name)) appendTo(groups, title, field);
   }
   for (const members of groups.values()) members.sort((a, b) => Number(a.advanced) - Number(b.advanced));
   return groups;

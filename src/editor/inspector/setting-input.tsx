@@ -5,6 +5,7 @@ import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";
 import { formatDefaultValue } from "#src/editor/shared/amount-units.ts";
 import { closeSettings, settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
@@ -85,7 +86,7 @@ function SettingRow({
   const derived = explicitValue === undefined && typeof likely === "number" && likely !== field.defaultValue;
   const effective = {
     ...field,
-    defaultValue: fallback ?? (derived ? Number(likely.toPrecision(4)) : field.defaultValue),
+    defaultValue: fallback ?? (derived ? roundToDigits(likely, 4) : field.defaultValue),
   };
   const tools = (
     <>

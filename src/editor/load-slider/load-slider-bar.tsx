@@ -1,6 +1,8 @@
 import { Play } from "lucide-react";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
 import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
@@ -41,7 +43,7 @@ export function LoadSliderBar() {
 
 /** Rounds away floating-point differences between loads, which would cause a second render per slider step. */
 function selectPeakRate({ report, design }: SessionState): number {
-  return Number((report === null ? totalPeakRate(design) : peakRateOf(report)).toPrecision(12));
+  return roundToDigits(report === null ? totalPeakRate(design) : peakRateOf(report), 12);
 }
 
 function SessionLoadSlider() {
@@ -60,7 +62,7 @@ function SessionLoadSlider() {
       <LoadSlider
         load={requestedLoad ?? load}
         peakRate={peakRate === 0 ? null : peakRate}
-        plan={{ max: scaling.load, stepLoads: [...new Set(scaling.steps.map(({ fromLoad }) => fromLoad))].slice(1) }}
+        plan={{ max: scaling.load, stepLoads: unique(scaling.steps.map(({ fromLoad }) => fromLoad)).slice(1) }}
         description={previewTitle}
         pending={scaling.status === "running" ? "the scaling plan" : null}
         onChange={(next) => previewLoad(session, next)}

@@ -7,6 +7,7 @@ import {
   solverDifferenceCaption,
   solverDifferences,
 } from "#src/core/metrics/accuracy/solver-differences.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { download } from "#src/editor/shared/download.ts";
 import { Badge } from "#src/editor/widgets/badge.tsx";
@@ -133,7 +134,7 @@ export function ModelAccuracyPage({ onHome }: { readonly onHome: () => void }) {
     };
   }, []);
   const rows = sections.flatMap((section) => section.rows);
-  const cases = rows.reduce((sum, row) => sum + row.cases, 0);
+  const cases = sumBy(rows, (row) => row.cases);
   return (
     <div className={styles["page"]}>
       <PageBar>

@@ -1,5 +1,6 @@
 import { type ComponentEntry, kindEntry } from "#src/core/component-api/component-search.ts";
 import type { Category, ComponentKind } from "#src/core/component-api/kind.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
 
 export interface PaletteGroup {
@@ -10,6 +11,6 @@ export interface PaletteGroup {
 
 export function paletteGroups(kinds: Iterable<ComponentKind>): readonly PaletteGroup[] {
   const groups = new Map<Category, ComponentEntry[]>();
-  for (const kind of kinds) groups.set(kind.category, [...(groups.get(kind.category) ?? []), kindEntry(kind, "")]);
+  for (const kind of kinds) appendTo(groups, kind.category, kindEntry(kind, ""));
   return [...groups].map(([category, entries]) => ({ category, title: categoryTitles[category], entries }));
 }

@@ -1,6 +1,7 @@
 import { type PointerEvent, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import type { Position } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -57,11 +58,7 @@ export function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchCo
       onPointerMove={(event) => {
         if (dragStart.current === null) return;
         const position = positionOf(event);
-        if (
-          dragged === null &&
-          Math.hypot(position.x - dragStart.current.x, position.y - dragStart.current.y) < tapThresholdPx
-        )
-          return;
+        if (dragged === null && distanceBetween(dragStart.current, position) < tapThresholdPx) return;
         event.currentTarget.setPointerCapture(event.pointerId);
         isTap.current = false;
         setDragged(position);

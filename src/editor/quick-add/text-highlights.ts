@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 export interface HighlightSpan {
@@ -17,9 +18,7 @@ export function splitHighlights(
   const knownRanges = mentions.filter(({ isNew }) => !isNew).map(({ at }) => at);
   const warningRanges = warnings.map(({ at }) => at);
   const offsets = [0, text.length, ...[...knownRanges, ...warningRanges].flatMap(({ from, to }) => [from, to])];
-  const boundaries = [...new Set(offsets.filter((offset) => offset >= 0 && offset <= text.length))].sort(
-    (a, b) => a - b,
-  );
+  const boundaries = unique(offsets.filter((offset) => offset >= 0 && offset <= text.length)).sort((a, b) => a - b);
   return boundaries.slice(0, -1).map((from, index) => {
     const to = boundaries[index + 1] ?? text.length;
     const covers = (at: { readonly from: number; readonly to: number }) => at.from <= from && to <= at.to;

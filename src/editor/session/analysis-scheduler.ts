@@ -1,4 +1,5 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { type AnalysisEngine, type AnalysisResponse, type Clock, followUpResponseTypes } from "./ports.ts";
 
 const minRequestIntervalMs = 1000 / 60;
@@ -64,7 +65,7 @@ export function createAnalysisScheduler({
     isDesignInvalid = false;
     areDetailsDeferred = false;
     requestedLoad = load;
-    requestedPaths = [...new Set(subscribedJourneys)];
+    requestedPaths = unique(subscribedJourneys);
     lastRequestMs = clock.nowMs();
     withCurve = curveSubscriberCount > 0 || design.nodes.size <= maxNodesForEagerCurve;
     engine.analyze({ revision, design, load, supposed: whatIfEffects, withCurve, pathsOf: requestedPaths });
@@ -94,9 +95,9 @@ export function createAnalysisScheduler({
     }
     inFlight = true;
     requestedLoad = load;
-    requestedPaths = [...new Set(subscribedJourneys)];
+    requestedPaths = unique(subscribedJourneys);
     lastRequestMs = clock.nowMs();
-    requestedDetails = [...new Set(subscribedDetails)];
+    requestedDetails = unique(subscribedDetails);
     withCurve ||= needsCurve;
     engine.changeLoad(revision, load, requestedPaths, withCurve, requestedDetails);
   }

@@ -1,5 +1,7 @@
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type {
   Clock,
   DesignStorage,
@@ -182,7 +184,7 @@ export function createSaver(options: SaverOptions): Saver {
           continue;
         }
         await saveOnce().catch((error: unknown) => {
-          handleSaveError({ code: "unavailable", message: error instanceof Error ? error.message : String(error) });
+          handleSaveError({ code: "unavailable", message: errorMessageOf(error) });
         });
         if (Object.is(savedRevision, before)) break;
       }
@@ -257,7 +259,7 @@ export function createSaver(options: SaverOptions): Saver {
       const latestMs = firstChangeMs + maxWaitMs;
       dueAtMs = Math.min(nowMs + debounceMs, latestMs);
       // Clamp the delay, so that setting the clock back can't postpone the save.
-      schedule(Math.min(debounceMs, Math.max(0, dueAtMs - nowMs)));
+      schedule(clamp(dueAtMs - nowMs, 0, debounceMs));
     },
     async flush() {
       // Save up to twice, because a save that was already running might not include the newest edits.

@@ -1,3 +1,4 @@
+import { dayMs } from "#src/core/util/time-units.ts";
 import type { StorageHealth } from "./storage-health.ts";
 
 /** Backup timestamps, which are saved in the browser with the designs. */
@@ -17,7 +18,6 @@ export interface BackupReminder {
   readonly isDue: boolean;
 }
 
-const dayMs = 86_400_000;
 export const snoozeMs = 7 * dayMs;
 /** The backup age that triggers a reminder if storage is persistent, so the only remaining risk is a device failure. */
 const maxBackupAgeDays = 28;

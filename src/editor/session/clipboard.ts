@@ -11,12 +11,14 @@ import { defaultDesignName, emptyDesign } from "#src/core/design/empty-design.ts
 import { copyFragment, type Fragment, printFragment, readFragment, withDependents } from "#src/core/design/fragment.ts";
 import { itemBoxesOf, offsetForFrames, withFrameContents } from "#src/core/design/frame-contents.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { absolutePosition, anchorIdOf, undeletableItems } from "#src/core/design/queries.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { needsAutoLayout, prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";
@@ -262,11 +264,10 @@ function positionFragment(
   { nodes, edges, annotations, ...rest }: Fragment,
   kinds: KindDirectory,
 ): { readonly placed: Fragment; readonly middle: Position; readonly frames: readonly Box[] } {
-  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) =>
-    new Map(items.map((item) => [item.id, item]));
+  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) => indexById(items);
   const fragmentDesign = { ...emptyDesign(), nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) };
   const { design, bounds, annotations: boxed } = sceneOf(fragmentDesign, kinds.isContainer);
   const placed = { nodes: [...design.nodes.values()], edges, annotations: [...design.annotations.values()], ...rest };
   const frames = boxed.flatMap(({ annotation, box }) => (annotation.type === "frame" ? [box] : []));
-  return { placed, frames, middle: { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height / 2 } };
+  return { placed, frames, middle: centerOf(bounds) };
 }

@@ -5,6 +5,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { createAnalysisScheduler } from "./analysis-scheduler.ts";
@@ -328,7 +329,7 @@ export function createSession(options: SessionOptions): Session {
     setTool: (tool) => setState({ tool }),
     setLoad(load) {
       if (!Number.isFinite(load)) return;
-      const next = Math.min(maxLoad, Math.max(minLoad, load));
+      const next = clamp(load, minLoad, maxLoad);
       if (next === getState().load) return;
       setState({ load: next });
       backgroundAnalyses.stop("backing");

@@ -2,6 +2,7 @@ import type { Change } from "#src/core/design/change.ts";
 import { currentVersion } from "#src/core/design/design-schema.ts";
 import { type ImageDataByRef, imageDataByRef, toImageRef } from "#src/core/design/file/image-refs.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import type { Selection, UndoStacks, UndoStep } from "./undo-history.ts";
 
@@ -50,17 +51,15 @@ export function serializeEditingState({ steps, drafts }: EditingState): string |
 }
 
 function serializeStep(step: UndoStep): string {
-  const cached = stepJsonCache.get(step);
-  if (cached !== undefined) return cached;
-  const { label, change, selectionBefore, selectionAfter } = step;
-  const text = JSON.stringify([
-    label,
-    withImageRefs(change),
-    serializeSelection(selectionBefore),
-    serializeSelection(selectionAfter),
-  ]);
-  stepJsonCache.set(step, text);
-  return text;
+  return getOrCreate(stepJsonCache, step, () => {
+    const { label, change, selectionBefore, selectionAfter } = step;
+    return JSON.stringify([
+      label,
+      withImageRefs(change),
+      serializeSelection(selectionBefore),
+      serializeSelection(selectionAfter),
+    ]);
+  });
 }
 
 /** Replaces image data with references, because each image is stored once, separately from the undo steps. */

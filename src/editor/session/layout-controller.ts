@@ -2,6 +2,7 @@ import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { placeMissing } from "#src/core/design/quick-layout.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { LayoutResult } from "./ports.ts";
 import type { Session, SessionState } from "./session.ts";
@@ -41,7 +42,7 @@ export function createLayoutController(options: LayoutControllerOptions): Layout
       if (placement === null) notify("info", "The layout is already up to date.");
       else edits.runAsSeparateStep("Auto layout", moveNodes, placement);
     } catch (error) {
-      notify("problem", `Auto layout failed: ${error instanceof Error ? error.message : String(error)}`);
+      notify("problem", `Auto layout failed: ${errorMessageOf(error)}`);
     }
   }
 

@@ -4,6 +4,7 @@ import {
   type NodeLoad,
   withReplicaLoads,
 } from "#src/core/results/loads-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import type { AnalysisResponse } from "./ports.ts";
 
@@ -35,7 +36,7 @@ export function createNodeMetricsMerger() {
       { revision, load, report }: AnalysisResponse & { readonly type: "report" },
     ): MetricsByNode {
       if (earlyLoads?.revision !== revision || earlyLoads.loads.load === load) earlyLoads = null;
-      const newer = new Map(withReplicaLoads(earlyLoads?.loads.parts ?? []).map((row) => [row.id, row]));
+      const newer = indexById(withReplicaLoads(earlyLoads?.loads.parts ?? []));
       return reuseUnchanged(
         before,
         withReplicaLoads(report.nodes).map((node) => ({

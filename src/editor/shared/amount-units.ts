@@ -1,6 +1,7 @@
 import type { SettingField, Unit } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { formatBytes, formatDurationMs, formatMoney, formatNumber } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 
 /** The display unit of a setting. Ratios are shown as percentages, and other values use the file format's unit. */
 export interface FieldUnit {
@@ -29,11 +30,11 @@ export function fieldUnit(unit: Unit): FieldUnit {
 
 /** Converts to the display unit. Rounds the result so that 0.07 × 100 is exactly 7. */
 export function toDisplayUnit(value: number, unit: Unit): number {
-  return Number((value * units[unit].perFileUnit).toPrecision(12));
+  return roundToDigits(value * units[unit].perFileUnit, 12);
 }
 
 export function toFileUnit(value: number, unit: Unit): number {
-  return Number((value / units[unit].perFileUnit).toPrecision(12));
+  return roundToDigits(value / units[unit].perFileUnit, 12);
 }
 
 /** Formats a large value in a larger unit, such as GB. Returns null if the field's unit is already readable. */

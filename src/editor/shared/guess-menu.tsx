@@ -9,6 +9,7 @@ import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts"
 import { formatDowntime } from "#src/core/metrics/availability-text.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { capitalize, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
@@ -189,7 +190,7 @@ function Custom({ design, edge, guess, onChoose }: CustomProps) {
         <AmountForm
           label={`Percentage of ${noun}`}
           rule={{ unit: "%", min: 0, max: 100 }}
-          onApply={(percent) => apply(fractionValues(design, edge, Number((percent / 100).toPrecision(12))))}
+          onApply={(percent) => apply(fractionValues(design, edge, roundToDigits(percent / 100, 12)))}
         />
       ) : null}
       {open === "Fan-out" ? (

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { AmountField } from "./amount-field.tsx";
 import { formatDefaultValue } from "./amount-units.ts";
@@ -15,8 +16,6 @@ interface RequirementFieldsProps {
   readonly isShort?: boolean;
 }
 
-const msPerMinute = 60_000;
-
 /** Shows one group of requirement fields in two columns. An unset field shows its default as a placeholder. */
 export function RequirementFields({ design: { requirements }, heading, isShort = false }: RequirementFieldsProps) {
   const session = useSessionCommands();
@@ -28,7 +27,7 @@ export function RequirementFields({ design: { requirements }, heading, isShort =
       {fields.map((field) => {
         // The file stores recovery objectives in milliseconds, but people state them in minutes.
         const isInMinutes = field.unit === "ms" && field.name.startsWith("recovery");
-        const scale = isInMinutes ? msPerMinute : 1;
+        const scale = isInMinutes ? minuteMs : 1;
         const value = requirements[field.name];
         return (
           <AmountField

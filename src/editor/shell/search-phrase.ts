@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { stemWord, tokenize } from "#src/core/util/search-stems.ts";
 
 /** A query, label, or synonym in the forms that the command palette compares. */
@@ -43,9 +44,7 @@ const cachedPhrases = new Map<string, SearchPhrase>();
 
 /** Use this only for the app's own text, because the cache never shrinks. */
 export function cachedSearchPhrase(text: string): SearchPhrase {
-  const phrase = cachedPhrases.get(text) ?? toSearchPhrase(text);
-  cachedPhrases.set(text, phrase);
-  return phrase;
+  return getOrCreate(cachedPhrases, text, () => toSearchPhrase(text));
 }
 
 /** Returns true if `phrase` has every word of `subset`, in any order and inflection. */

@@ -2,6 +2,7 @@ import { ChevronDown, PanelRight, Presentation, Redo2, Undo2 } from "lucide-reac
 import type { ReactElement, ReactNode } from "react";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { CommandPaletteButton } from "#src/editor/shared/command-palette-button.tsx";
 import { useAction, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -174,7 +175,7 @@ function DesignName() {
       value={textInput.text}
       readOnly={isReadOnly}
       maxLength={limits.labelLength}
-      size={Math.min(40, Math.max(8, textInput.text.length))}
+      size={clamp(textInput.text.length, 8, 40)}
       spellCheck={false}
       onKeyDown={(event) => {
         if (!isComposing(event) && (event.key === "Enter" || event.key === "Escape")) event.currentTarget.blur();

@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
@@ -16,9 +17,7 @@ export function groupEvents(events: readonly SimulationLogEntry[]): readonly Eve
   const groups = new Map<string, SimulationLogEntry[]>();
   for (const event of events) {
     const key = `${event.atSeconds} ${event.type} ${event.amount}`;
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [event]);
-    else group.push(event);
+    appendTo(groups, key, event);
   }
   return [...groups.values()].flatMap((group) => {
     const [first] = group;
@@ -33,7 +32,7 @@ export function describeEventGroup(design: Design, { events }: EventGroup): stri
   const [first] = events;
   if (first === undefined) return "";
   if (events.length === 1) return describeEvent(design, first);
-  const names = [...new Set(events.map((event) => eventTargetName(design, event)))];
+  const names = unique(events.map((event) => eventTargetName(design, event)));
   const more = names.length - maxNames;
   const shown = more > 1 ? `${names.slice(0, maxNames).join(", ")}, and ${more} more` : names.join(", ");
   return `${shown}: ${describeEventType(design, first)}`;

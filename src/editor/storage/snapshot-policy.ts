@@ -1,3 +1,5 @@
+import { hourMs } from "#src/core/util/time-units.ts";
+
 /** The snapshot fields that are available from the index, without reading the snapshot's text. */
 export interface SnapshotMetadata {
   readonly revision: number;
@@ -26,7 +28,6 @@ export const defaultSnapshotLimits: SnapshotLimits = {
 /** These limits apply if browser storage is full. */
 export const lowSpaceSnapshotLimits: SnapshotLimits = { newest: 3, hourly: 0, daily: 5, length: 2_000_000, always: 1 };
 
-const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
 /**

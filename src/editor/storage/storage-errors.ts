@@ -1,3 +1,4 @@
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { StorageError } from "#src/editor/session/ports.ts";
 
 /**
@@ -31,12 +32,9 @@ const connectionErrorNames: ReadonlySet<string> = new Set([
  */
 export function isConnectionError(error: unknown): boolean {
   return (
-    errorNamesOf(error).some((name) => connectionErrorNames.has(name)) || /connection.*lost/i.test(messageOf(error))
+    errorNamesOf(error).some((name) => connectionErrorNames.has(name)) ||
+    /connection.*lost/i.test(errorMessageOf(error))
   );
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 export const storageFullError: StorageError = {
@@ -68,5 +66,5 @@ export function unavailableError(detail: string): StorageError {
 }
 
 export function toStorageError(error: unknown): StorageError {
-  return isQuotaError(error) ? storageFullError : unavailableError(messageOf(error));
+  return isQuotaError(error) ? storageFullError : unavailableError(errorMessageOf(error));
 }

@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { type LiveState, liveStateAt, secondsPerPoint } from "#src/core/metrics/simulation/live-state.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { hasLiveSimulation } from "#src/editor/session/has-live-simulation.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
@@ -161,7 +162,7 @@ export function playbackCommands(session: Session): Playback {
       const run = displayedRun();
       if (run === null) return;
       if (isInProgress(run)) session.pauseSimulation();
-      moveTo(Math.min(Math.max(0, atMs), availableUntilMs(run)), { isLive: false, isPlaying: false });
+      moveTo(clamp(atMs, 0, availableUntilMs(run)), { isLive: false, isPlaying: false });
     },
     setPlaying(isPlaying) {
       const run = displayedRun();

@@ -1,6 +1,7 @@
 import { useLayoutEffect } from "react";
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useSessionCommands } from "./use-session.ts";
 
@@ -29,11 +30,7 @@ export function defineSlice<State>(createState: (session: Session) => State): Sl
 const sessionSlices = new WeakMap<Session, Map<Slice<unknown>, unknown>>();
 
 function sliceStore<State>(session: Session, slice: Slice<State>): StoreApi<State> {
-  let slices = sessionSlices.get(session);
-  if (slices === undefined) {
-    slices = new Map();
-    sessionSlices.set(session, slices);
-  }
+  const slices = getOrCreate(sessionSlices, session, () => new Map());
   let store = slices.get(slice) as StoreApi<State> | undefined;
   if (store === undefined) {
     store = createStore<State>(() => slice.createState(session));

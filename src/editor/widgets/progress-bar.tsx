@@ -1,5 +1,6 @@
 import { useEffect, useState } from "react";
 import { formatPercent } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { classNames } from "./class-names.ts";
 import styles from "./progress-bar.module.css";
 
@@ -18,7 +19,7 @@ export function ProgressBar({ label, value, delayMs = 150 }: ProgressBarProps) {
     return () => clearTimeout(timer);
   }, [delayMs]);
   if (!isVisible) return null;
-  const fraction = value === null ? null : Math.min(1, Math.max(0, value));
+  const fraction = value === null ? null : clamp(value, 0, 1);
   return (
     <div
       className={classNames(styles["bar"], fraction === null && styles["unknown"])}

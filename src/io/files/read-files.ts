@@ -3,6 +3,7 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { appendTo, ascending } from "#src/core/util/collections.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import type {
@@ -59,7 +60,7 @@ export function readFiles(files: readonly IdentifiedFile[], context: ReadContext
     }
     const embedded = context.readersOf(format).embedded?.readText?.(baseName(path), source.text, kindDirectory);
     if (embedded) outcomes.push(toOutcome(file, embedded));
-    else byFormat.set(format, [...(byFormat.get(format) ?? []), file]);
+    else appendTo(byFormat, format, file);
   }
   if (byFormat.size > 0) return [...outcomes, readGraphs(byFormat, files, context)];
   const unknown = selected.filter(({ format, isDesign, isLoadTest }) => format === null && !isDesign && !isLoadTest);
@@ -153,12 +154,12 @@ function selectFiles(files: readonly IdentifiedFile[]): readonly IdentifiedFile[
     .filter(({ isFromFolder }) => isFromFolder === true)
     .sort((a, b) => depthOf(a) - depthOf(b) || (a.path < b.path ? -1 : 1));
   const orderOf = (file: IdentifiedFile): number => (isTraces(file) ? 2 : Number(isOverride(file)));
-  return [...selectInFolder(inFolders), ...chosen].sort((a, b) => orderOf(a) - orderOf(b));
+  return [...selectInFolder(inFolders), ...chosen].sort(ascending(orderOf));
 }
 
 /** @param files sorted with the least nested first */
 function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFile[] {
-  const sources = files.filter(({ format }) => format !== null).sort((a, b) => rankOf(a) - rankOf(b));
+  const sources = files.filter(({ format }) => format !== null).sort(ascending(rankOf));
   const [best] = sources;
   if (best === undefined) {
     const designs = files.filter(({ isDesign }) => isDesign);

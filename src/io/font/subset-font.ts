@@ -1,4 +1,5 @@
 import { zlibSync } from "fflate";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { readWoff, viewOf, type WoffFont } from "./woff-font.ts";
 
 /** Component flags of a composite glyph (OpenType `glyf` table). */
@@ -34,7 +35,9 @@ export function subsetFont(sources: readonly Uint8Array[], text: string): Uint8A
     return glyphs.push({ font, glyph }) - 1;
   };
   const glyphsByCodePoint = new Map<number, number>();
-  for (const code of [...new Set(text)].map((char) => char.codePointAt(0) ?? 0).sort((one, other) => one - other)) {
+  for (const code of unique(text)
+    .map((char) => char.codePointAt(0) ?? 0)
+    .sort((one, other) => one - other)) {
     const font = fonts.find((candidate) => candidate.glyphsByCodePoint.has(code));
     if (font !== undefined)
       glyphsByCodePoint.set(code, glyphIdOf(font, font.glyphsByCodePoint.get(code) ?? notdefGlyph));
@@ -71,7 +74,7 @@ function buildTables(
   glyphsByCodePoint: ReadonlyMap<number, number>,
 ): ReadonlyMap<string, Uint8Array> {
   const padded = outlines.map((outline) => Math.ceil(outline.length / 4) * 4);
-  const glyf = new Uint8Array(padded.reduce((sum, size) => sum + size, 0));
+  const glyf = new Uint8Array(sumBy(padded, (size) => size));
   const loca = new DataView(new ArrayBuffer(4 * (glyphs.length + 1)));
   const hmtx = new DataView(new ArrayBuffer(4 * glyphs.length));
   let position = 0;
@@ -131,7 +134,7 @@ function writeWoff(tables: ReadonlyMap<string, Uint8Array>): Uint8Array {
   });
   const aligned = (size: number) => Math.ceil(size / 4) * 4;
   const start = 44 + 20 * packed.length;
-  const bytes = new Uint8Array(start + packed.reduce((sum, { stored }) => sum + aligned(stored.length), 0));
+  const bytes = new Uint8Array(start + sumBy(packed, ({ stored }) => aligned(stored.length)));
   const view = viewOf(bytes);
   view.setUint32(0, 0x774f4646);
   view.setUint32(4, 0x00010000);

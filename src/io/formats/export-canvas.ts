@@ -5,6 +5,7 @@ import { designToValue } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { colorPalettes, palettes } from "../svg/palette.ts";
 import { addDetails } from "./bracketed-details.ts";
 import { buildOutline, type ShapeClass } from "./export-outline.ts";
@@ -93,6 +94,6 @@ export type ExportArrow = ReturnType<typeof buildExportCanvas>["arrows"][number]
 
 /** Returns where a connection meets a shape, as fractions of the shape's width and height. */
 export function anchorOf(point: Position, box: Box): readonly [x: number, y: number] {
-  const fraction = (offset: number, length: number) => Number(Math.min(1, Math.max(0, offset / length)).toFixed(4));
+  const fraction = (offset: number, length: number) => Number(clamp(offset / length, 0, 1).toFixed(4));
   return [fraction(point.x - box.x, box.width), fraction(point.y - box.y, box.height)];
 }

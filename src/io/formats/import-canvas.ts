@@ -6,6 +6,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import { asList, asRecord, asString, type JsonRecord } from "../import/json-source.ts";
 import { resolveKind } from "../import/resolve-kind.ts";
@@ -150,9 +151,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
     });
   const orderById = new Map((Array.isArray(order) ? order : []).map((id, index) => [id, index]));
   const inOrder = (items: readonly JsonRecord[]) =>
-    items.toSorted(
-      (one, other) => (orderById.get(one["id"]) ?? orderById.size) - (orderById.get(other["id"]) ?? orderById.size),
-    );
+    items.toSorted(ascending((item) => orderById.get(item["id"]) ?? orderById.size));
   const designFile = {
     format: "plimsoll",
     version: 1,

@@ -4,6 +4,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, type SketchNode } from "#src/core/inference/sketch.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
 import type { ParsedRate } from "../text-syntax/parsed-text.ts";
 import { planRates } from "../text-syntax/plan-rates.ts";
@@ -11,7 +12,7 @@ import type { ImportChoices } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
 
-export const roundRate = (rate: number): number => Number(rate.toPrecision(6));
+export const roundRate = (rate: number): number => roundToDigits(rate, 6);
 
 export function typedRates(choices: ImportChoices): readonly ParsedRate[] {
   const { readsPerSecond = 0, writesPerSecond = 0, ratePerSecond = 0 } = choices;

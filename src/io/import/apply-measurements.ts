@@ -14,6 +14,8 @@ import { serviceName } from "#src/core/inference/rules/target-groups.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { appendTo, sum } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { Measured } from "./imported-graph.ts";
 
@@ -21,7 +23,7 @@ const errorScenario = { id: "measured-errors", name: "Measured errors" };
 /** A modeled wait below this fraction of the latency is within the error of the measurement. */
 const negligibleWait = 0.01;
 
-const round = (value: number): number => Number(value.toPrecision(4));
+const round = (value: number): number => roundToDigits(value, 4);
 
 /**
  * Sets each measured component's latency, and adds a scenario with the measured error rates. Traces don't measure
@@ -169,10 +171,9 @@ function withRoutingWeights(design: Design): Design {
     const isSideCall = target.kind === "authentication-service" || edge.settings?.["mode"] === "asynchronous";
     const forwardsToAll = (source.settings?.["passesTo"] ?? "one") !== "one";
     if (source.kind === "queue" || (roleOf(source.kind) === "router" && !isSideCall && !forwardsToAll))
-      routes.set(source.id, [...(routes.get(source.id) ?? []), edges.get(edge.id) ?? edge]);
+      appendTo(routes, source.id, edges.get(edge.id) ?? edge);
   }
   const callsOf = (edge: DesignEdge, id: string): number => meanCalls({ calls: edgeSettingsOf(edge).calls ?? 1 }, id);
-  const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
   for (const options of routes.values()) {
     if (journeys.every(({ id }) => options.filter((edge) => callsOf(edge, id) > 0).length < 2)) continue;
     const totals = new Map(journeys.map(({ id }) => [id, round(sum(options.map((edge) => callsOf(edge, id))))]));

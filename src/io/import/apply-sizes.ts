@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
 import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
@@ -99,6 +100,6 @@ function machineSize(node: DesignNode, { instanceClass, cpuLimit, cpuRequest }: 
   return {
     cpusPerInstance: cpus,
     concurrency: Math.max(1, Math.round((concurrency * cpus) / base)),
-    capacityPerSecond: Number(((capacity * cpus) / base).toPrecision(4)),
+    capacityPerSecond: roundToDigits((capacity * cpus) / base, 4),
   };
 }

@@ -6,6 +6,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { titleFromFileName } from "../text-syntax/open-text.ts";
@@ -36,7 +37,7 @@ export function buildImport(
   current?: Design,
 ): Result<BuiltImport, Problem> {
   const graphs = [graph, ...overlays];
-  const count = graphs.reduce((sum, { components }) => sum + components.length, 0);
+  const count = sumBy(graphs, ({ components }) => components.length);
   if (count > limits.nodes) {
     const message = `The file has ${formatCount(count)} components.`;
     return fail({ code: "too-large", path: "$", message, expected: `at most ${formatCount(limits.nodes)}` });

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import { clientRowId } from "./add-traffic.ts";
 import type { ChoiceRow, FoundComponent, ImportPreview, ToggleRow } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";
@@ -48,16 +49,13 @@ export function describeImport(
   const isOpen = ({ id, type, edgeId = "" }: ToggleRow | ChoiceRow): boolean =>
     current === undefined || id === clientRowId || (type === "choice" && !current.edges.has(edgeId));
   const rankOf = ({ id, type }: ToggleRow | ChoiceRow): number => (id === clientRowId ? 0 : type === "toggle" ? 1 : 2);
-  const changes = rows.changes.toSorted((a, b) => changeOrder.indexOf(a.change) - changeOrder.indexOf(b.change));
+  const changes = rows.changes.toSorted(ascending((item) => changeOrder.indexOf(item.change)));
   const declared = [...links.values()].filter(({ connection }) => connection.guess === undefined);
   return {
     found,
     connectionSummary: summarizeConnections(declared),
     declaredConnectionCount: declared.length,
-    guessed: rows.guessed
-      .map(withEdgeId)
-      .filter(isOpen)
-      .sort((a, b) => rankOf(a) - rankOf(b)),
+    guessed: rows.guessed.map(withEdgeId).filter(isOpen).sort(ascending(rankOf)),
     skipped: rows.skipped.map(withEdgeId),
     ...(current !== undefined && { changes }),
     warnings: rows.warnings,
@@ -66,7 +64,7 @@ export function describeImport(
 }
 
 function summarizeConnections(declared: readonly Link[]): string {
-  const evidence = [...new Set(declared.flatMap(({ connection }) => connection.evidence ?? []))];
+  const evidence = unique(declared.flatMap(({ connection }) => connection.evidence ?? []));
   const count = formatQuantity(declared.length, "connection");
   return evidence.length === 0 ? count : `${count} from ${formatNameList(evidence)}`;
 }

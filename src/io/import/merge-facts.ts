@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { describeSettingChanges } from "#src/core/comparison/setting-changes.ts";
 import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ChangeRow } from "./import-preview.ts";
@@ -29,7 +30,7 @@ export function mergeFacts<Record extends Item>(
   { base, row, rows, repair }: MergeOptions<Record>,
 ): Record {
   const [own, declared] = [factsOf(mine), factsOf(theirs)];
-  const keys = [...new Set([...Object.keys(declared), ...Object.keys(base ?? {})])].filter((key) => {
+  const keys = unique([...Object.keys(declared), ...Object.keys(base ?? {})]).filter((key) => {
     // Another source only fills in settings, and a type that's left to inference changes nothing.
     if (base === null ? importedFields.includes(key) : key === "kind" && declared[key] === undefined) return false;
     return !sameJson(declared[key], base?.[key]) && !sameJson(declared[key], own[key]);

@@ -2,6 +2,7 @@ import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundRate, typedRates } from "./add-traffic.ts";
 import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
@@ -43,7 +44,7 @@ export function mergeJourneys(
   );
   const sources = new Set(measured.map(sourceOf));
   const replaced = [...design.journeys.values()].filter(({ source }) => sources.has(source));
-  const previousRate = replaced.reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0);
+  const previousRate = sumBy(replaced, ({ ratePerSecond = 0 }) => ratePerSecond);
   const hasRates = typedRates(choices).length > 0 || measured.some(({ ratePerSecond }) => ratePerSecond !== undefined);
   const rateOf = createRateFinder(measured, hasRates ? choices : { ratePerSecond: previousRate });
 
@@ -106,15 +107,12 @@ function createRateFinder(
         perSecond /
         Math.max(
           1,
-          [...peers].reduce((sum, { requests }) => sum + requests, 0),
+          sumBy([...peers], ({ requests }) => requests),
         ),
     };
   });
   return (journey) =>
     shares.length === 0
       ? journey.ratePerSecond && journey.ratePerSecond / samplingRate
-      : shares.reduce(
-          (sum, { peers, perRequest }) => sum + (peers.has(journey) ? perRequest * journey.requests : 0),
-          0,
-        );
+      : sumBy(shares, ({ peers, perRequest }) => (peers.has(journey) ? perRequest * journey.requests : 0));
 }

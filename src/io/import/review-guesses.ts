@@ -6,6 +6,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { SourceLocation } from "./imported-graph.ts";
@@ -37,7 +38,7 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
     if ((type !== "connection" && type !== "type") || alternatives.length === 0 || !isNew(record)) continue;
     if (rules.join() === "split") {
       const caller = design.edges.get(record)?.source ?? "";
-      splits.set(caller, [...(splits.get(caller) ?? []), guess]);
+      appendTo(splits, caller, guess);
       continue;
     }
     const at = locate(record);

@@ -1,4 +1,6 @@
+import { descending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { createCaveat, findCaveats } from "./caveats.ts";
@@ -117,7 +119,7 @@ function readRawRuns(input: Uint8Array | string): readonly (readonly [LoadTestTo
   const text = cleanOutput(typeof input === "string" ? input.replace(/^\ufeff/, "") : decode(input));
   const nearEnds = detectLayouts(sampleEnds(text));
   const layouts = nearEnds.length > 0 ? nearEnds : detectLayouts(text.slice(-maxConsoleLength));
-  const matches = [...new Set(layouts)].map((layout) => readers[layout]);
+  const matches = unique(layouts).map((layout) => readers[layout]);
   const consoles = matches.filter(([, format]) => format === consoleFormat);
   const [best] = matches;
   if (best === undefined) {
@@ -152,7 +154,7 @@ function decode(bytes: Uint8Array): string {
 
 function finishRun(tool: LoadTestTool, format: string, raw: RawRun): LoadTestRun {
   const run = { ...raw, loop: raw.loop ?? defaultLoops[tool] ?? null };
-  const all = (run.endpoints ?? []).filter(hasRequests).sort((a, b) => (b.requests || 0) - (a.requests || 0));
+  const all = (run.endpoints ?? []).filter(hasRequests).sort(descending((item) => item.requests || 0));
   const endpoints = all.slice(0, maxEndpoints);
   const total = finishReading(run, run);
   const truncation = `Only the ${maxEndpoints} busiest of ${formatCount(all.length)} endpoints are listed, but the totals include all of them.`;
@@ -173,7 +175,7 @@ function finishRun(tool: LoadTestTool, format: string, raw: RawRun): LoadTestRun
 
 /** Also removes the noise of unit conversions. */
 function orNull(value = Number.NaN): number | null {
-  return value >= 0 && value < 1e15 ? Number(value.toPrecision(12)) : null;
+  return value >= 0 && value < 1e15 ? roundToDigits(value, 12) : null;
 }
 
 function finishLatency({ mean, min, p50, p90, p95, p99, max }: RawLatency = {}): LoadTestLatency {

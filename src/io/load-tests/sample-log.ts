@@ -1,3 +1,4 @@
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { createCaveat, roundedStampsCaveat } from "./caveats.ts";
 import { cleanLabel } from "./clean-label.ts";
@@ -16,7 +17,7 @@ function summarizeLatency(durations: readonly number[]): RawLatency {
     percent % 100 > 0 && (count < 5 || count * (100 - percent) < 100)
       ? Number.NaN
       : (sorted[Math.max(0, Math.ceil((count * percent) / 100) - 1)] ?? Number.NaN);
-  const mean = sorted.reduce((sum, duration) => sum + duration, 0) / count;
+  const mean = sum(sorted) / count;
   return readLatency("mean 0 50 90 95 99 100", (name) => (name === "mean" ? mean : at(Number(name))));
 }
 
@@ -152,7 +153,7 @@ export class SampleLog {
     const measure = (start: number, end: number): RawReading => {
       const isInside = (time: number) => time >= start && time < end;
       const sent = period.filter((index) => isInside(this.#startOf(index)));
-      const completed = period.reduce((count, index) => count + Number(isInside(this.#endOf(index))), 0);
+      const completed = sumBy(period, (index) => Number(isInside(this.#endOf(index))));
       const seconds = (end - start) / 1000;
       const offered = this.#options.isOpenLoop ? sent.length / seconds : Number.NaN;
       return { ...this.#measure(sent), seconds, rate: completed / seconds, offered };

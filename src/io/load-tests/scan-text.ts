@@ -1,4 +1,5 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { asNumber, type JsonRecord, parseJsonDocuments, tryParseJson } from "../import/json-source.ts";
 import { LoadTestError } from "./raw-run.ts";
 
@@ -21,9 +22,7 @@ const msPerUnit: Readonly<Record<string, number>> = { ns: 1e-6, ms: 1, s: 1000, 
 export function parseDuration(text = ""): number {
   const terms = [...text.slice(0, 40).matchAll(/([\d.]+)([^\d\s.,]+)/g)];
   const sizeOf = (unit = "") => msPerUnit[unit] ?? (/^(?:u|\W+)s$/.test(unit) ? 1e-3 : Number.NaN);
-  return terms.length === 0
-    ? Number.NaN
-    : terms.reduce((sum, [, count, unit]) => sum + Number(count) * sizeOf(unit), 0);
+  return terms.length === 0 ? Number.NaN : sumBy(terms, ([, count, unit]) => Number(count) * sizeOf(unit));
 }
 
 /** Converts a Unix time in seconds, milliseconds, microseconds, or nanoseconds to milliseconds. */

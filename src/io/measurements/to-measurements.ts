@@ -1,5 +1,7 @@
 import { limits } from "#src/core/design/limits.ts";
 import { findMeasurementError, latencyKeys, type Measurement } from "#src/core/design/measurements.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { LoadTestCaveatCode, LoadTestConclusion, LoadTestReading, LoadTestRun } from "../load-tests/load-test.ts";
 
@@ -30,7 +32,7 @@ export function caveatsOf(run: LoadTestRun, endpoint: string | null): readonly s
       ? reading.caveats.filter(({ rulesOut }) => rulesOut.includes("rate"))
       : reading.caveats,
   );
-  return [...new Set(relevant.map(({ message }) => message))];
+  return unique(relevant.map(({ message }) => message));
 }
 
 /** Converts a run to one measurement per load, without the values that its caveats rule out. */
@@ -76,7 +78,7 @@ function supportedValues(reading: LoadTestReading, isClosed: boolean): Measureme
 const isUsable = (value: unknown): value is number =>
   typeof value === "number" && value > 0 && value <= limits.measuredValue;
 
-const precise = (value: number): number => Number(value.toPrecision(5));
+const precise = (value: number): number => roundToDigits(value, 5);
 
 /** Appends the measurements that aren't in the list yet, so that adding a file twice changes nothing. */
 export function mergeMeasurements(

@@ -3,6 +3,7 @@ import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve
 import { nodeName } from "#src/core/design/names.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import type { ReportContext } from "./report-context.ts";
 
 /**
@@ -14,7 +15,7 @@ export function describeComponents({
   catalog,
   report,
 }: Pick<ReportContext, "design" | "catalog" | "report">): readonly string[] {
-  const metrics = new Map(withReplicaLoads(report.nodes).map((node) => [node.id, node]));
+  const metrics = indexById(withReplicaLoads(report.nodes));
   const calleesBySource = new Map<string, Set<string>>();
   for (const { source, target } of design.edges.values())
     calleesBySource.set(source, (calleesBySource.get(source) ?? new Set<string>()).add(nodeName(design, target)));

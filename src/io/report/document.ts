@@ -1,4 +1,5 @@
 import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
 import type { DiagramPalette } from "../svg/palette.ts";
 
@@ -146,7 +147,7 @@ export function sizedTable(
   const filled = head.flatMap(([title, width, kind = "text"], index) =>
     rows.some((row) => richCell(row[index]).text !== "") ? [{ title, width, kind, index }] : [],
   );
-  const totalWidth = filled.reduce((sum, { width }) => sum + width, 0);
+  const totalWidth = sumBy(filled, ({ width }) => width);
   return [
     {
       type: "table",

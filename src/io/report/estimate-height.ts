@@ -1,4 +1,5 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, richCell, type TableBlock } from "./document.ts";
 import { fontSizes, lineHeight, textArea } from "./page-layout.ts";
 
@@ -9,8 +10,6 @@ import { fontSizes, lineHeight, textArea } from "./page-layout.ts";
 export function estimateHeight(blocks: Blocks): number {
   return sum(blocks.map(heightOf));
 }
-
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 function textHeight(text: string, size: number, width: number = textArea.width, weight: 400 | 600 = 400): number {
   if (text === "") return 0;

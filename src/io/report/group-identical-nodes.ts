@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 
@@ -34,6 +35,6 @@ export function formatNameList(names: readonly string[], maxEntries = 4): string
   );
   const entries = families.map(({ row, all }) => (all.length === 1 ? row.name : `${all.length} × ${row.family}`));
   if (entries.length <= maxEntries) return joinWithAnd(entries);
-  const remainingCount = families.slice(maxEntries - 1).reduce((sum, { all }) => sum + all.length, 0);
+  const remainingCount = sumBy(families.slice(maxEntries - 1), ({ all }) => all.length);
   return joinWithAnd([...entries.slice(0, maxEntries - 1), `${remainingCount} others`]);
 }

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { Size } from "#src/core/design/node-sizes.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";

@@ -1,3 +1,4 @@
+import { sum } from "#src/core/util/collections.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { readSvgSize } from "../image-size.ts";
@@ -135,7 +136,6 @@ function computeColumnWidths({ columns, rows }: TableBlock): readonly number[] {
       word: Math.min(30, longest([title, ...cells].flatMap((cell) => cell.split(" ")))),
     };
   });
-  const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
   if (sum(measured.map(({ whole }) => whole)) <= charsPerLine) return measured.map(({ whole }) => whole);
   const spareWidth = Math.max(0, charsPerLine - sum(measured.map(({ word }) => word)));
   const weights = measured.map(({ cell, word }) => Math.max(0.1, cell - word) ** 0.7);

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { designFileSchema } from "#src/core/design/design-schema.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { createUniqueNamer } from "../formats/export-outline.ts";
 import { keyDescriptions } from "./key-descriptions.ts";
 import { fieldToJsonSchema, type JsonSchema, strictObjectSchema, toJsonSchema } from "./to-json-schema.ts";
@@ -15,8 +16,7 @@ export function jsonSchema(): JsonSchema {
     const settings = form.map((field) => {
       // Drop the default value, which varies by component type, so that types can share one definition of a setting.
       const { default: _, ...shape } = fieldToJsonSchema(field);
-      const entry = shared.get(JSON.stringify(shape)) ?? ([uniqueName(field.name), shape] as const);
-      shared.set(JSON.stringify(shape), entry);
+      const entry = getOrCreate(shared, JSON.stringify(shape), () => [uniqueName(field.name), shape] as const);
       return [field.name, { $ref: `#/$defs/${entry[0]}` }] as const;
     });
     return {

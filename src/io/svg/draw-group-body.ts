@@ -2,6 +2,7 @@ import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { drawBar, drawMetric, metricsLayout, metricWidth } from "./draw-card-metrics.ts";
 import { drawTile } from "./draw-tile.ts";
@@ -18,7 +19,7 @@ export function drawGroupBody({ x, y, width }: Box, group: GroupAppearance, pale
   const [left, right] = [x + inset, x + width - inset];
   const middle = y + (throughput === null && status === null ? 84 : 60);
   const widths = contents.map(({ count }) => tileSize + 3 + textWidth(formatCount(count), size));
-  const freeWidth = right - left - widths.reduce((sum, one) => sum + one, 0);
+  const freeWidth = right - left - sum(widths);
   const gap = Math.min(9, freeWidth / Math.max(1, contents.length - 1));
   const tiles = contents.map(({ category, kind, count }, index) => {
     const start = widths.slice(0, index).reduce((sum, one) => sum + one + gap, left);

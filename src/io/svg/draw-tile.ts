@@ -3,6 +3,7 @@ import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
 import type { GroupAppearance } from "#src/core/appearance/group-appearance.ts";
 import { glyphSize, logoSize, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Logo } from "../logos/find-logo.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";
@@ -54,7 +55,7 @@ export const xlinkNamespace = 'xmlns:xlink="http://www.w3.org/1999/xlink"';
 
 /** Defines each logo that the cards use once, for the SVG's `<defs>`. */
 export function defineLogos(cards: readonly DrawnCard[]): string {
-  return [...new Set(cards.flatMap(({ logo }) => logo ?? []))]
+  return unique(cards.flatMap(({ logo }) => logo ?? []))
     .map(({ id, width, height, body }) => {
       const scale = logoSize / Math.max(width, height);
       const offset = `${num((logoSize - width * scale) / 2)} ${num((logoSize - height * scale) / 2)}`;

@@ -11,6 +11,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import type { logoOf } from "../logos/logo-of.ts";
 import { type DrawnCard, defineLogos, drawTile, xlinkNamespace } from "./draw-tile.ts";
 import { categoryColors, type DiagramPalette, palettes } from "./palette.ts";
@@ -31,7 +32,7 @@ export function renderThumbnailSvg(
   report: AnalysisReport | null = null,
   findLogo: typeof logoOf | null = null,
 ): string {
-  const rows = new Map(withReplicaLoads(report?.nodes ?? []).map((row) => [row.id, row]));
+  const rows = indexById(withReplicaLoads(report?.nodes ?? []));
   const palette = palettes[theme];
   const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
   const { design: visible, members } = collapsedViewOf(scene.design);

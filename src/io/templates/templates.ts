@@ -1,3 +1,4 @@
+import { descending } from "#src/core/util/collections.ts";
 import { templateGroups } from "./entries.ts";
 import { entry, type TemplateEntry } from "./entry.ts";
 
@@ -108,5 +109,5 @@ export function searchTemplates(query: string): readonly Template[] {
   const matches = templates.filter(({ title, group, tags, summary }) =>
     matchesQuery([title, group, ...tags, summary].join(" ")),
   );
-  return matches.toSorted((first, second) => Number(matchesQuery(second.title)) - Number(matchesQuery(first.title)));
+  return matches.toSorted(descending((item) => Number(matchesQuery(item.title))));
 }

@@ -6,6 +6,8 @@ import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { appendTo } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Draft } from "./design-draft.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
@@ -87,7 +89,7 @@ export class EdgePlanner {
     const weighted = findWeightedEdges(inferTraffic(this.#draft.design));
     this.#reweighSiblings(weighted);
     for (const [id, { fraction, calls = 1 }] of this.#fractions) {
-      this.#set(id, weighted.has(id) ? { weight: fraction } : { calls: Number((fraction * calls).toPrecision(12)) });
+      this.#set(id, weighted.has(id) ? { weight: fraction } : { calls: roundToDigits(fraction * calls, 12) });
     }
   }
 
@@ -202,7 +204,7 @@ export class EdgePlanner {
 
   #indexEdge({ id, source, target }: DesignEdge): void {
     const ends = `${source} ${target}`;
-    this.#byEnds.set(ends, [...(this.#byEnds.get(ends) ?? []), id]);
+    appendTo(this.#byEnds, ends, id);
   }
 
   #kind(id: string): string {

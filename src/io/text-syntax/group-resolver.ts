@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
 type Link = Pick<DesignEdge, "source" | "target">;
@@ -19,9 +20,7 @@ export class GroupResolver {
     for (const node of nodes) {
       this.#nodes.set(node.id, node);
       if (node.parent === undefined) continue;
-      const siblings = this.#children.get(node.parent) ?? [];
-      siblings.push(node);
-      this.#children.set(node.parent, siblings);
+      appendTo(this.#children, node.parent, node);
     }
   }
 
@@ -38,8 +37,7 @@ export class GroupResolver {
     const group = this.#nodes.get(id);
     if (!kindDirectory.isContainer(group?.kind ?? "")) return { ids: [id], note: null };
     const key = JSON.stringify([id, end, this.#nodes.get(other)?.parent === undefined ? "" : other]);
-    const members = this.#members.get(key) ?? this.#choose(id, end, other);
-    this.#members.set(key, members);
+    const members = getOrCreate(this.#members, key, () => this.#choose(id, end, other));
     if (members.length === 0) return { ids: [id], note: null };
     const names = formatNameList(members.map((member) => member.name ?? member.id));
     const chosen = members.length === 1 ? names : `${formatQuantity(members.length, "member")}: ${names}`;

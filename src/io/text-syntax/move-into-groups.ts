@@ -5,6 +5,7 @@ import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { minContainerWidth } from "#src/core/design/layout/shown-size.ts";
 import { emptyContainerSize } from "#src/core/design/node-sizes.ts";
 import { descendantsOf } from "#src/core/design/queries.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { Draft } from "./design-draft.ts";
 
 /**
@@ -19,7 +20,7 @@ export function moveIntoGroups(draft: Draft, added: ReadonlySet<string>): Readon
   for (const { id, parent } of nodes.values()) {
     const existing = before.nodes.get(id);
     if (parent === undefined || existing === undefined || existing.parent === parent) continue;
-    movedByParent.set(parent, [...(movedByParent.get(parent) ?? []), id]);
+    appendTo(movedByParent, parent, id);
   }
   if (movedByParent.size === 0) return added;
   const { nodeBoxes, containers, annotations } = sceneOf(before, kindDirectory.isContainer);

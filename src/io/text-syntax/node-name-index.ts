@@ -1,4 +1,5 @@
 import type { DesignNode } from "#src/core/design/document.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 
 interface NodeQuery {
@@ -49,7 +50,7 @@ export class NodeNameIndex {
     const isInScope = ({ id, parent }: DesignNode) =>
       parentGroup === null ||
       (id !== parentGroup.id && (parent === undefined || parent === parentGroup.id || parent === parentGroup.parent));
-    const found = [...new Set(names.map(normalizeForSearch))]
+    const found = unique(names.map(normalizeForSearch))
       .flatMap((name) => [
         ...((this.#byName.get(name) ?? (matchesBaseName ? this.#byBaseName.get(name) : undefined))?.values() ?? []),
       ])

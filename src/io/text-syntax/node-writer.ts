@@ -4,6 +4,7 @@ import type { Design, DesignNode, Journey, Settings } from "#src/core/design/doc
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
@@ -166,7 +167,7 @@ function findProduct(
     const isRead = given === kind && preset !== null && parseSingleNode(`a (${title})`)?.typeText?.text === title;
     return isRead && isChosen(preset) ? [{ title, preset }] : [];
   });
-  const [best] = products.sort((a, b) => Object.keys(b.preset).length - Object.keys(a.preset).length);
+  const [best] = products.sort(descending((item) => Object.keys(item.preset).length));
   return best === undefined || (!ids.includes(best.title) && sameJson(best.preset, presetForName(name, kind)))
     ? null
     : best;

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
@@ -22,8 +23,6 @@ const noteGap = 38;
 const [maxDistance, step] = [900, 19];
 /** Penalties, in distance units, for a leader line that crosses an element and for a note that covers a connection. */
 const penalties = { crossed: 400, covered: 150 } as const;
-
-type Size = Pick<Box, "width" | "height">;
 
 interface Note {
   readonly annotation: Annotation & Required<Pick<Annotation, "size">>;

@@ -4,6 +4,7 @@ import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/desig
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
@@ -174,9 +175,5 @@ function createAsyncCheck(draft: Draft): (edge: DesignEdge) => boolean {
 const defaultModes = new WeakMap<DesignNode, string>();
 
 function defaultModeOf(node: DesignNode): string {
-  const nameIndex = defaultModes.get(node);
-  if (nameIndex !== undefined) return nameIndex;
-  const mode = catalog.get(node.kind)?.edges(node.settings ?? {}).incomingMode ?? "";
-  defaultModes.set(node, mode);
-  return mode;
+  return getOrCreate(defaultModes, node, () => catalog.get(node.kind)?.edges(node.settings ?? {}).incomingMode ?? "");
 }

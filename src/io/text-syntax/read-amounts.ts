@@ -1,5 +1,6 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Amounts } from "./parsed-text.ts";
 import { connector, maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { numberedNoun, startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
@@ -8,7 +9,7 @@ export const decimal = String.raw`\d{1,15}(?:\.\d{1,20})?`;
 export const percent = String.raw`(${decimal})\s?%`;
 
 export function toRatio(percentage = ""): number {
-  return Number((Number(percentage) / 100).toPrecision(12));
+  return roundToDigits(Number(percentage) / 100, 12);
 }
 
 const numberNames = "no one two three four five six seven eight nine ten eleven twelve".split(" ");

@@ -1,6 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Journey, Settings } from "#src/core/design/document.ts";
 import { singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
+import { ascending, sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { replicationFactorKey } from "./plan-settings.ts";
 import { readAmounts } from "./read-amounts.ts";
 
@@ -10,7 +12,7 @@ export function formatDecimal(value: number): string {
 }
 
 function rounded(value: number): number {
-  return Number(value.toPrecision(12));
+  return roundToDigits(value, 12);
 }
 
 export function formatPercent(ratio: number): string {
@@ -74,7 +76,7 @@ export function writeJourneys(journeys: readonly Journey[], isExplicit: boolean)
   const isSingleRate = rated.every(({ guessed }) =>
     [singleRateRule, writeShareRule].includes(guessed?.["operation"] ?? ""),
   );
-  const total = rated.reduce((sum, { ratePerSecond = 0 }) => sum + ratePerSecond, 0);
+  const total = sumBy(rated, ({ ratePerSecond = 0 }) => ratePerSecond);
   // Round a single rate, because traffic inference rounds it when it splits it into reads and writes.
   const rates =
     isSingleRate && !isExplicit
@@ -114,11 +116,11 @@ const multiples = [
 
 /** Returns the shortest text that parses to this rate to `precision` significant digits. 17 digits are exact. */
 function formatRate(perSecond: number, precision: number): string {
-  const round = (rate: number): number => Number(rate.toPrecision(precision));
+  const round = (rate: number): number => roundToDigits(rate, precision);
   const candidates = spans.flatMap(([span, seconds]) => {
-    const amount = Number((perSecond * seconds).toPrecision(Math.min(12, precision)));
+    const amount = roundToDigits(perSecond * seconds, Math.min(12, precision));
     return multiples.flatMap(([prefix, size]) => {
-      const digits = String(Number((amount / size).toPrecision(12)));
+      const digits = String(roundToDigits(amount / size, 12));
       return digits.includes("e") || (size > 1 && amount < size) ? [] : [`${digits}${prefix}/${span}`];
     });
   });
@@ -127,7 +129,7 @@ function formatRate(perSecond: number, precision: number): string {
   );
   // Daily volumes are more familiar, so "900k/day" wins over "625/min".
   const lengthOf = (text: string): number => text.replace("/day", "/d").length;
-  const [shortest] = exact.sort((one, other) => lengthOf(one) - lengthOf(other));
+  const [shortest] = exact.sort(ascending(lengthOf));
   return (
     shortest ??
     `${round(perSecond)

@@ -4,6 +4,8 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { takeGroupName } from "#src/core/inference/rules/target-groups.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isExplicitlyDisplayOnly } from "./edge-planner.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
@@ -50,7 +52,7 @@ function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly strin
     typeof value === "number" ? [format(value)] : [];
   // The parser reads a percentage as the weight on a weighted connection, and as the call count on any other. Only that
   // setting can be written as a percentage.
-  const isPercentage = (value: number): boolean => value < 1 && Number(value.toPrecision(4)) === value;
+  const isPercentage = (value: number): boolean => value < 1 && roundToDigits(value, 4) === value;
   return [
     ...(condition === undefined || condition === "fallback"
       ? []
@@ -106,7 +108,7 @@ function withoutDuplicates(
   const differ = (first: unknown, second: unknown): boolean =>
     first !== undefined && second !== undefined && first !== second;
   const byEnds = new Map<string, DesignEdge[]>();
-  const labeledFirst = edges.toSorted((a, b) => Number(labelOf(a) === undefined) - Number(labelOf(b) === undefined));
+  const labeledFirst = edges.toSorted(ascending((item) => Number(labelOf(item) === undefined)));
   for (const edge of labeledFirst.filter(({ source, target }) => source !== target)) {
     const ends = JSON.stringify([edge.source, edge.target, isDisplayOnly(edge)]);
     const others = byEnds.get(ends) ?? [];

@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
+import { addTo, appendTo, indexById } from "#src/core/util/collections.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
 import { NodeWriter } from "./node-writer.ts";
 import { encodeLineBreaks } from "./quoted-text.ts";
@@ -23,8 +24,7 @@ export function writeTextSyntax(design: Design, { isExplicit = false } = {}): st
  * plain text.
  */
 export function writeSelectionAsText(design: Design, ids: Iterable<string>): string {
-  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) =>
-    new Map(items.map((item) => [item.id, item]));
+  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) => indexById(items);
   const { nodes, edges, annotations } = copyFragment(design, ids);
   if (nodes.length === 0) return annotations.flatMap(({ text }) => text ?? []).join("\n\n");
   return writeTextSyntax({ ...design, nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) });
@@ -102,8 +102,8 @@ class TextSyntaxWriter {
     const from = new Map<string, EdgeText[]>();
     const callers = new Map<string, number>();
     for (const edge of all) {
-      from.set(edge.source, [...(from.get(edge.source) ?? []), edge]);
-      callers.set(edge.target, (callers.get(edge.target) ?? 0) + 1);
+      appendTo(from, edge.source, edge);
+      addTo(callers, edge.target, 1);
     }
     const written = new Set<string>();
     for (const start of from.keys()) {

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import {
   deepDiveFields,
   deepDivesOf,
@@ -7,7 +8,6 @@ import {
 import { analyzeRecording } from "#src/features/interview/model/evaluation/analyze-recording.ts";
 import { loadModelAnswer } from "#src/features/interview/model/questions/load-model-answer.ts";
 import { topics } from "#src/features/interview/model/questions/question.ts";
-import { byId } from "#src/features/interview/model/questions/spec-to-design.ts";
 import { candidate, type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
@@ -52,8 +52,8 @@ export function appendEntitiesAndApi(recording: Recording): Recording {
   const store = [...design.nodes.values()].find(({ kind }) => /database|store/.test(kind))?.id ?? "";
   const answered: Design = {
     ...design,
-    entities: byId(entities.map((entity) => ({ ...entity, id: entity.name, store }))),
-    endpoints: byId(api.map((endpoint, index) => ({ ...endpoint, id: `endpoint${index}` }))),
+    entities: indexById(entities.map((entity) => ({ ...entity, id: entity.name, store }))),
+    endpoints: indexById(api.map((endpoint, index) => ({ ...endpoint, id: `endpoint${index}` }))),
   };
   return appendSteps(recording, answered, { type: "locked", step: "entities" }, { type: "locked", step: "api" });
 }

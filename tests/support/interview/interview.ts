@@ -1,7 +1,7 @@
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { applySpec } from "#src/features/interview/model/evaluation/apply-spec.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
-import { byId } from "#src/features/interview/model/questions/spec-to-design.ts";
 import { describeInterviewChange } from "#src/features/interview/model/recording/describe-change.ts";
 import { pendingDisclosures } from "#src/features/interview/model/recording/disclosures.ts";
 import { type Recording, specOf } from "#src/features/interview/model/recording/recording.ts";
@@ -14,7 +14,7 @@ import { appendSteps, startRecording } from "./recording.ts";
 export function withSettings(design: Design, id: string, settings: Settings): Design {
   const changed = (node: DesignNode) =>
     node.id === id ? { ...node, settings: { ...node.settings, ...settings } } : node;
-  return { ...design, nodes: byId([...design.nodes.values()].map(changed)) };
+  return { ...design, nodes: indexById([...design.nodes.values()].map(changed)) };
 }
 
 const cacheFailureQuestion: FollowUpQuestion = {

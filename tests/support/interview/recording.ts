@@ -1,11 +1,11 @@
 import { diffDesigns } from "#src/core/design/change.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import type { Level } from "#src/features/interview/model/questions/question.ts";
 import { loadInitialDesign } from "#src/features/interview/model/questions/question-designs.ts";
 import { candidate, type Recording } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
 import type { InterviewEventData } from "#src/features/interview/model/round/events.ts";
-import { minuteMs } from "#src/features/interview/model/round/phases.ts";
 import { questionOf } from "./questions.ts";
 
 export async function startRecording(id = "url-shortener", level: Level = "senior"): Promise<Recording> {

@@ -6,7 +6,9 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { hasServicePercentiles, isFromPercentiles } from "#src/core/design/service-percentiles.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { allowanceUsedBy, type VerdictMetric, verdictWeightOf } from "./verdict-metrics.ts";
 
@@ -176,10 +178,7 @@ class CandidateFinder {
     const hops = itemById(report.journeys, journey)?.breakdown ?? [];
     // Count a rarely called component's full time per call, because the slowest requests are the ones that call it.
     const inTail = (ms: number, visits: number) => (visits > 0.01 ? ms / Math.min(1, visits) : ms);
-    const total = hops.reduce(
-      (sum, hop) => sum + inTail(hop.serviceMs + (hop.waitMs ?? 0) + hop.networkMs, hop.visits),
-      0,
-    );
+    const total = sumBy(hops, (hop) => inTail(hop.serviceMs + (hop.waitMs ?? 0) + hop.networkMs, hop.visits));
     return hops.flatMap(({ node, visits, serviceMs, waitMs, networkMs }): readonly PartialCandidate[] => {
       const resolvedNode = nodeById.get(node);
       if (resolvedNode === undefined || !(total > 0)) return [];
@@ -267,8 +266,8 @@ class CandidateFinder {
         return [];
       // A value derived from other settings isn't an assumption.
       if (settings[setting] !== value || (setting === "hitRatio" && cache?.computed != null)) return [];
-      const degraded = Math.min(maximum, Math.max(minimum, degrade(value, this.#factor)));
-      const tried = input === "integer" ? Math.round(degraded) : Number(degraded.toPrecision(6));
+      const degraded = clamp(degrade(value, this.#factor), minimum, maximum);
+      const tried = input === "integer" ? Math.round(degraded) : roundToDigits(degraded, 6);
       return tried === value ? [] : [{ of: "node", id, setting, value, tried, estimatedEffect: effect } as const];
     });
   }

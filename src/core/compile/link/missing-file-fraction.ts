@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 
@@ -21,10 +22,12 @@ export function missingFileFraction(
   const disks = reachesSameInstance ? 1 : (instances ?? serving.autoscaling?.minInstances ?? serving.instances);
   if (routed === undefined || isSticky || router?.expectations.callsAllTargets === true)
     return serving.localFileRatio * (1 - 1 / disks);
-  const weights = (outgoing[routed.source.index] ?? [])
-    .filter(({ copyGroup }) => copyGroup === routed.copyGroup)
-    .filter(({ target, calls }) => target.serving?.localFileRatio !== undefined && sameJson(calls, routed.calls))
-    .reduce((sum, { weight }) => sum + weight, 0);
+  const weights = sumBy(
+    (outgoing[routed.source.index] ?? [])
+      .filter(({ copyGroup }) => copyGroup === routed.copyGroup)
+      .filter(({ target, calls }) => target.serving?.localFileRatio !== undefined && sameJson(calls, routed.calls)),
+    ({ weight }) => weight,
+  );
   const fileFraction = weights > 0 ? Math.min(1, routed.weight / weights) : 1;
   return serving.localFileRatio * (1 - fileFraction / disks);
 }

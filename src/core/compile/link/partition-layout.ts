@@ -1,4 +1,5 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { getOrCreate, sum } from "#src/core/util/collections.ts";
 import {
   fanOutOf,
   hasMultiplePartitions,
@@ -72,9 +73,7 @@ export class PartitionLayout {
   private primaryShardFractions(replicaSet: ResolvedNode): readonly number[] | undefined {
     const state = this.states.get(primaryOf(this.resolved, replicaSet).index);
     if (state === undefined) return undefined;
-    const shares = this.shardFractionsCache.get(state.node) ?? shardFractionsOf(state);
-    this.shardFractionsCache.set(state.node, shares);
-    return shares;
+    return getOrCreate(this.shardFractionsCache, state.node, () => shardFractionsOf(state));
   }
 
   /** Returns the number of partitions that one request queries. */
@@ -127,9 +126,7 @@ export class PartitionLayout {
 /** Returns each shard's fraction of the requests that are routed by key. */
 function shardFractionsOf({ partitioning, shares }: PartitionState): readonly number[] {
   const size = partitioning.instancesPerShard;
-  return Array.from({ length: partitioning.shards }, (_, shard) =>
-    shares.slice(shard * size, (shard + 1) * size).reduce((sum, share) => sum + share, 0),
-  );
+  return Array.from({ length: partitioning.shards }, (_, shard) => sum(shares.slice(shard * size, (shard + 1) * size)));
 }
 
 function withoutFailed(station: Station, instances: number, failed: number, shares: readonly number[] | null): Station {

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { routingFractions } from "../resolve/routing-fractions.ts";
 import type { ScenarioState } from "../scenario.ts";
@@ -38,9 +39,12 @@ export function withRehashedKeys(resolved: ResolvedDesign, state: ScenarioState)
   if (down.size + cutEdges.size + instancesLeft.size === 0) return null;
   const nodes = resolved.nodes.map((node) => {
     if (node.cache === null || node.hitRatio === null) return node;
-    const failedFraction = siblingCacheShards(resolved, node)
-      .filter(({ edge }) => down.has(edge.target.node.id) || cutEdges.has(edge.edge.id))
-      .reduce((sum, { fraction }) => sum + fraction, 0);
+    const failedFraction = sumBy(
+      siblingCacheShards(resolved, node).filter(
+        ({ edge }) => down.has(edge.target.node.id) || cutEdges.has(edge.edge.id),
+      ),
+      ({ fraction }) => fraction,
+    );
     const retainedFraction =
       Math.max(0, 1 - failedFraction) * (isPartitionedCache(node) ? (instancesLeft.get(node.node.id) ?? 1) : 1);
     return retainedFraction === 1 ? node : { ...node, hitRatio: node.hitRatio * retainedFraction };

@@ -4,6 +4,7 @@ import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { normalize, survivorFractions } from "../resolve/partitions.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { type PartitionLayout, unlessEven } from "./partition-layout.ts";
@@ -67,6 +68,6 @@ function workMs(program: Program, station: number): number {
     return serviceStep?.op === "delay" ? serviceStep.time.meanMs : 0;
   }
   if (program.op === "choice")
-    return program.options.reduce((sum, { probability, step }) => sum + probability * workMs(step, station), 0);
-  return childSteps(program).reduce((sum, step) => sum + workMs(step, station), 0);
+    return sumBy(program.options, ({ probability, step }) => probability * workMs(step, station));
+  return sumBy(childSteps(program), (step) => workMs(step, station));
 }

@@ -1,4 +1,5 @@
 import type { ProxyCall, Upstream, UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { checkedDependencies } from "./deep-health-checks.ts";
 
@@ -23,7 +24,7 @@ function interchangeableEdges(edges: readonly ResolvedEdge[]): readonly (readonl
     const isShared = weight > 0 && circuitBreaker === null && target.kind.role !== "replica";
     const journeys = typeof calls === "number" ? null : Object.keys(calls);
     const key = isShared ? JSON.stringify([copyGroup, journeys, condition]) : edge.index;
-    groups.set(key, [...(groups.get(key) ?? []), edge]);
+    appendTo(groups, key, edge);
   }
   return [...groups.values()];
 }
@@ -84,7 +85,7 @@ export function proxyCallOf(edge: ResolvedEdge, upstream: Upstream, operation: "
 }
 
 function countInstances({ index, target }: ResolvedEdge, targets: Upstream["targets"]): number {
-  return targets.reduce((sum, { edge, instances }) => sum + (edge === index ? instanceCountOf(target) : instances), 0);
+  return sumBy(targets, ({ edge, instances }) => (edge === index ? instanceCountOf(target) : instances));
 }
 
 /** Returns the retries that can add load to a running target. A failed connection adds none. */

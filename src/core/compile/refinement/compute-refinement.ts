@@ -1,6 +1,8 @@
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { type PreparedAnalysis, solutionAt } from "../analyze.ts";
 import type { Catalog } from "../resolve/resolved-design.ts";
 import { journeySlos, sloVerdict } from "../results/slo-verdict.ts";
@@ -89,13 +91,13 @@ function refineElements(
   gapAt: (nodeId: string) => ModelGap | undefined,
   reason: string,
 ): Pick<Refinement, "nodes" | "edges"> {
-  const seconds = pooled.records.reduce((sum, { measuredMs }) => sum + measuredMs / 1000, 0);
+  const seconds = sumBy(pooled.records, ({ measuredMs }) => measuredMs / 1000);
   const blocking = new Set<number>();
   for (const { node, edge, program } of compiled.model.routines)
     forEachStep(program, ({ op }) => op === "hold" && edge === null && blocking.add(node));
   const nodes = new Map<string, Partial<NodeReport>>();
   for (const [index, simulated] of simulatedNodes(compiled, pooled, plan.behavior).entries()) {
-    const node = report.nodes.find(({ id }) => id === simulated.id);
+    const node = itemById(report.nodes, simulated.id);
     // A node without arrivals is a source, or belongs to journeys that weren't simulated.
     if (node === undefined || simulated.arrivalsPerSecond === 0) continue;
     const calls = pooled.perSecond((record) => pooled.node(index)(record).arrivals).value;
@@ -113,7 +115,7 @@ function refineElements(
   }
   const edges = new Map<string, Partial<EdgeReport>>();
   for (const [index, simulated] of simulatedEdges(compiled, pooled).entries()) {
-    const edge = report.edges.find(({ id }) => id === simulated.id);
+    const edge = itemById(report.edges, simulated.id);
     const { pool = null, link = null } = compiled.stationsOfEdge.get(index) ?? {};
     const refined = edge === undefined ? null : refineEdge(edge, { simulated, pooled, pool, link, reason });
     if (refined !== null) edges.set(simulated.id, refined);

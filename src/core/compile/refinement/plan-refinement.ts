@@ -2,6 +2,7 @@ import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import type { ArrivalPattern, SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { type CompiledDesign, compileDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
@@ -52,7 +53,7 @@ export function planRefinement(
   if (!outcome.ok || !findCallLoops(outcome.value.model).ok) return null;
   const compiled = outcome.value;
   const { model } = compiled;
-  const nodes = model.nodeIds.map((id) => report.nodes.find((node) => node.id === id));
+  const nodes = model.nodeIds.map((id) => itemById(report.nodes, id));
   if (journeys.some(({ saturated }) => saturated) || nodes.some((node) => (node?.backlogGrowthPerSecond ?? 0) > 0))
     return null;
   const behavior = simulationBehavior(compiled, [], false);

@@ -2,6 +2,7 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { GapContext, ModelGap } from "./model-gap.ts";
 import { queueingShares } from "./queueing-shares.ts";
 
@@ -143,9 +144,9 @@ export function shapedTrafficGaps(context: GapContext): readonly ModelGap[] {
   for (const index of origins.order) {
     const result = context.solution.stations[index];
     if (result === undefined) continue;
-    arriving[index] = (origins.into[index] ?? []).reduce(
-      (sum, { origin, fraction, departureFraction }) => sum + fraction * departureFraction * (leaving[origin] ?? 0),
-      0,
+    arriving[index] = sumBy(
+      origins.into[index] ?? [],
+      ({ origin, fraction, departureFraction }) => fraction * departureFraction * (leaving[origin] ?? 0),
     );
     // The weights are those of the departure process in Whitt 1983, equation 38.
     const busySquared = result.utilization ** 2;

@@ -3,6 +3,7 @@ import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sket
 import type { Measured, PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
 import { deserializeSketch } from "#src/core/engine/simulation/sketch-data.ts";
 import type { JourneyReport, Percentiles } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import {
   chooseValue,
   contradicts,
@@ -119,8 +120,7 @@ function throughputOf(
 
 function chooseErrorRate(analytic: number, { pooled, index }: JourneySample): number {
   const of = pooled.journey(index);
-  const total = (key: "failed" | "completed"): number =>
-    pooled.records.reduce((sum, record) => sum + of(record)[key], 0);
+  const total = (key: "failed" | "completed"): number => sumBy(pooled.records, (record) => of(record)[key]);
   const measured = pooled.ratio(
     (record) => of(record).failed,
     (record) => of(record).failed + of(record).completed,
@@ -159,11 +159,11 @@ export function withRefinedLatency(
     waitMs: row.waitMs === null ? null : Math.max(0, row.waitMs + addedAt(row.node, row.visits)),
   }));
   const totalOf = (breakdown: JourneyReport["breakdown"]): number =>
-    sumOf(breakdown, ({ serviceMs, waitMs, networkMs }) => serviceMs + (waitMs ?? 0) + networkMs);
+    sumBy(breakdown, ({ serviceMs, waitMs, networkMs }) => serviceMs + (waitMs ?? 0) + networkMs);
   const meanMs = after.mean ?? 0;
   // Parallel branches overlap, so only the rows of a sequential journey add up to its mean.
   const isSequential = Math.abs(totalOf(journey.breakdown) - (before.mean ?? 0)) <= 0.001 * meanMs;
-  const waitingMs = sumOf(rows, ({ waitMs }) => waitMs ?? 0);
+  const waitingMs = sumBy(rows, ({ waitMs }) => waitMs ?? 0);
   const waitFactor = isSequential && waitingMs > 0 ? Math.max(0, 1 + (meanMs - totalOf(rows)) / waitingMs) : 1;
   const breakdown = rows.map((row) => ({ ...row, waitMs: row.waitMs && row.waitMs * waitFactor }));
   const { flow } = journey;
@@ -176,14 +176,10 @@ export function withRefinedLatency(
     const factor = Math.max(0, 1 + (waitOf(breakdown) - waitOf(journey.breakdown)) / latency.ownMs);
     return { ...step, latency: { ...latency, addedMs: latency.addedMs * factor, ownMs: latency.ownMs * factor } };
   });
-  const factor = meanMs / (sumOf(steps, ({ latency }) => latency?.addedMs ?? 0) || meanMs);
+  const factor = meanMs / (sumBy(steps, ({ latency }) => latency?.addedMs ?? 0) || meanMs);
   const scaled = steps.map(({ latency, ...step }) => ({
     ...step,
     latency: latency && { ...latency, addedMs: latency.addedMs * factor, ownMs: latency.ownMs * factor },
   }));
   return { ...journey, ...refined, paths, breakdown, flow: { ...flow, steps: scaled } };
-}
-
-function sumOf<Item>(items: readonly Item[], select: (item: Item) => number): number {
-  return items.reduce((sum, item) => sum + select(item), 0);
 }

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { callerWaits } from "./caller-waits.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
@@ -37,7 +38,7 @@ export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly 
     return cacheOrder !== undefined && edge.order <= cacheOrder ? cacheOrder + 0.5 : edge.order;
   };
   const byOrder = new Map<number, { edges: ResolvedEdge[]; fallbacks: ResolvedEdge[] }>();
-  const sorted = [...edges].sort((first, second) => orderOf(first) - orderOf(second));
+  const sorted = [...edges].sort(ascending(orderOf));
   for (const edge of sorted) {
     if (edge.condition === "fallback") continue;
     const group = byOrder.get(orderOf(edge)) ?? { edges: [], fallbacks: [] };

@@ -1,4 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { always, conditionFor, dependsOnCacheOutcome } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
@@ -22,7 +23,7 @@ export function withoutCaches(
     const condition = conditionFor(edge, id);
     if ((edge.operation ?? operation) === "write" || !isCacheDown(condition)) return meanCalls(edge, id);
     const lookups = siblings.filter(({ target }) => target.node.id === condition.of);
-    return meanCalls(edge, id) * lookups.reduce((sum, lookup) => sum + meanCalls(lookup, id), 0);
+    return meanCalls(edge, id) * sumBy(lookups, (lookup) => meanCalls(lookup, id));
   });
   const defaultCondition = isCacheDown(edge) ? always : edge;
   const exceptions = [...edge.exceptions]

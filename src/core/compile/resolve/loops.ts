@@ -1,4 +1,5 @@
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** Tracks a request inside a call loop (such as A → B → A), so that the loop can end. */
@@ -34,7 +35,7 @@ export class Loops {
     const ended = new Set(mutual.filter((edge) => this.ends(edge)).map(({ source }) => groupOf[source.index]));
     for (const edge of mutual) {
       const { index } = edge.source;
-      if (ended.has(groupOf[index])) this.peerEdges.set(index, [...(this.peerEdges.get(index) ?? []), edge]);
+      if (ended.has(groupOf[index])) appendTo(this.peerEdges, index, edge);
     }
   }
 

@@ -1,4 +1,5 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 
 const modeledDesigns = new WeakMap<Design, Design>();
 
@@ -7,12 +8,10 @@ const modeledDesigns = new WeakMap<Design, Design>();
  * is the input object if there are no such edges.
  */
 export function modeledDesign(design: Design): Design {
-  const cached = modeledDesigns.get(design);
-  if (cached !== undefined) return cached;
-  const modeledEdges = [...design.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
-  const result = modeledEdges.length === design.edges.size ? design : { ...design, edges: new Map(modeledEdges) };
-  modeledDesigns.set(design, result);
-  return result;
+  return getOrCreate(modeledDesigns, design, () => {
+    const modeledEdges = [...design.edges].filter(([, { drawnOnly }]) => drawnOnly !== true);
+    return modeledEdges.length === design.edges.size ? design : { ...design, edges: new Map(modeledEdges) };
+  });
 }
 
 /** Maps the edge indices in error paths from the modeled design back to the full design. */

@@ -1,4 +1,5 @@
 import { type Partitioning, partitionCount } from "#src/core/component-api/partitioning.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { isSyncReplication } from "./batches.ts";
 import { dependsOnCacheOutcome } from "./call-conditions.ts";
 import type { Operation } from "./read-write-operations.ts";
@@ -97,7 +98,6 @@ export function splitByFailure(
     probability > 0
       ? [{ probability, keys: { firstShard, endShard, unavailableAt: isUnavailable ? node : null } }]
       : [];
-  const sum = (some: readonly number[]): number => some.reduce((total, share) => total + share, 0);
   const intact = downInNext === 0 ? downShards : downShards + 1;
   const degraded = shares.slice(downShards * size, intact * size);
   const stopped = degraded.filter((_, offset) => lacksQuorum(offset));
@@ -131,7 +131,7 @@ export function survivorFractions(
   const size = partitioning.instancesPerShard;
   const [downShards, downInNext] = [Math.floor(failed / size), failed % size];
   const orphaned = partitioning.replicationFactor === 1 ? [] : shares.slice(downShards * size, failed);
-  const extra = orphaned.reduce((sum, share) => sum + share, 0) / (size - downInNext);
+  const extra = sum(orphaned) / (size - downInNext);
   const weights = shares.slice(failed).map((share, offset) => {
     const shard = Math.floor((failed + offset) / size);
     if (keys !== undefined && (shard < keys.firstShard || shard >= keys.endShard)) return 0;
@@ -142,6 +142,6 @@ export function survivorFractions(
 
 /** Scales weights to sum to 1. Returns equal fractions if all weights are 0. */
 export function normalize(weights: readonly number[]): readonly number[] {
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const total = sum(weights);
   return weights.map((weight) => (total > 0 ? weight / total : 1 / weights.length));
 }

@@ -1,5 +1,6 @@
 import { serverPoolSize } from "#src/core/component-api/pooling.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Solver } from "../compiled-design.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
@@ -42,7 +43,7 @@ function sessionFraction({ incoming, outgoing }: ResolvedDesign, { index }: Reso
 }
 
 function pooledConnections(edges: readonly ResolvedEdge[] = []): number {
-  return edges.reduce((sum, edge) => sum + (edge.connectionPool ?? 0) * maxInstancesOf(edge), 0);
+  return sumBy(edges, (edge) => (edge.connectionPool ?? 0) * maxInstancesOf(edge));
 }
 
 /** Returns the most connections that a pooler's callers can open. Infinite if one has no pool and doesn't block. */

@@ -2,6 +2,7 @@ import { missedKeyBuckets } from "#src/core/engine/caching/missed-key-buckets.ts
 import { splitCalls } from "#src/core/engine/flow/program-flow.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 export const emptyProgram: Program = { op: "sequence", steps: [] };
 
@@ -23,9 +24,7 @@ export function inParallel(meanCalls: number, concurrency: number, branch: (mean
   if (count <= 1) return branch(meanCalls);
   const each = Math.floor(meanCalls / count);
   const remainder = meanCalls - each * count;
-  const branches = Array.from({ length: count }, (_, index) =>
-    branch(each + Math.min(1, Math.max(0, remainder - index))),
-  );
+  const branches = Array.from({ length: count }, (_, index) => branch(each + clamp(remainder - index, 0, 1)));
   return { op: "parallel", branches, needed: null };
 }
 

@@ -1,5 +1,6 @@
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
 export type Operation = NonNullable<Journey["operation"]>;
@@ -44,17 +45,14 @@ const operationsCache = new WeakMap<Design, ReadonlyMap<string, JourneyOperation
 
 /** Returns the operations by journey ID, or null if no edge sets an operation. */
 function mixedJourneys(design: Design): ReadonlyMap<string, JourneyOperations> | null {
-  const cached = operationsCache.get(design);
-  if (cached !== undefined) return cached;
-  const isMixed = [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined);
-  const operationsByJourney = isMixed ? traceAllJourneys(design) : null;
-  operationsCache.set(design, operationsByJourney);
-  return operationsByJourney;
+  return getOrCreate(operationsCache, design, () => {
+    const isMixed = [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined);
+    return isMixed ? traceAllJourneys(design) : null;
+  });
 }
 
 function traceAllJourneys({ edges, journeys }: Design): ReadonlyMap<string, JourneyOperations> {
-  const outgoing = new Map<string, DesignEdge[]>();
-  for (const edge of edges.values()) outgoing.set(edge.source, [...(outgoing.get(edge.source) ?? []), edge]);
+  const outgoing = groupBy(edges.values(), (edge) => edge.source);
   return new Map([...journeys].map(([id, journey]) => [id, traceJourney(journey, outgoing)]));
 }
 

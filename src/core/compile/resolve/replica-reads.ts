@@ -1,4 +1,5 @@
 import type { Program, RouteOption } from "#src/core/engine/model/analysis-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
@@ -48,7 +49,7 @@ export function routeReads(primary: ResolvedNode, destinations: readonly ReadDes
   }
   const isSpare = ({ node }: ReadDestination): boolean =>
     node === primary && primary.settings["readFrom"] === "replicas";
-  const total = up.reduce((sum, destination) => sum + (isSpare(destination) ? 0 : destination.weight), 0);
+  const total = sumBy(up, (destination) => (isSpare(destination) ? 0 : destination.weight));
   const options = up.map((destination): RouteOption => {
     const { node, weight, step } = destination;
     return isSpare(destination)

@@ -1,5 +1,6 @@
 import { type CacheConfig, type ComputedCache, computeCache } from "#src/core/engine/caching/cache-config.ts";
 import { missDemand } from "#src/core/engine/caching/steady-cache.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { readersAt } from "./read-write-operations.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
@@ -66,7 +67,7 @@ function applyCacheModels(
   // Process upstream caches first. They have fewer caches in front of them.
   const order = nodes
     .filter((node) => contents[node.index] !== null)
-    .sort((first, second) => (upstreamMisses[first.index]?.size ?? 0) - (upstreamMisses[second.index]?.size ?? 0));
+    .sort(ascending((item) => upstreamMisses[item.index]?.size ?? 0));
   for (const node of order) {
     const content = contents[node.index];
     if (content === null || content === undefined) continue;

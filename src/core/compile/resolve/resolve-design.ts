@@ -1,5 +1,6 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { replicationEdgesOf } from "./replica-sets.ts";
 import { primariesOfReplicas } from "./replica-topology.ts";
 import { resolveEdgesOf } from "./resolve-edges.ts";
@@ -13,9 +14,7 @@ export function resolveDesign(design: Design, catalog: Catalog, nodes: readonly 
   for (const [index, edge] of all.entries()) {
     const [source, target] = [nodeById.get(edge.source), nodeById.get(edge.target)];
     if (source === undefined || target === undefined) continue;
-    const list = bySource.get(edge.source) ?? [];
-    list.push({ edge, index, target });
-    bySource.set(edge.source, list);
+    appendTo(bySource, edge.source, { edge, index, target });
   }
   const targetsOf = (node: ResolvedNode): readonly ResolvedNode[] =>
     (bySource.get(node.node.id) ?? []).map(({ target }) => target);

@@ -3,6 +3,8 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { shardLoadFractions } from "#src/core/engine/caching/shard-load-fractions.ts";
 import { upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-gamma.ts";
 import type { RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
+import { bisect } from "#src/core/util/numbers.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /**
@@ -20,7 +22,7 @@ export function routingFractions(
     const ringFractions = pointsPerTarget === null ? null : hashRingFractions(targets.length, pointsPerTarget);
     return shardLoadFractions(targets.length, keys, ringFractions);
   }
-  const total = targets.reduce((sum, edge) => sum + edge.weight, 0);
+  const total = sumBy(targets, (edge) => edge.weight);
   return targets.map(({ weight }) => (total > 0 ? weight / total : 1 / targets.length));
 }
 
@@ -58,17 +60,16 @@ export function hashRingFractions(
     const points = Math.round(virtualNodes * instances * fraction);
     return points === 0 ? 0 : gammaUpperQuantile(points, (rank + 0.625) / (instances + 0.25));
   });
-  const circumference = lengths.reduce((sum, length) => sum + length, 0);
+  const circumference = sum(lengths);
   return lengths.map((length) => length / circumference);
 }
 
 /** Returns the value that a gamma variable exceeds with this probability, by bisection. */
 function gammaUpperQuantile(shape: number, probability: number): number {
-  let [low, high] = [Math.max(0, shape - 6 * Math.sqrt(shape)), shape + 6 * Math.sqrt(shape) + 12];
-  for (let step = 0; step < 20; step++) {
-    const middle = (low + high) / 2;
-    if (upperIncompleteGammaRatio(shape, middle) > probability) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
+  return bisect(
+    Math.max(0, shape - 6 * Math.sqrt(shape)),
+    shape + 6 * Math.sqrt(shape) + 12,
+    20,
+    (middle) => upperIncompleteGammaRatio(shape, middle) > probability,
+  ).middle;
 }

@@ -12,10 +12,10 @@ import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type { BacklogReport } from "#src/core/results/data-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
-
-const minuteMs = 60_000;
 
 /** Reports a consumer's message backlog. Returns null if the node has no station or no upstream broker. */
 export function backlogReportAt(
@@ -57,7 +57,7 @@ export function backlogReportAt(
     modelStation.autoscaling?.maxInstances ??
     (modelStation.servers * modelStation.queues) / (node.serving?.concurrency ?? 1);
   return {
-    brokers: [...new Set(brokerEdges.map(({ source }) => source.node.id))],
+    brokers: unique(brokerEdges.map(({ source }) => source.node.id)),
     growthPerSecond: growth,
     outageMinute: {
       backlog: afterMinute,
@@ -65,7 +65,7 @@ export function backlogReportAt(
       longestWaitMs: Number.isFinite(rates.capacityPerSecond) ? backlogDelayMs(rates, afterMinute) : 0,
     },
     rebalance: pauseMs > 0 ? { pauseMs, backlog: afterPause, drainMs: drainMs(rates, afterPause) } : null,
-    deadLettersPerSecond: brokerEdges.reduce((sum, edge) => sum + deadLetterRate(compiled, solution, edge), 0),
+    deadLettersPerSecond: sumBy(brokerEdges, (edge) => deadLetterRate(compiled, solution, edge)),
     losesAfterMs: outlastsPeak ? null : timeToDataLoss(growth),
     losesAfterOutageMs: timeToDataLoss(rates.arrivalsPerSecond),
     idleInstances: Math.max(

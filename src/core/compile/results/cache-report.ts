@@ -7,6 +7,8 @@ import { warmUpTime } from "#src/core/engine/caching/warm-up.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { payloadsOf } from "../resolve/batches.ts";
 import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
@@ -132,17 +134,15 @@ interface CacheMetrics {
 const metricsMemo = new WeakMap<ComputedCache, CacheMetrics>();
 
 function cacheMetricsOf(computed: ComputedCache): CacheMetrics {
-  const cached = metricsMemo.get(computed);
-  if (cached !== undefined) return cached;
-  const { demand, cache, content } = computed;
-  const total = totalRate(demand);
-  const metrics = {
-    warmUp: warmUpTime(demand, content.capacityKeys, cache.hitRatio, warmFraction),
-    hottestFraction: total === 0 ? 0 : demand.reduce((max, { rate }) => Math.max(max, rate), 0) / total,
-    staleness: null,
-  };
-  metricsMemo.set(computed, metrics);
-  return metrics;
+  return getOrCreate(metricsMemo, computed, () => {
+    const { demand, cache, content } = computed;
+    const total = totalRate(demand);
+    return {
+      warmUp: warmUpTime(demand, content.capacityKeys, cache.hitRatio, warmFraction),
+      hottestFraction: total === 0 ? 0 : demand.reduce((max, { rate }) => Math.max(max, rate), 0) / total,
+      staleness: null,
+    };
+  });
 }
 
 function stalenessAt(computed: ComputedCache, { reads, stalingWrites }: Rates, unitMs: number): Staleness {
@@ -154,7 +154,7 @@ function stalenessAt(computed: ComputedCache, { reads, stalingWrites }: Rates, u
         ? (stalingWrites / reads) * totalRate(computed.demand)
         : 0
       : (explicitRate * unitMs) / 1000;
-  const writeRate = Number(perUnit.toPrecision(12));
+  const writeRate = roundToDigits(perUnit, 12);
   const metrics = cacheMetricsOf(computed);
   if (metrics.staleness?.writeRate !== writeRate)
     metrics.staleness = {
@@ -195,8 +195,4 @@ function exactnessOf({ behind }: ResolvedCache, { content }: ComputedCache): Acc
     source: `${policy.source}; Martina, Garetto, Leonardi 2014`,
     typicalErrorPercent: 5,
   };
-}
-
-function finiteOrNull(value: number): number | null {
-  return Number.isFinite(value) ? value : null;
 }

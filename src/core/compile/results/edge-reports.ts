@@ -6,6 +6,8 @@ import type {
   LimitingResource,
   NodeReport,
 } from "#src/core/results/analysis-report.ts";
+import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { poolNeverQueues, transmissionMs } from "../link/edge-stations.ts";
 import { effectiveMode, payloadsOf } from "../resolve/batches.ts";
@@ -59,7 +61,7 @@ export function conditionReport(
   const [first] = readerIds;
   const defaultCondition =
     first === undefined || readerIds.some((id) => !exceptions.has(id)) ? edge : conditionFor(edge, first);
-  const others = [...new Set(readerIds)]
+  const others = unique(readerIds)
     .map((id) => [id, formatCondition(conditionFor(edge, id))] as const)
     .filter(([, condition]) => condition !== formatCondition(defaultCondition));
   const cache = defaultCondition.of === null ? undefined : resolved.nodeById.get(defaultCondition.of);
@@ -79,21 +81,18 @@ function isBypassed({ incoming, outgoing }: ResolvedDesign, caller: ResolvedNode
 
 /** Attempts per second on an edge, across all journeys. */
 export function edgeCallRate({ callsOfEdge }: CompiledDesign, solution: Solution, edge: number): number {
-  return (callsOfEdge[edge] ?? []).reduce((sum, call) => sum + (solution.calls[call]?.attemptsPerSecond ?? 0), 0);
+  return sumBy(callsOfEdge[edge] ?? [], (call) => solution.calls[call]?.attemptsPerSecond ?? 0);
 }
 
 /** Payloads per second on an edge. Counts each call in a round trip and each record in a batch. */
 export function edgePayloadRate({ callsOfEdge, model }: CompiledDesign, solution: Solution, edge: number): number {
   const callsIn = (call: number): number => payloadsOf(model.routines[model.calls[call]?.routine ?? -1]);
-  return (callsOfEdge[edge] ?? []).reduce(
-    (sum, call) => sum + callsIn(call) * (solution.calls[call]?.attemptsPerSecond ?? 0),
-    0,
-  );
+  return sumBy(callsOfEdge[edge] ?? [], (call) => callsIn(call) * (solution.calls[call]?.attemptsPerSecond ?? 0));
 }
 
 /** Calls per second on an edge that fail after all retries. */
 export function edgeFailureRate({ callsOfEdge }: CompiledDesign, solution: Solution, edge: number): number {
-  return (callsOfEdge[edge] ?? []).reduce((sum, call) => sum + (solution.calls[call]?.failedPerSecond ?? 0), 0);
+  return sumBy(callsOfEdge[edge] ?? [], (call) => solution.calls[call]?.failedPerSecond ?? 0);
 }
 
 export function edgeReports({ compiled, solution }: SolvedDesign, costs: Costs): readonly EdgeReport[] {
@@ -120,9 +119,10 @@ export function edgeReports({ compiled, solution }: SolvedDesign, costs: Costs):
 }
 
 function lowestAccuracy({ callsOfEdge }: CompiledDesign, solution: Solution, edge: number): EdgeReport["exactness"] {
-  return (callsOfEdge[edge] ?? [])
-    .flatMap((call) => solution.calls[call]?.accuracy ?? [])
-    .sort((first, second) => (second.typicalErrorPercent ?? 0) - (first.typicalErrorPercent ?? 0))[0];
+  return maxBy(
+    (callsOfEdge[edge] ?? []).flatMap((call) => solution.calls[call]?.accuracy ?? []),
+    (item) => item.typicalErrorPercent ?? 0,
+  );
 }
 
 function breakerReport(solution: Solution, edge: number): EdgeReport["circuitBreaker"] {
@@ -133,7 +133,7 @@ function breakerReport(solution: Solution, edge: number): EdgeReport["circuitBre
     refusedShare: 1 - admittedFraction,
     rejectedPerSecond,
     failureRatio,
-    meanClosedMs: Number.isFinite(meanClosedMs) ? meanClosedMs : null,
+    meanClosedMs: finiteOrNull(meanClosedMs),
     exactness: accuracy,
   };
 }
@@ -166,7 +166,7 @@ function edgeResourceReport(station: StationResult): EdgeResourceReport {
   const p99 = station.waitDistribution === null ? null : (quantiles(station.waitDistribution, [0.99])[0] ?? null);
   return {
     utilization: station.utilization,
-    capacityPerSecond: Number.isFinite(station.capacityPerSecond) ? station.capacityPerSecond : null,
+    capacityPerSecond: finiteOrNull(station.capacityPerSecond),
     waitMs: { mean: station.meanWaitMs, p99 },
     queueLength: station.meanQueueLength,
     backlogGrowthPerSecond: station.backlogGrowthPerSecond,

@@ -1,4 +1,5 @@
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { hasMultiplePartitions } from "../resolve/partitions.ts";
 import { shardsBehind } from "../resolve/shard-routes.ts";
@@ -26,12 +27,12 @@ function behindRouters(compiled: CompiledDesign, prepared: PreparedModel): reado
       node: primary.index,
       // Divide by the instance count, because an edge to a node with several shards carries the traffic of all of them.
       rate:
-        connections
-          .flatMap(({ index }) => compiled.callsOfEdge[index] ?? [])
-          .reduce((sum, call) => sum + (prepared.unthrottled.attempts[call] ?? 0), 0) /
-        (primary.serving?.instances ?? 1),
+        sumBy(
+          connections.flatMap(({ index }) => compiled.callsOfEdge[index] ?? []),
+          (call) => prepared.unthrottled.attempts[call] ?? 0,
+        ) / (primary.serving?.instances ?? 1),
     }));
-    const mean = rates.reduce((sum, { rate }) => sum + rate, 0) / rates.length;
+    const mean = sumBy(rates, ({ rate }) => rate) / rates.length;
     return rates.filter(({ rate }) => rate > 0 && rate >= hotShardFactor * mean).map(({ node }) => node);
   });
 }

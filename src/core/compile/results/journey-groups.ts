@@ -1,5 +1,6 @@
 import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import type { PreparedAnalysis } from "../analyze.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
 import { findSharedCoreUsage, type SharedCoreUsage } from "../link/shared-cores.ts";
@@ -44,9 +45,7 @@ export class JourneyGroups {
     const groups = this.#groups.filter((group) => nodes.some((node) => this.#groupOfNode.get(node) === group));
     const unvisited = nodes.filter((node) => !this.#groupOfNode.has(node));
     const key = `${groups.map((group) => this.#groups.indexOf(group)).join(" ")}|${unvisited.join(" ")}`;
-    const subdesign = this.#designs.get(key) ?? this.#cut(groups, nodes);
-    this.#designs.set(key, subdesign);
-    return subdesign;
+    return getOrCreate(this.#designs, key, () => this.#cut(groups, nodes));
   }
 
   #cut(groups: readonly JourneyGroup[], nodes: readonly number[]): Design {
@@ -102,7 +101,7 @@ function groupsOf(
   const members = new Map<number, number[]>();
   for (const journey of nodesOfJourney.keys()) {
     const root = find(journey);
-    members.set(root, [...(members.get(root) ?? []), journey]);
+    appendTo(members, root, journey);
   }
   return [...members.values()].map((journeys) => ({
     journeys,

@@ -1,5 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 
 /**
@@ -13,8 +14,8 @@ export function lateRejectionsByNode(compiled: CompiledDesign, solution: Solutio
     const rate = solution.routines[index]?.visitsPerSecond ?? 0;
     if (compiled.unreachable.has(index) || routine.edge !== null || rate === 0) return;
     const fraction = rejectedAfterService(routine.program);
-    visits.set(routine.node, (visits.get(routine.node) ?? 0) + rate);
-    if (fraction > 0) rejectedRates.set(routine.node, (rejectedRates.get(routine.node) ?? 0) + rate * fraction);
+    addTo(visits, routine.node, rate);
+    if (fraction > 0) addTo(rejectedRates, routine.node, rate * fraction);
   });
   return new Map([...rejectedRates].map(([node, rate]) => [node, rate / (visits.get(node) ?? rate)]));
 }

@@ -2,6 +2,7 @@ import type { RetryStability } from "#src/core/engine/solve/limits/retry-stabili
 import { BELOW_SATURATION, type LatencyLimit } from "#src/core/engine/solve/limits/slo-load-limit.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
+import { minBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { RetryCollapse } from "./retry-collapse.ts";
 
@@ -31,7 +32,7 @@ export function loadLimitOf(
     const journey = model.journeyIds[latency.journey ?? -1] ?? null;
     limits.push({ load: latency.load, cause: "latency", node: null, journey });
   }
-  const [lowest] = limits.toSorted((a, b) => a.load - b.load);
+  const lowest = minBy(limits, (item) => item.load);
   // Random bursts start a storm well before the steady state disappears.
   const early = lowest === undefined ? null : collapse.limitBelow(lowest.load);
   if (early === null) return lowest ?? null;

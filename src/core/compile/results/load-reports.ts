@@ -5,6 +5,8 @@ import type { Solution, StationResult } from "#src/core/engine/model/solution.ts
 import type { LoadsReport, NodeDemand, NodeLoad } from "#src/core/results/loads-report.ts";
 import type { QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import type { LimitBasis } from "#src/core/results/verdict-report.ts";
+import { minBy } from "#src/core/util/collections.ts";
+import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isAutoSized } from "../auto-size.ts";
@@ -89,7 +91,7 @@ export function trafficOfNodes(compiled: CompiledDesign, solution: Solution) {
       ...(quotas !== undefined && { quotas }),
       ...(isShardReplica(node) && { readsPerSecond: operations().reads[node.index] ?? 0 }),
       arrivalsPerSecond: station.arrivalsPerSecond + limited + refused,
-      capacityPerSecond: Number.isFinite(capacity) ? capacity : null,
+      capacityPerSecond: finiteOrNull(capacity),
       offeredUtilization: Math.max(arrivalUtilization(station), limit?.report.utilization ?? 0, pooled),
     };
   };
@@ -117,7 +119,7 @@ function injectedErrorRate({ state }: CompiledDesign, { node }: ResolvedNode): n
 function arrivalUtilization(station: StationResult): number {
   const ratio = station.arrivalsPerSecond / station.capacityPerSecond;
   // Round so that a node behind an equally sized saturated node shows exactly 100%.
-  return Number.isFinite(ratio) ? Number(ratio.toPrecision(12)) : 0;
+  return Number.isFinite(ratio) ? roundToDigits(ratio, 12) : 0;
 }
 
 function visitsPerNode(compiled: CompiledDesign, solution: Solution): readonly number[] {
@@ -139,9 +141,10 @@ function limitBasisOf({ node, kind, settings, rawSettings }: ResolvedNode): Limi
   const isVendor = kind.role === "external" || kind.reliability(rawSettings).basis === "service-level";
   const [stored, entered] = [node.settings ?? {}, userSettings(node)];
   // Use the closest preset, because a change to its latency or SLA doesn't change its quota.
-  const [preset] = kind.presets
-    .filter((candidate) => candidate.settings[rateKey] === rate)
-    .sort((first, second) => countDifferences(first, stored) - countDifferences(second, stored));
+  const preset = minBy(
+    kind.presets.filter((candidate) => candidate.settings[rateKey] === rate),
+    (item) => countDifferences(item, stored),
+  );
   if (isVendor && preset?.source.confidence === "vendor") return "quota";
   if (entered[rateKey] === undefined) return "estimate";
   // A managed gateway also enforces limits that its customer chooses.

@@ -1,5 +1,6 @@
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { FailingTimeout } from "#src/core/results/verdict-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
 /** Returns the timeout that fails the most requests of a journey, unless most of its errors have another cause. */
@@ -23,11 +24,11 @@ export function mainTimeout({ compiled, solution }: SolvedDesign, journeyId: str
   const syncNodes = journey.flow.positions;
   const timeouts = resolved.edges.flatMap(({ index: edge, source, target, optional, timeoutMs: ms }) => {
     if (ms === null || optional || !syncNodes.has(source.index)) return [];
-    const perSecond = (callsOfEdge[edge] ?? []).reduce((sum, call) => sum + timeoutRateOf(call, ms), 0);
+    const perSecond = sumBy(callsOfEdge[edge] ?? [], (call) => timeoutRateOf(call, ms));
     const [caller = "", callee = ""] = [model.nodeIds[source.index], model.nodeIds[target.index]];
     return { timeout: { caller, callee, ms }, perSecond };
   });
-  const totalPerSecond = timeouts.reduce((sum, { perSecond }) => sum + perSecond, 0);
+  const totalPerSecond = sumBy(timeouts, ({ perSecond }) => perSecond);
   if (totalPerSecond <= (journey.offeredPerSecond * journey.errorRate) / 2) return undefined;
   return timeouts.sort((a, b) => b.perSecond - a.perSecond)[0]?.timeout;
 }

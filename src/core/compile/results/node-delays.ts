@@ -6,6 +6,7 @@ import { distributionOfTime } from "#src/core/engine/latency/service-time-distri
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { quotaSpeedup } from "../link/cpu-quotas.ts";
 import { findSharedCoreUsage } from "../link/shared-cores.ts";
@@ -26,7 +27,7 @@ export function pausesByNode(compiled: CompiledDesign, solution: Solution): Read
     const pureDelayMs = pureDelayOf(compiled, routine.node);
     if (delays.some((step) => hasPause(step, pureDelayMs))) paused.add(routine.node);
     const distribution = sequence(delays.map(delayDistributionOf));
-    members.set(routine.node, [...(members.get(routine.node) ?? []), { probability: visits, distribution }]);
+    appendTo(members, routine.node, { probability: visits, distribution });
   });
   return new Map(
     [...members].filter(([node]) => paused.has(node)).map(([node, nodeMembers]) => [node, mixByVisitRate(nodeMembers)]),
@@ -63,7 +64,7 @@ export function variableWorkByNode(
         ? []
         : [scaleDistribution(servedWaitDistribution, (fraction * demand.meanMs) / meanServiceMs)];
     const distribution = sequence([distributionOfTime(demand), ...shared]);
-    members.set(node.index, [...(members.get(node.index) ?? []), { probability, distribution }]);
+    appendTo(members, node.index, { probability, distribution });
   });
   return new Map([...members].map(([node, nodeMembers]) => [node, mixByVisitRate(nodeMembers)]));
 }
@@ -119,7 +120,7 @@ function delayDistributionOf(step: Delay | Choice): LatencyDistribution {
 }
 
 function mixByVisitRate(members: readonly MixtureMember[]): LatencyDistribution {
-  const total = members.reduce((sum, { probability }) => sum + probability, 0);
+  const total = sumBy(members, ({ probability }) => probability);
   return total > 0
     ? mixture(members.map(({ probability, distribution }) => ({ probability: probability / total, distribution })))
     : constantDistribution(0);

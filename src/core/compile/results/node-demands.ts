@@ -7,6 +7,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { type LoadIndependent, stationResultOf } from "./solved-design.ts";
 
@@ -123,7 +124,10 @@ function findBlockers(
   );
   for (const [station, others] of awaited) {
     const node = nodeOf(station);
-    const [root] = others.filter((other) => roots.has(other)).sort((a, b) => demandOf(b) - demandOf(a));
+    const root = maxBy(
+      others.filter((other) => roots.has(other)),
+      demandOf,
+    );
     if (root !== undefined && !awaited.has(root)) blockers.set(node, nodeOf(root));
     else {
       // A dependency's queue can use up its caller's threads before the dependency itself saturates.

@@ -1,4 +1,5 @@
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { ResolvedDesign } from "../resolve/resolved-design.ts";
 
@@ -54,7 +55,7 @@ function extraWrites(
   const storeOf = (node: number): number =>
     nodes[node]?.kind.id === "shard" ? (incoming[node]?.[0]?.source.index ?? node) : node;
   const rateByStore = new Map<number, number>();
-  for (const [node, rate] of written) rateByStore.set(storeOf(node), (rateByStore.get(storeOf(node)) ?? 0) + rate);
+  for (const [node, rate] of written) addTo(rateByStore, storeOf(node), rate);
   return [...written].map(([node, rate]) => [
     node,
     rate * Math.max(0, 1 - requests / (rateByStore.get(storeOf(node)) ?? rate)),

@@ -5,6 +5,7 @@ import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { minStableSeconds } from "#src/core/results/verdict-report.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import type { SolvedDesign } from "./solved-design.ts";
 
@@ -26,7 +27,7 @@ export function withCollapseTimes(
     const seconds = node.retryZone === null || node.retryZone === "safe" ? null : collapse.secondsAt(index, load);
     // The time is 0 if first attempts alone overload the node.
     if (seconds === null || seconds === 0) return node;
-    return { ...node, timeToCollapseSeconds: Number.isFinite(seconds) ? seconds : null };
+    return { ...node, timeToCollapseSeconds: finiteOrNull(seconds) };
   });
 }
 

@@ -18,6 +18,7 @@ import type {
   SimulatedEdgeResource,
   SimulatedNode,
 } from "#src/core/results/simulation-report.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { byCause } from "./simulation-series.ts";
 
@@ -39,17 +40,15 @@ export function simulatedNodes(
     const arrivals = pooled.perSecond(
       fanOutStation === null
         ? (record) => of(record).arrivals
-        : (record) =>
-            fanOutStation(record).arrivals +
-            preQueueCauses.reduce((sum, at) => sum + (of(record).failedByCause[at] ?? 0), 0),
+        : (record) => fanOutStation(record).arrivals + sumBy(preQueueCauses, (at) => of(record).failedByCause[at] ?? 0),
     );
     const completed = pooled.perSecond((record) =>
       fanOutStation === null ? of(record).completed : fanOutStation(record).departures,
     );
     const queue = pooled.timeAverage((record) =>
-      queues.reduce((sum, queueStation) => sum + queueStation(record).waitingIntegralMs, 0),
+      sumBy(queues, (queueStation) => queueStation(record).waitingIntegralMs),
     );
-    const rejected = pooled.perSecond((record) => sumOf(of(record).failedByCause));
+    const rejected = pooled.perSecond((record) => sum(of(record).failedByCause));
     const utilization =
       station === null
         ? null
@@ -111,10 +110,6 @@ function nodeStationsOf(compiled: CompiledDesign, pooled: PooledRecords, node: n
     candidate.node === node && candidate.edge === null ? [pooled.station(index)] : [],
   );
   return { station: station === null ? null : pooled.station(station), places: queues };
-}
-
-function sumOf(counts: readonly number[]): number {
-  return counts.reduce((sum, count) => sum + count, 0);
 }
 
 function meanAndP99(
@@ -205,7 +200,7 @@ function breakerOf(pooled: PooledRecords, index: number): SimulatedEdge["circuit
   const count = pooled.records[0] === undefined ? 0 : ofEdge(pooled.records[0]).length;
   if (count === 0) return null;
   const sum = (record: ReplicationRecord, of: "openIntegralMs" | "opened"): number =>
-    ofEdge(record).reduce((total, breaker) => total + breaker[of], 0);
+    sumBy(ofEdge(record), (breaker) => breaker[of]);
   return {
     refusedPerSecond: pooled.perSecond((record) => pooled.edge(index)(record).rejectedByBreaker).value,
     openShare: pooled.timeAverage((record) => sum(record, "openIntegralMs")).value / count,

@@ -4,6 +4,7 @@ import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import type { SimulationPlan } from "#src/core/engine/simulation/plan.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "../auto-size.ts";
 import { baselineState } from "../baseline-state.ts";
@@ -106,7 +107,7 @@ function withStartInstances(model: AnalysisModel, load: number): AnalysisModel {
     if (autoscaling === undefined) return station;
     const { minInstances, maxInstances, instanceServers } = autoscaling;
     const running = Math.round((solution.stations[index]?.servers ?? 0) / instanceServers);
-    const startInstances = Math.min(maxInstances, Math.max(minInstances, running));
+    const startInstances = clamp(running, minInstances, maxInstances);
     return { ...station, autoscaling: { ...autoscaling, startInstances } };
   });
   return { ...model, stations };

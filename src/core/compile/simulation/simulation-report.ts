@@ -13,6 +13,7 @@ import type {
   SimulationReport,
   WarmUpReport,
 } from "#src/core/results/simulation-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { simulatedEdges, simulatedNodes } from "./simulated-metrics.ts";
@@ -52,7 +53,7 @@ export function simulationReport(
     journeys: simulatedJourneys(compiled, pooled),
     nodes: simulatedNodes(compiled, pooled, plan.behavior),
     edges: simulatedEdges(compiled, pooled),
-    events: records.reduce((sum, { events }) => sum + events, 0),
+    events: sumBy(records, ({ events }) => events),
     eventsPerSecond,
     secondsPerPoint: plan.intervalMs / 1000,
     series: seriesPoints(compiled, records, 0),

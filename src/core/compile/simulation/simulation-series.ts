@@ -7,6 +7,7 @@ import {
   type SimulationLogEvent,
 } from "#src/core/engine/simulation/replication-record.ts";
 import type { ByCause, SeriesPoint, SimulatedTrace, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { sum } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
 
@@ -76,7 +77,7 @@ function journeyPoint(
     id,
     offeredPerSecond: rate(({ offered }) => offered),
     completedPerSecond: rate(({ completed }) => completed),
-    failedPerSecond: Object.values(failedPerSecondByCause).reduce((sum, causeRate) => sum + causeRate, 0),
+    failedPerSecond: sum(Object.values(failedPerSecondByCause)),
     failedPerSecondByCause,
     latencyMs: {
       mean: time(({ meanMs }) => meanMs),
@@ -148,7 +149,7 @@ function nodePoint(
 }
 
 function meanOf(values: readonly number[]): number {
-  return values.length === 0 ? 0 : values.reduce((sum, value) => sum + value, 0) / values.length;
+  return values.length === 0 ? 0 : sum(values) / values.length;
 }
 
 function meanOfFinite(values: readonly number[]): number | null {

@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
@@ -81,7 +82,7 @@ function buildIndex(): Map<string, NameEntry[]> {
   const entriesByKey = new Map<string, NameEntry[]>();
   for (const entry of nameEntries) {
     for (const key of new Set(entry.forms.map((form) => splitWords(form).join("")))) {
-      entriesByKey.set(key, [...(entriesByKey.get(key) ?? []), entry]);
+      appendTo(entriesByKey, key, entry);
     }
   }
   return entriesByKey;

@@ -1,4 +1,5 @@
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { maxOpenConnections } from "../pooling.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
 
@@ -20,7 +21,7 @@ export function maxPoolConnections(call: CallFacts): number {
 }
 
 export function totalPoolConnections(calls: readonly CallFacts[]): number {
-  return calls.reduce((sum, call) => sum + (call.connections === null ? 0 : maxPoolConnections(call)), 0);
+  return sumBy(calls, (call) => (call.connections === null ? 0 : maxPoolConnections(call)));
 }
 
 /** Returns the number of pools that an edge's size includes. A pooler has one per shard. */

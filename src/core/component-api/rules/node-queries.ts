@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
 
 /** Returns a node and all nodes downstream of it. */
@@ -10,9 +11,7 @@ export function downstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
 
 /** Returns a node and all nodes upstream of it. */
 export function upstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
-  const seen = new Set([node]);
-  for (const next of seen) for (const { from } of next.callers) seen.add(from);
-  return seen;
+  return reachableFrom([node], (next) => next.callers.map(({ from }) => from));
 }
 
 /**

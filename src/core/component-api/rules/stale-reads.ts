@@ -1,4 +1,5 @@
 import type { ReadReport } from "#src/core/results/data-report.ts";
+import { sum, unique } from "#src/core/util/collections.ts";
 import type { DesignFacts } from "./rule-facts.ts";
 
 /** Stale reads that a set of nodes causes for journeys that require more than eventual consistency. */
@@ -36,7 +37,7 @@ export function findStaleReads(
   const sources = found.map(({ source }) => source);
   const oldest = sources.map(({ oldestMs }) => oldestMs);
   return {
-    names: [...new Set(found.map(({ journey }) => journey.name))],
+    names: unique(found.map(({ journey }) => journey.name)),
     journeys,
     staleReadsPerSecond: sumOf(sources.map(({ staleReadsPerSecond }) => staleReadsPerSecond)),
     staleAfterTenMs: maxOf(sources.map(({ staleAfterTenMs }) => staleAfterTenMs)),
@@ -46,7 +47,7 @@ export function findStaleReads(
 
 function sumOf(values: readonly (number | null)[]): number | null {
   const known = values.filter((value) => value !== null);
-  return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0);
+  return known.length === 0 ? null : sum(known);
 }
 
 function maxOf(values: readonly (number | null)[]): number | null {

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import type { Box } from "../geometry/box.ts";
 
 export type Axis = "x" | "y";
@@ -49,7 +50,7 @@ function isInTheWay({ across: first }: AxisItem, { across: second }: AxisItem): 
  */
 export function keepGaps(items: readonly AxisItem[]): ReadonlyMap<AxisItem, number> {
   const rows: AxisItem[][] = [];
-  for (const item of items.toSorted((first, second) => first.from.center - second.from.center)) {
+  for (const item of items.toSorted(ascending((item) => item.from.center))) {
     const row = rows.at(-1);
     if (row?.[0] !== undefined && item.from.center - row[0].from.center < tolerance) row.push(item);
     else rows.push([item]);

@@ -1,8 +1,7 @@
-import type { Box } from "../geometry/box.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import type { Box, Size } from "../geometry/box.ts";
 import { boundingBoxOf } from "../geometry/scene.ts";
 import { type Axis, type AxisItem, keepGaps, lengthKeys, spanOf } from "./keep-gaps.ts";
-
-export type Size = Pick<Box, "width" | "height">;
 
 /** An item directly inside a group or at the top level. */
 export interface LevelItem {
@@ -61,7 +60,7 @@ export function rearrangeLevel(items: readonly LevelItem[], size: Size | null, i
   const follow = (item: LevelItem): Box => {
     const { box, role } = item;
     const nearest = (): readonly LevelItem[] =>
-      solids.toSorted((first, second) => distanceTo(first.box, box) - distanceTo(second.box, box)).slice(0, 1);
+      solids.toSorted(ascending((item) => distanceTo(item.box, box))).slice(0, 1);
     const leaders = role === "frame" ? enclosedBy(item) : nearest();
     const [from, to] = [boundingBoxOf(leaders.map((leader) => leader.box)), boundingBoxOf(leaders.map(boxOf))];
     const moved = { ...box, x: box.x + to.x - from.x, y: box.y + to.y - from.y };

@@ -1,18 +1,12 @@
+import { addTo, descending } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
-import type { Box } from "../geometry/box.ts";
+import type { Box, Size } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { annotationSize } from "../geometry/scene.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
-import {
-  type Arrangement,
-  isResized,
-  type LevelItem,
-  noteAfterResize,
-  rearrangeLevel,
-  type Size,
-} from "./rearrange-level.ts";
+import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
 
 type IsContainer = (kind: string) => boolean;
 
@@ -64,7 +58,7 @@ export function setCollapsed(design: Design, args: SetCollapsedArgs): Design {
   // A group's size depends on its members, so the innermost groups come first.
   const groups = new Set(toggled.flatMap(({ id }) => [id, ...ancestorsOf(design, id)]));
   const depths = new Map([...groups].map((id) => [id, ancestorsOf(design, id).length]));
-  const levels = [...groups].sort((first, second) => (depths.get(second) ?? 0) - (depths.get(first) ?? 0));
+  const levels = [...groups].sort(descending((item) => depths.get(item) ?? 0));
   for (const level of [...levels, undefined]) {
     const group = nodes.get(level ?? "");
     const items = itemsIn(level);
@@ -167,8 +161,7 @@ export function collapseLargeDesign(design: Design, isContainer: (kind: string) 
   const components = [...design.nodes.values()].filter(({ kind }) => !isContainer(kind));
   if (components.length <= maxOpenComponents) return design;
   const counts = new Map<string, number>();
-  for (const group of components.flatMap(({ id }) => ancestorsOf(design, id)))
-    counts.set(group, (counts.get(group) ?? 0) + 1);
+  for (const group of components.flatMap(({ id }) => ancestorsOf(design, id))) addTo(counts, group, 1);
   const isCandidate = (id: string): boolean => {
     const count = counts.get(id) ?? 0;
     return count >= minMembers && count <= maxMemberFraction * components.length;

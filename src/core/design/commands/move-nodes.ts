@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
@@ -63,7 +64,7 @@ export const distributeItems: Command<AlignArgs & { readonly axis: "x" | "y" }> 
     (one, other) => one.box[axis] + one.box[length] / 2 - other.box[axis] - other.box[length] / 2,
   );
   const bounds = boundingBoxOf(items.map(({ box }) => box));
-  const totalLength = items.reduce((sum, { box }) => sum + box[length], 0);
+  const totalLength = sumBy(items, ({ box }) => box[length]);
   const gap = (bounds[length] - totalLength) / Math.max(1, items.length - 1);
   const offsets = new Map<string, number>();
   let at = bounds[axis];

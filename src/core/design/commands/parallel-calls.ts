@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge } from "../document.ts";
 import { callsFrom } from "../queries.ts";
@@ -43,7 +44,7 @@ export const makeCallSequential: Command<{ readonly id: string }> = (design, { i
   if (edge === undefined) return rejectUnknownId("edges", id);
   const currentOrder = callOrderOf(design, edge);
   const calls = callsFrom(design, edge.source);
-  const orders = [...new Set(calls.map((call) => callOrderOf(design, call)))].sort((first, second) => first - second);
+  const orders = unique(calls.map((call) => callOrderOf(design, call))).sort((first, second) => first - second);
   let changed = design;
   for (const call of calls) {
     const order = callOrderOf(design, call);

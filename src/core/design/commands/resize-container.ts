@@ -2,7 +2,7 @@ import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, DesignNode, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
-import type { Size } from "../node-sizes.ts";
+import type { Size } from "../geometry/box.ts";
 import { applyIfValid, put, recordPath, rejectUnknownId } from "./command-result.ts";
 
 /**

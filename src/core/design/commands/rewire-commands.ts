@@ -1,3 +1,5 @@
+import { appendTo } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignEdge, PinnedSegment, Settings } from "../document.ts";
 import { edgeSettingFields } from "../edge-settings.ts";
@@ -179,13 +181,10 @@ function isReachable({ edges }: Design, from: string, to: string): boolean {
   const next = new Map<string, string[]>();
   for (const edge of edges.values()) {
     if (!isUnconditionalCall(edge)) continue;
-    const targets = next.get(edge.source);
-    if (targets === undefined) next.set(edge.source, [edge.target]);
-    else targets.push(edge.target);
+    appendTo(next, edge.source, edge.target);
   }
   // A Set iterator also visits entries that are added during iteration.
-  const reached = new Set([from]);
-  for (const id of reached) for (const target of next.get(id) ?? []) reached.add(target);
+  const reached = reachableFrom([from], (id) => next.get(id));
   return reached.has(to);
 }
 

@@ -1,6 +1,8 @@
+import { ascending, descending, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode, Position } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
+import { centerOf } from "../geometry/box.ts";
 import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { containerPadding } from "../node-sizes.ts";
@@ -91,7 +93,7 @@ function findContainerAt(
   id: string,
   box: Box,
 ): string | null {
-  const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const center = centerOf(box);
   const inside = new Set([id, ...descendantsOf(design, id)]);
   const isArea = kinds.isContainer(design.nodes.get(id)?.kind ?? "") || design.annotations.get(id)?.type === "frame";
   const canContain = ({ id: other, kind, collapsed }: DesignNode) => {
@@ -102,7 +104,7 @@ function findContainerAt(
     return isLargeEnough && !inside.has(other) && kinds.isContainer(kind) && containsPoint(area, center);
   };
   const candidates = [...design.nodes.values()].filter(canContain);
-  const smallest = candidates.sort((one, other) => areaOf(boxes.get(one.id)) - areaOf(boxes.get(other.id)))[0];
+  const smallest = candidates.sort(ascending((item) => areaOf(boxes.get(item.id))))[0];
   return smallest?.id ?? null;
 }
 
@@ -114,10 +116,8 @@ function containsPoint({ x, y, width, height }: Box, point: Position): boolean {
 
 /** Grows containers to enclose their children, innermost first. Never shrinks a container. */
 function growAncestors(design: Design, ids: readonly string[], kinds: KindDirectory): Design {
-  const ancestors = [...new Set(ids.flatMap((id) => ancestorsOf(design, id)))];
-  const innerFirst = ancestors.sort(
-    (one, other) => ancestorsOf(design, other).length - ancestorsOf(design, one).length,
-  );
+  const ancestors = unique(ids.flatMap((id) => ancestorsOf(design, id)));
+  const innerFirst = ancestors.sort(descending((item) => ancestorsOf(design, item).length));
   let next = design;
   for (const id of innerFirst) next = growToFitChildren(next, id, kinds);
   return next;

@@ -1,3 +1,4 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { isPlainRecord } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
@@ -188,7 +189,7 @@ function checkPattern(journey: RawRecord, errors: ValidationErrorList): void {
       code: "bad-value",
       path: [...path, "burstFactor"],
       message: `${formatFieldName([...path, "burstFactor"])} is ${burstFactor}, so burst traffic alone would exceed the mean rate.`,
-      expected: `at most 1 / burstShare (${Number((1 / burstShare).toPrecision(6))})`,
+      expected: `at most 1 / burstShare (${roundToDigits(1 / burstShare, 6)})`,
     });
   }
   if (Array.isArray(timesMs)) checkTimes(timesMs, periodMs, path, errors);

@@ -1,4 +1,5 @@
 import { checksum } from "#src/core/util/checksum.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import type { Design, DesignImage } from "../document.ts";
 
 /** Base64 image data by image reference. */
@@ -22,9 +23,7 @@ const refCache = new WeakMap<DesignImage, DesignImage>();
 
 export function toImageRef(image: DesignImage): DesignImage {
   if (isImageRef(image.data)) return image;
-  const cached = refCache.get(image) ?? { ...image, data: `${refPrefix}${checksum(image.data)}` };
-  refCache.set(image, cached);
-  return cached;
+  return getOrCreate(refCache, image, () => ({ ...image, data: `${refPrefix}${checksum(image.data)}` }));
 }
 
 /** Replaces the data of every image in the design with a reference. */
@@ -70,7 +69,7 @@ export function extractImagesFromText(text: string): { readonly text: string; re
 }
 
 export function findImageRefs(text: string): readonly string[] {
-  return text.includes(refPrefix) ? [...new Set([...text.matchAll(refPattern)].map(([, ref = ""]) => ref))] : [];
+  return text.includes(refPrefix) ? unique([...text.matchAll(refPattern)].map(([, ref = ""]) => ref)) : [];
 }
 
 /** Replaces image references in JSON text with their data. A reference is left as is if its data is missing. */

@@ -1,4 +1,6 @@
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isPlainRecord } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { edgeNumberSettings } from "../ranges.ts";
@@ -28,7 +30,7 @@ function parseFieldNumber(name: string, text: string): number | null {
   const unit = unitsBySuffix.find(([suffix]) => suffix.test(name))?.[1];
   if (unit === undefined && /[%٪％]/.test(text)) {
     const percent = parseFieldAmount(text, { unit: "%" });
-    return percent === null ? null : Number((percent / 100).toPrecision(15));
+    return percent === null ? null : roundToDigits(percent / 100, 15);
   }
   return parseFieldAmount(text, { unit });
 }
@@ -148,9 +150,7 @@ class DesignNormalizer {
     const kind = record["kind"];
     if (table === "edges") return numericEdgeKeys;
     if (table !== "nodes" || typeof kind !== "string") return new Set();
-    const known = this.#numericKeysByKind.get(kind) ?? new Set(this.#kinds.numericSettings(kind));
-    this.#numericKeysByKind.set(kind, known);
-    return known;
+    return getOrCreate(this.#numericKeysByKind, kind, () => new Set(this.#kinds.numericSettings(kind)));
   }
 
   #numbers(record: Fields, names: ReadonlySet<string>, path: Path): Fields {
@@ -169,7 +169,7 @@ class DesignNormalizer {
   #percentile(target: Fields, path: Path): Fields {
     const percentile = target["percentile"];
     if (typeof percentile !== "number" || percentile <= 0 || percentile >= 1) return target;
-    const resolved = Number((percentile * 100).toPrecision(12));
+    const resolved = roundToDigits(percentile * 100, 12);
     this.warnings.add([...path, "percentile"], `Interpreted percentile ${percentile} as ${resolved}.`);
     return { ...target, percentile: resolved };
   }

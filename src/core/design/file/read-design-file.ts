@@ -1,3 +1,4 @@
+import { indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { metadataField } from "../design-metadata.ts";
 import { type DesignFile, designFileSchema } from "../design-schema.ts";
@@ -137,5 +138,5 @@ function toDesign(file: DesignFile): Design {
 }
 
 function tableOf<Item extends { readonly id: string }>(items: readonly Item[] | undefined): Table<Item> {
-  return new Map((items ?? []).map((item) => [item.id, item]));
+  return indexById(items ?? []);
 }

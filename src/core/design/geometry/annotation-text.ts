@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Annotation } from "../document.ts";
 import { type Paragraph, wrapText } from "./wrap-text.ts";
 
@@ -21,6 +22,6 @@ export function wrapAnnotationText({ type, text = "" }: Annotation, width: numbe
 /** Returns the height that a note or text annotation needs for its text, or 0 for other types. */
 export function annotationTextHeight(annotation: Annotation, width: number): number {
   if (annotation.type !== "note" && annotation.type !== "text") return 0;
-  const lines = wrapAnnotationText(annotation, width).reduce((sum, paragraph) => sum + paragraph.lines.length, 0);
+  const lines = sumBy(wrapAnnotationText(annotation, width), (paragraph) => paragraph.lines.length);
   return lines * annotationFont.lineHeight + 2 * annotationPadding[annotation.type].top;
 }

@@ -1,4 +1,5 @@
 import type { Position } from "../document.ts";
+import { distanceBetween } from "./box.ts";
 
 /** SVG paths for arrowheads. Each is one unit long and points right, with its tip at the origin. */
 export const headPaths = {
@@ -34,7 +35,7 @@ export function shortenEnd(points: readonly Position[], amount: number): readonl
   const to = points.at(-1);
   const from = points.at(-2);
   if (to === undefined || from === undefined) return points;
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const length = distanceBetween(from, to);
   if (length <= amount) return points;
   const fraction = amount / length;
   return [...points.slice(0, -1), { x: to.x - (to.x - from.x) * fraction, y: to.y - (to.y - from.y) * fraction }];

@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import type { Box } from "./box.ts";
 
 export interface Area {
@@ -36,9 +37,7 @@ export class BoxIndex {
     const keys = cellsOf({ left: box.x, right: box.x + box.width, top: box.y, bottom: box.y + box.height });
     if (keys === null) this.#oversized.push(index);
     for (const key of keys ?? []) {
-      const list = this.#cells.get(key);
-      if (list === undefined) this.#cells.set(key, [index]);
-      else list.push(index);
+      appendTo(this.#cells, key, index);
     }
   }
 

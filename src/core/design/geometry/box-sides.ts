@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Box } from "./box.ts";
 import { countBefore, countUpTo, indexesByDistance } from "./sorted-search.ts";
 
@@ -60,7 +61,7 @@ export function indexBoxSides(boxes: Iterable<Box>, axis: Axis): BoxSides {
       for (let index = countBefore(lows, at); (lows[index] ?? high) < high; index++) {
         const band = byLow[index];
         if (band === undefined || countOverlapping(band, span) === 0) continue;
-        upper = Math.min(high, Math.max(at, band.low - margin));
+        upper = clamp(band.low - margin, at, high);
         break;
       }
       return { low: lower, high: upper };

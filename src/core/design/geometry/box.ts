@@ -1,3 +1,5 @@
+import type { Position } from "../document.ts";
+
 /** An axis-aligned rectangle in absolute canvas units. The y-axis points down. */
 export interface Box {
   readonly x: number;
@@ -13,4 +15,27 @@ export function overlaps(first: Box, second: Box): boolean {
     first.y < second.y + second.height &&
     second.y < first.y + first.height
   );
+}
+
+export type Size = Pick<Box, "width" | "height">;
+
+/** A point on the border counts as inside. */
+export function containsPoint(box: Box, { x, y }: Position): boolean {
+  return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+}
+
+export function centerOf({ x, y, width, height }: Box): Position {
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+export function midpointOf(from: Position, to: Position): Position {
+  return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+}
+
+export function distanceBetween(from: Position, to: Position): number {
+  return Math.hypot(to.x - from.x, to.y - from.y);
+}
+
+export function manhattanDistance(from: Position, to: Position): number {
+  return Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
 }

@@ -1,3 +1,4 @@
+import { appendTo, getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "../document.ts";
 
 /** Size of a collapsed group's card, in canvas units. It's as wide as a component's card. */
@@ -25,9 +26,7 @@ const views = new WeakMap<Design, CollapsedView>();
 
 /** Decides what every diagram shows. Without collapsed groups, the view's design is the same object. */
 export function collapsedViewOf(design: Design): CollapsedView {
-  const view = views.get(design) ?? buildView(design);
-  views.set(design, view);
-  return view;
+  return getOrCreate(views, design, () => buildView(design));
 }
 
 function buildView(design: Design): CollapsedView {
@@ -36,8 +35,7 @@ function buildView(design: Design): CollapsedView {
   const shownAs = new Map<string, string>();
   const members = new Map<string, DesignNode[]>();
   const nodes = new Map<string, DesignNode>();
-  const children = new Map<string | undefined, DesignNode[]>();
-  for (const node of all) append(children, node.parent, node);
+  const children = groupBy(all, (node) => node.parent);
   const cardInside = (id = ""): string | undefined => (members.has(id) ? id : shownAs.get(id));
   // The loop also visits the nodes that it appends, so parents come before their children.
   const queue = children.get(undefined) ?? [];
@@ -45,7 +43,7 @@ function buildView(design: Design): CollapsedView {
     const card = cardInside(node.parent);
     if (card !== undefined) {
       shownAs.set(node.id, card);
-      append(members, card, node);
+      appendTo(members, card, node);
     } else if (node.collapsed === true) members.set(node.id, []);
     queue.push(...(children.get(node.id) ?? []));
   }
@@ -76,18 +74,11 @@ function buildView(design: Design): CollapsedView {
     else {
       // Display-only connections carry no traffic, so they don't merge with calls.
       const ends = `${source} ${target} ${edge.drawnOnly === true}`;
-      const id = drawnByEnds.get(ends) ?? edge.id;
-      drawnByEnds.set(ends, id);
+      const id = getOrCreate(drawnByEnds, ends, () => edge.id);
       shownAs.set(edge.id, id);
-      append(merged, id, edge);
+      appendTo(merged, id, edge);
       if (id === edge.id) edges.set(id, { ...unrouted, source, target });
     }
   }
   return { design: { ...design, nodes, edges, annotations }, shownAs, members, merged };
-}
-
-function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

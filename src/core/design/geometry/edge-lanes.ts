@@ -1,3 +1,4 @@
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Axis } from "./box-sides.ts";
 import { findMovableSegments, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
@@ -43,9 +44,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
   const strips = new Map<number, number[]>();
   for (const [index, { at }] of segments.entries()) {
     const strip = Math.floor(at / laneWidth);
-    const list = strips.get(strip);
-    if (list === undefined) strips.set(strip, [index]);
-    else list.push(index);
+    appendTo(strips, strip, index);
   }
   const parent = segments.map((_, index) => index);
   const rootOf = (index: number): number => {
@@ -73,9 +72,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
   const bundles = new Map<number, MovableSegment[]>();
   for (const [index, segment] of segments.entries()) {
     const root = rootOf(index);
-    const list = bundles.get(root);
-    if (list === undefined) bundles.set(root, [segment]);
-    else list.push(segment);
+    appendTo(bundles, root, segment);
   }
   return [...bundles.values()].filter((bundle) => bundle.length > 1);
 }
@@ -101,7 +98,7 @@ function assignLanes(bundle: readonly MovableSegment[], axis: Axis, routes: Read
   const min = Math.max(...ordered.map((segment) => segment.min));
   const max = Math.min(...ordered.map((segment) => segment.max));
   const width = Math.max(3, Math.min(laneWidth, (max - min) / widest));
-  const mean = ordered.reduce((sum, { at }) => sum + at, 0) / ordered.length;
+  const mean = sumBy(ordered, ({ at }) => at) / ordered.length;
   const half = (widest * width) / 2;
   const fixed = ordered.findIndex(({ isPinned }) => isPinned);
   const middle =

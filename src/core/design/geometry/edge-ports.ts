@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
 
@@ -108,9 +109,7 @@ function portsOf(edges: readonly SidedEdge[]): Map<string, Port> {
     const toward = vertical
       ? other.y - box.y + (other.height - box.height) / 2
       : other.x - box.x + (other.width - box.width) / 2;
-    const list = bySide.get(`${node}|${side}`) ?? [];
-    list.push({ key, box, side, toward });
-    bySide.set(`${node}|${side}`, list);
+    appendTo(bySide, `${node}|${side}`, { key, box, side, toward });
   };
   for (const { edge, source, target, from, to } of edges) {
     add(edge.source, from, `${edge.id}>`, source, target);

@@ -1,5 +1,6 @@
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { manhattanDistance, midpointOf } from "./box.ts";
 import { separateLanes } from "./edge-lanes.ts";
 import { assignSides, type EdgeEnds, edgePorts } from "./edge-ports.ts";
 import { obstaclesOf } from "./obstacles.ts";
@@ -78,10 +79,10 @@ function longestSegmentMidpoint(points: readonly Position[]): Position {
     const from = points[index - 1];
     const to = points[index];
     if (from === undefined || to === undefined) continue;
-    const length = Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
+    const length = manhattanDistance(from, to);
     if (length > longest) {
       longest = length;
-      middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+      middle = midpointOf(from, to);
     }
   }
   return middle;
@@ -111,7 +112,7 @@ export function roundedPath(points: readonly Position[], radius = 12): string {
 }
 
 function distance(from: Position, to: Position): number {
-  return Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
+  return manhattanDistance(from, to);
 }
 
 function toward(from: Position, to: Position, by: number): Position {

@@ -1,6 +1,7 @@
 import { attachedItemId } from "../annotations.ts";
 import type { Annotation, Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { centerOf } from "./box.ts";
 
 /** Gap between an arrow tip and its target, in canvas units. */
 const tipGap = 6;
@@ -26,8 +27,6 @@ export function arrowSegment(
   const [from, to] = [centerOf(first), centerOf(last)];
   return [borderPoint(first, from, to), borderPoint(last, to, from)];
 }
-
-const centerOf = ({ x, y, width, height }: Box): Position => ({ x: x + width / 2, y: y + height / 2 });
 
 /** Returns the point where a ray from the center of a box exits the box and its gap. */
 function borderPoint({ width, height }: Box, from: Position, to: Position): Position {

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { graphemesOf } from "#src/core/util/intl-text.ts";
 import { textWidth } from "./text-width.ts";
 import { breakPolicies, wrapParagraph } from "./wrap-text.ts";
@@ -65,9 +66,7 @@ function wrappedShapes(label: string, scale: number): readonly LabelShape[] {
  */
 function splitAtComma(text: string): readonly (readonly string[])[] {
   const offMiddle = (at: number) => Math.abs(at - text.length / 2);
-  const [at] = Array.from(text.matchAll(/, /g), ({ index }) => index + 1).sort(
-    (one, other) => offMiddle(one) - offMiddle(other),
-  );
+  const [at] = Array.from(text.matchAll(/, /g), ({ index }) => index + 1).sort(ascending(offMiddle));
   return at === undefined ? [] : [[text.slice(0, at), text.slice(at + 1)]];
 }
 

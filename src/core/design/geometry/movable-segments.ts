@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
 import type { Axis } from "./box-sides.ts";
 import type { Obstacles } from "./obstacles.ts";
@@ -60,7 +61,7 @@ export function findMovableSegments(
       ] as const) {
         const minLength = isEnd ? stub : 2;
         if (far[axis] < at) min = Math.max(min, Math.min(at, far[axis] + minLength));
-        else max = Math.min(max, Math.max(at, far[axis] - minLength));
+        else max = clamp(far[axis] - minLength, at, max);
       }
       const free = sides[axis].freeSpanAround(
         at,

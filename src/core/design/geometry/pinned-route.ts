@@ -1,5 +1,6 @@
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { centerOf } from "./box.ts";
 import { type Area, intersectsArea } from "./box-index.ts";
 import type { Axis } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
@@ -28,7 +29,7 @@ interface PinnedEnds {
 
 /** Converts pinned segments from offsets from the source's center to absolute coordinates. */
 export function lanesOf(pins: readonly PinnedSegment[], source: Box): readonly Lane[] {
-  const center = { x: source.x + source.width / 2, y: source.y + source.height / 2 };
+  const center = centerOf(source);
   return pins.map((pin) => ("x" in pin ? { axis: "x", at: center.x + pin.x } : { axis: "y", at: center.y + pin.y }));
 }
 

@@ -1,5 +1,7 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { manhattanDistance, midpointOf } from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
 
@@ -114,7 +116,7 @@ function segmentsOf(points: readonly Position[]): readonly Segment[] {
   return points.slice(1).map((to, index) => {
     const from = points[index] ?? to;
     const head = index === points.length - 2 ? headLength : 0;
-    const length = Math.max(0, Math.abs(to.x - from.x) + Math.abs(to.y - from.y) - head);
+    const length = Math.max(0, manhattanDistance(from, to) - head);
     return { from, to, isHorizontal: from.y === to.y, length };
   });
 }
@@ -155,7 +157,7 @@ function candidatesOverArrowhead<Shape extends LabelSize>(
 ): readonly Candidate<Shape>[] {
   const found = points.slice(1).flatMap((to, pointIndex) => {
     const from = points[pointIndex] ?? to;
-    const center = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+    const center = midpointOf(from, to);
     return shapes.map((shape, index) => ({ center, shape, cost: shapeCost(shape, index) }));
   });
   return found.sort((first, second) => first.cost - second.cost);
@@ -199,7 +201,7 @@ function findSmallestOverlap<Shape extends LabelSize>(
       const center = pointAlong(segment, fraction * segment.length);
       for (const shape of shapes) {
         const box = boxAt(center, shape);
-        const cost = covered(box).reduce((sum, other) => sum + overlapArea(box, other), 0);
+        const cost = sumBy(covered(box), (other) => overlapArea(box, other));
         if (best === null || cost < best.cost) best = { center, shape, cost };
       }
     }

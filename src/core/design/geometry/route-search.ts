@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { type Area, intersectsArea } from "./box-index.ts";
@@ -109,8 +110,8 @@ function routeAlong(start: Position, end: Position, view: RoutingView): readonly
     maxCount: maxCorridors,
   });
   const detours = corridors.flatMap((y) =>
-    [...new Set([first, middle])].flatMap((out) =>
-      [...new Set([last, middle])].map((back) => [
+    unique([first, middle]).flatMap((out) =>
+      unique([last, middle]).map((back) => [
         start,
         { x: out, y: start.y },
         { x: out, y },
@@ -129,7 +130,7 @@ function routeWithJog(start: Position, end: Position, x: number): readonly Posit
 
 /** Returns up to `maxCount` distinct values, closest to `target` first. */
 function nearest(values: readonly number[], target: number, maxCount: number): readonly number[] {
-  return [...new Set(values)]
+  return unique(values)
     .sort((first, second) => Math.abs(first - target) - Math.abs(second - target) || first - second)
     .slice(0, maxCount);
 }

@@ -1,3 +1,4 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import { laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
 
 /** A perpendicular segment attached to one end of a movable segment. */
@@ -20,9 +21,7 @@ export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<
     for (const { position, direction, far } of segment.arms) {
       const arm = { segment, position, direction, low: Math.min(segment.at, far), high: Math.max(segment.at, far) };
       const strip = Math.floor(position / overlapTolerance);
-      const list = strips.get(strip);
-      if (list === undefined) strips.set(strip, [arm]);
-      else list.push(arm);
+      appendTo(strips, strip, arm);
     }
   }
   const positions = new Map<MovableSegment, number>();

@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { charWidths } from "./char-widths.ts";
 
 export type FontWeight = 400 | 600;
@@ -50,11 +51,8 @@ export function textWidth(text: string, fontSize: number, weight: FontWeight = 4
 }
 
 function charWidth(char: string, weight: FontWeight): number {
-  const width = widthCache[weight].get(char);
-  if (width !== undefined) return width;
-  const baseChar = char.normalize("NFD").charAt(0);
-  const found =
-    widthCache[weight].get(baseChar) ?? fallbackWidths.find(([pattern]) => pattern.test(char))?.[1] ?? emWidth;
-  widthCache[weight].set(char, found);
-  return found;
+  return getOrCreate(widthCache[weight], char, () => {
+    const baseChar = char.normalize("NFD").charAt(0);
+    return widthCache[weight].get(baseChar) ?? fallbackWidths.find(([pattern]) => pattern.test(char))?.[1] ?? emWidth;
+  });
 }

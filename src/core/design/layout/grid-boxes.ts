@@ -1,7 +1,8 @@
-import type { Box } from "../geometry/box.ts";
+import { unique } from "#src/core/util/collections.ts";
+import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
-import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, type Size } from "../node-sizes.ts";
+import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap } from "../node-sizes.ts";
 import { fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
 import { type IsContainer, minContainerWidth } from "./shown-size.ts";
 
@@ -42,7 +43,7 @@ const noMargin: Margin = { before: 0, after: 0 };
 export function removeEmptyTracks(graph: GridGraph): void {
   const cells = graph.items.filter(isCard).map(({ low }) => low);
   for (const axis of ["x", "y"] as const) {
-    const used = [...new Set(cells.map((cell) => cell[axis]))].sort((one, other) => one - other);
+    const used = unique(cells.map((cell) => cell[axis])).sort((one, other) => one - other);
     const indexes = new Map(used.map((track, index) => [track, index]));
     for (const cell of cells) cell[axis] = indexes.get(cell[axis]) ?? 0;
   }

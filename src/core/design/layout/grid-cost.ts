@@ -1,14 +1,6 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import { columnGap, nodeSize, rowGap } from "../node-sizes.ts";
-import {
-  type Cell,
-  farCell,
-  fitGroups,
-  type GridGraph,
-  type GridItem,
-  groupBy,
-  groupsOf,
-  isCard,
-} from "./grid-graph.ts";
+import { type Cell, farCell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
 import type { GridPreferences } from "./grid-preferences.ts";
 import { GridRoute } from "./grid-route.ts";
 import { screenRatio } from "./pack-blocks.ts";

@@ -1,3 +1,4 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignEdge, DesignNode } from "../document.ts";
 import { endpointsInLayoutOrder } from "../queries.ts";
 
@@ -129,15 +130,4 @@ export function fitGroups(groups: readonly GridItem[]): void {
 /** Returns the groups, innermost first. */
 export function groupsOf({ items }: GridGraph): readonly GridItem[] {
   return items.filter((item) => !isCard(item)).reverse();
-}
-
-export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): ReadonlyMap<Key, Item[]> {
-  const groups = new Map<Key, Item[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }

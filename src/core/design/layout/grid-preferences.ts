@@ -1,5 +1,6 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import type { Axis } from "../geometry/box-sides.ts";
-import { type Cell, type GridGraph, type GridItem, type GridLink, groupBy, isCard } from "./grid-graph.ts";
+import { type Cell, type GridGraph, type GridItem, type GridLink, isCard } from "./grid-graph.ts";
 
 /** The cost if `second` is before, level with, or after `first` on an axis, in the units of `GridCost`. */
 export interface PairPreference {

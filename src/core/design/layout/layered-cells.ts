@@ -1,5 +1,6 @@
+import { groupBy } from "#src/core/util/collections.ts";
 import { assignLayers } from "./assign-layers.ts";
-import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupBy, groupsOf } from "./grid-graph.ts";
+import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf } from "./grid-graph.ts";
 
 type Arc = readonly [GridItem, GridItem];
 

@@ -1,5 +1,6 @@
 import type { Position } from "../document.ts";
-import { columnGap, nodeSize, rowGap, type Size } from "../node-sizes.ts";
+import type { Size } from "../geometry/box.ts";
+import { columnGap, nodeSize, rowGap } from "../node-sizes.ts";
 
 /** A diagram of this size, in canvas units, is readable as a whole on a laptop. */
 const screen: Size = { width: 1400, height: 800 };

@@ -1,8 +1,9 @@
 import type { DesignNode } from "../document.ts";
+import type { Size } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { titleIconWidth, titleInset, titleSizes } from "../geometry/container-title.ts";
 import { textWidth } from "../geometry/text-width.ts";
-import { emptyContainerSize, nodeSize, type Size } from "../node-sizes.ts";
+import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
 
 export type IsContainer = (kind: string) => boolean;
 

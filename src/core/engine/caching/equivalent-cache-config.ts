@@ -1,3 +1,4 @@
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { type CacheConfig, computeCache } from "./cache-config.ts";
 
 /** Largest key count to try, because the simulator uses 32-bit key IDs. */
@@ -29,25 +30,13 @@ export function equivalentCacheConfig(content: CacheConfig): (CacheConfig & { re
   const capacity = Math.min(capacityKeys, maxKeys);
   if (hitRatio >= 1) return withKeys(capacity);
   if (computeHitRatio(withKeys(maxKeys)) <= hitRatio) {
-    return withKeys(findLastInteger(capacity, maxKeys, (keys) => computeHitRatio(withKeys(keys)) >= hitRatio));
+    return withKeys(lastInteger(capacity, maxKeys, (keys) => computeHitRatio(withKeys(keys)) >= hitRatio));
   }
-  const below = findLastInteger(1, capacity, (objects) => computeHitRatio(withKeys(maxKeys, objects)) <= hitRatio);
+  const below = lastInteger(1, capacity, (objects) => computeHitRatio(withKeys(maxKeys, objects)) <= hitRatio);
   const [nearest = withKeys(maxKeys, below)] = [below, below + 1]
     .map((objects) => withKeys(maxKeys, Math.min(objects, capacity)))
     .sort(
       (first, second) => Math.abs(computeHitRatio(first) - hitRatio) - Math.abs(computeHitRatio(second) - hitRatio),
     );
   return nearest;
-}
-
-/** Binary search for the largest integer in [min, max] that satisfies a monotone predicate. Defaults to `min`. */
-function findLastInteger(min: number, max: number, predicate: (value: number) => boolean): number {
-  let low = min;
-  let high = max + 1;
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    if (predicate(middle)) low = middle;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { absentKey, type KeyState } from "./key-state.ts";
 import { boundedResidence, meanResidence, residenceSurvival } from "./residence-time.ts";
 
@@ -17,7 +18,7 @@ export function refreshAheadKeyState(rate: number, idleLimit: number, ttl: numbe
   const beforeWindow = boundedResidence(rate, idleLimit, ttl - refreshWindow);
   const survivalProbability = residenceSurvival(beforeWindow, ttl - refreshWindow);
   const idle = -Math.expm1(-rate * Math.min(idleLimit, ttl - refreshWindow)) / rate;
-  const effectiveWindow = Math.min(refreshWindow, Math.max(0, idleLimit - idle));
+  const effectiveWindow = clamp(idleLimit - idle, 0, refreshWindow);
   const requestProbability = -Math.expm1(-rate * effectiveWindow);
   const missed = 1 - survivalProbability * requestProbability;
   const requestsPerFetch = rate * meanResidence(beforeWindow) + survivalProbability * requestProbability + missed;

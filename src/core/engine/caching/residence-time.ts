@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /**
  * Distribution of the time that an entry stays cached after a miss: `minimum`, plus (with `probability`) an exponential
  * time with mean `mean`. The total is truncated at `limit`.
@@ -91,5 +93,5 @@ export function staleHitFraction(residence: Residence, writeRate: number): numbe
     probability === 0 || mean === 0
       ? 0
       : (probability * Math.exp(-writeRate * minimum) * -Math.expm1(-decayRate * (limit - minimum))) / decayRate;
-  return Math.min(1, Math.max(0, 1 - (fixedTerm + tailTerm) / meanTime));
+  return clamp(1 - (fixedTerm + tailTerm) / meanTime, 0, 1);
 }

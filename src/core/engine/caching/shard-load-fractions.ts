@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { zipfPopularity } from "./zipf.ts";
 
 export interface HashedKeys {
@@ -32,7 +33,7 @@ export function shardLoadFractions(
   const hot = hottest + (1 - hottest) * first;
   const squares = popularity.reduce((sum, group) => sum + group.keys * group.probability ** 2, -(hottest ** 2));
   const ballsInBinsMax = first + Math.sqrt(2 * Math.log(shards) * Math.max(0, squares) * equal * (1 - equal));
-  const maxFraction = Math.min(1, Math.max(hot, ballsInBinsMax));
+  const maxFraction = clamp(ballsInBinsMax, hot, 1);
   if (first >= 1) return base;
   // The other shards split the remainder proportionally.
   return base.map((fraction, index) => (index === 0 ? maxFraction : (fraction * (1 - maxFraction)) / (1 - first)));

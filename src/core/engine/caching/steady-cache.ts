@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { type DemandClass, sumOverKeys, totalRate } from "./cache-demand.ts";
 import { fifo } from "./fifo.ts";
 import { absentKey, type Eviction, type KeyModel, type KeyState, type TimeToLive } from "./key-state.ts";
@@ -113,7 +114,7 @@ function aggregateMetrics(
     refreshes += weight * refreshRatio;
   });
   return {
-    hitRatio: requests > 0 ? Math.min(1, Math.max(0, hits / requests)) : 0,
+    hitRatio: requests > 0 ? clamp(hits / requests, 0, 1) : 0,
     refreshRatio: hits > 0 ? Math.min(1, refreshes / hits) : 0,
     states,
   };

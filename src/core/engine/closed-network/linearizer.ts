@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { meanWaitFromQueueLength, RESIDUAL_FADE_EXPONENT } from "./finite-source-wait.ts";
 import type { MulticlassNetwork, MulticlassSolution, SharedStation } from "./multiclass-network.ts";
 
@@ -161,7 +162,7 @@ function updateWaits(
       const others = Math.max(0, Math.min(total, bound) - (removedClass < 0 ? 0 : 1));
       return computeStationWait(
         { ...station, serviceMs },
-        Math.min(Math.max(0, seenUsers), others),
+        clamp(seenUsers, 0, others),
         busy,
         utilization,
         others,

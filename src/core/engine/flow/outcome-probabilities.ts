@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import { countStationsAndLanes } from "../model/priority-lanes.ts";
 
@@ -105,7 +106,7 @@ export function unflattenOutcomes(into: OutcomeProbabilities, vector: Float64Arr
   let offset = 0;
   const put = (values: Float64Array, max: number): void => {
     for (let index = 0; index < values.length; index++, offset++) {
-      values[index] = Math.min(max, Math.max(0, vector[offset] ?? 0));
+      values[index] = clamp(vector[offset] ?? 0, 0, max);
     }
   };
   for (const probabilities of [into.completed, into.rejected, into.passed, into.succeeded, into.failed])

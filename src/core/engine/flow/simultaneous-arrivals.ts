@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program, Station } from "../model/analysis-model.ts";
 import type { BatchSizeFraction } from "../queueing/batch-arrivals.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
@@ -100,8 +101,8 @@ export class SimultaneousArrivals {
       const size = 1 + source.others;
       const floorSize = Math.floor(size + 1e-9);
       const roundUpProbability = Math.max(0, size - floorSize);
-      sizes.set(floorSize, (sizes.get(floorSize) ?? 0) + rate * (1 - roundUpProbability));
-      if (roundUpProbability > 0) sizes.set(floorSize + 1, (sizes.get(floorSize + 1) ?? 0) + rate * roundUpProbability);
+      addTo(sizes, floorSize, rate * (1 - roundUpProbability));
+      if (roundUpProbability > 0) addTo(sizes, floorSize + 1, rate * roundUpProbability);
     }
     if (!(others > MIN_OTHERS * total)) return null;
     return [...sizes].map(([size, rate]) => ({ size, fraction: rate / total }));

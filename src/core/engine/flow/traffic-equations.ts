@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
@@ -44,7 +45,7 @@ export function solveTraffic(
     },
     arrive: (step, rate) => {
       arrivals[step.station] = (arrivals[step.station] ?? 0) + rate;
-      arrivalsByStep.set(step, (arrivalsByStep.get(step) ?? 0) + rate);
+      addTo(arrivalsByStep, step, rate);
     },
     checkLimiter: (limiter, rate) => {
       limiterArrivals[limiter] = (limiterArrivals[limiter] ?? 0) + rate;

@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
@@ -23,7 +24,7 @@ export function callMultiplicities(
     const flow = new ProgramFlow(outcomes, {
       call: (call, attempts) => {
         const to = model.calls[call]?.routine ?? -1;
-        if (inside.has(to)) means.set(to, (means.get(to) ?? 0) + attempts);
+        if (inside.has(to)) addTo(means, to, attempts);
       },
       arrive: () => undefined,
     });

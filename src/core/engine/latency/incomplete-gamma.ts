@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /**
  * Coefficients for approximating the gamma function (Lanczos, g = 7, nine terms; Godfrey 2001). Relative error is about
  * 1e-15.
@@ -40,7 +42,7 @@ export function upperIncompleteGammaRatio(a: number, x: number): number {
       term *= x / (a + n);
       sum += term;
     }
-    return Math.min(1, Math.max(0, 1 - sum * Math.exp(logFactor)));
+    return clamp(1 - sum * Math.exp(logFactor), 0, 1);
   }
   let b = x + 1 - a;
   let c = Number.POSITIVE_INFINITY;
@@ -55,5 +57,5 @@ export function upperIncompleteGammaRatio(a: number, x: number): number {
     fraction *= change;
     if (Math.abs(change - 1) <= 2 * Number.EPSILON || n > 10_000_000) break;
   }
-  return Math.min(1, Math.max(0, Math.exp(logFactor) * fraction));
+  return clamp(Math.exp(logFactor) * fraction, 0, 1);
 }

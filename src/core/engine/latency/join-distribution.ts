@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { distributionFromTail } from "./distribution-from-tail.ts";
 import { type LimitSide, samplerOf } from "./tail-sampler.ts";
@@ -18,7 +19,7 @@ export function joinDistribution(
   distributions: readonly LatencyDistribution[],
   combineTails: (tails: Float64Array) => number,
 ): LatencyDistribution {
-  const distinct = [...new Set(distributions)];
+  const distinct = unique(distributions);
   const indices = distributions.map((distribution) => distinct.indexOf(distribution));
   const samplers = distinct.map(samplerOf);
   const current = new Float64Array(distinct.length);

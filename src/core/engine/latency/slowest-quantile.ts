@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { quantile } from "./quantile.ts";
 import { tailProbability } from "./tail-sampler.ts";
@@ -13,7 +14,7 @@ const steps = 50;
  */
 export function slowestQuantile(distributions: readonly LatencyDistribution[], p: number): number {
   const branchLevel = p ** (1 / distributions.length);
-  const distinct = [...new Set(distributions)];
+  const distinct = unique(distributions);
   let high = Math.max(...distinct.map((distribution) => quantile(distribution, branchLevel)));
   if (distinct.length === 1) return high;
   let low = Math.max(...distinct.map((distribution) => quantile(distribution, p)));

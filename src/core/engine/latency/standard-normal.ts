@@ -1,3 +1,4 @@
+import { bisect } from "#src/core/util/numbers.ts";
 import { upperIncompleteGammaRatio } from "./incomplete-gamma.ts";
 
 /** Beyond this many standard deviations, the probability underflows a double. */
@@ -11,12 +12,5 @@ export function normalTail(z: number): number {
 
 /** Returns the z in [−37, 37] that a standard normal exceeds with the given probability. Uses bisection. */
 export function normalLevel(probability: number): number {
-  let low = -MAX_LEVEL;
-  let high = MAX_LEVEL;
-  for (let step = 0; step < 60; step++) {
-    const middle = (low + high) / 2;
-    if (normalTail(middle) > probability) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
+  return bisect(-MAX_LEVEL, MAX_LEVEL, 60, (middle) => normalTail(middle) > probability).middle;
 }

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ComplexVector, Transform } from "../model/latency-distribution.ts";
 import { memoizeTransform } from "./laplace-transform.ts";
@@ -12,7 +13,7 @@ const NEGLIGIBLE_EXPONENT = 40;
  * 0: mass − s ∫ u(t) e^(−st) dt. Integrates each polynomial in closed form and sums the results by Horner's rule.
  */
 export function panelsTransform(panels: readonly Panel[], mass: number): Transform {
-  const steps = [...new Set(panels.map(({ stepMs }) => stepMs))];
+  const steps = unique(panels.map(({ stepMs }) => stepMs));
   const stepOf = panels.map(({ stepMs }) => steps.indexOf(stepMs));
   return memoizeTransform((points, values) => {
     spend(values.re.length * panels.length * DEGREE);

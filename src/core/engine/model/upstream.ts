@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, CallSite, TimeDistribution } from "./analysis-model.ts";
 
 /**
@@ -88,7 +89,7 @@ export function maxEjected({ maxEjectedRatio }: Ejection, instances: number): nu
 
 /** Whether timeouts can eject every instance. The queues then drain, so a retry storm can't last. */
 export function canEjectAll({ ejection, targets, failOpenThreshold }: Upstream): boolean {
-  const instances = targets.reduce((sum, target) => sum + target.instances, 0);
+  const instances = sumBy(targets, (target) => target.instances);
   return ejection !== null && failOpenThreshold === null && maxEjected(ejection, instances) >= instances;
 }
 

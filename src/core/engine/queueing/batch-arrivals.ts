@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import type { ArrivalTail } from "./arrival-tail.ts";
 
 /** The fraction of requests that arrive in batches of a given size (1 or more). The fractions sum to 1. */
@@ -84,7 +85,7 @@ export function batchSizesPerQueue(
 ): readonly BatchSizeFraction[] {
   const found = new Map<number, number>();
   const add = (size: number, fraction: number): void => {
-    if (size > 0 && fraction > 0) found.set(size, (found.get(size) ?? 0) + fraction);
+    if (size > 0 && fraction > 0) addTo(found, size, fraction);
   };
   for (const { size, fraction } of batchSizes) {
     if (routing === "round-robin") {

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { distributionFromTail } from "../latency/distribution-from-tail.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
@@ -67,7 +68,7 @@ function waitDistributionFromTail(wait: WaitStats, tail: (t: number) => number, 
   const { waitProbability, conditionalMean, conditionalScv } = wait;
   const meanMs = waitProbability * conditionalMean * unitMs;
   const second = waitProbability * (1 + conditionalScv) * (conditionalMean * unitMs) ** 2;
-  const tailMs = (ms: number): number => (ms <= 0 ? 1 : Math.min(1, Math.max(0, tail(ms / unitMs))));
+  const tailMs = (ms: number): number => (ms <= 0 ? 1 : clamp(tail(ms / unitMs), 0, 1));
   let conditionalTransform: Transform | null = null;
   return smoothDistribution({
     meanMs,

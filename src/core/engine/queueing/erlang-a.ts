@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Scalability } from "../model/analysis-model.ts";
 import { idleServerStates } from "./idle-server-states.ts";
 
@@ -111,7 +112,7 @@ const MIN_WEIGHT = 1e-250;
 /** Computes each likely queue length's relative probability: P(j) = P(j − 1) · offeredLoad / (rate + j/patience). */
 function waitingStates(rate: number, offeredLoad: number, patience: number, queueLimit: number): WaitingStates {
   const exitRateAt = (waiting: number): number => rate + waiting / patience;
-  const mode = Math.min(queueLimit, Math.max(0, Math.floor((offeredLoad - rate) * patience)));
+  const mode = clamp(Math.floor((offeredLoad - rate) * patience), 0, queueLimit);
   const above: number[] = [1];
   let weight = 1;
   for (let j = mode + 1; j <= queueLimit; j += 1) {

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { mixture } from "../latency/mixture.ts";
 import { balancedHyperexponential } from "../latency/service-moments.ts";
@@ -73,7 +74,7 @@ export function hyperexponentialWaitPhases(
   const slowRate = (product * (1 - utilization)) / fastRate;
   const residue =
     (utilization * (1 - utilization) * (product - (slowRate * (fast + slow)) / 2)) / (fastRate - slowRate);
-  const weight = fastRate > slowRate ? Math.min(utilization, Math.max(0, residue / slowRate)) : utilization;
+  const weight = fastRate > slowRate ? clamp(residue / slowRate, 0, utilization) : utilization;
   return [
     { weight, rate: slowRate },
     { weight: utilization - weight, rate: fastRate },

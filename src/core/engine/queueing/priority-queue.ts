@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { cobhamWaitDistribution } from "./priority-wait-distribution.ts";
 import { type StationLoad, type StationSolution, solveStation } from "./solve-station.ts";
@@ -61,7 +62,7 @@ function solveWithoutDrops(load: StationLoad, fcfs: StationSolution, classLoads:
   const cumulativeWork = (priority: number): number => sumClassLoads(classLoads.slice(0, priority))[1] / allWork;
   const served = fcfs.completedPerSecond / load.arrivalRatePerSecond;
   const fractions = classLoads.map(([, work], priority) =>
-    fcfs.saturated && work > 0 ? Math.min(1, Math.max(0, ((served - cumulativeWork(priority)) * allWork) / work)) : 1,
+    fcfs.saturated && work > 0 ? clamp(((served - cumulativeWork(priority)) * allWork) / work, 0, 1) : 1,
   );
   const residualOf = ([, work, second]: ClassLoad): number => second / (2 * work * speedOf(load, fcfs));
   const inService = sumClassLoads(classLoads, fractions);

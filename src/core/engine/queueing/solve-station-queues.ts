@@ -1,3 +1,4 @@
+import { bisect } from "#src/core/util/numbers.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { ConnectionLimit } from "../model/upstream.ts";
 import { withReplacement } from "./balancing/draws-with-replacement.ts";
@@ -215,14 +216,7 @@ function toProcessorSharing(
 
 /** Returns the load, in busy servers, at which an M/M/c pool has this mean queueing delay (in service times). */
 function loadWithWait(servers: number, meanWait: number): number {
-  let low = 0;
-  let high = servers;
-  for (let step = 0; step < 50; step += 1) {
-    const middle = (low + high) / 2;
-    if (meanWaitMMc(servers, middle) > meanWait) high = middle;
-    else low = middle;
-  }
-  return low;
+  return bisect(0, servers, 50, (middle) => meanWaitMMc(servers, middle) <= meanWait).low;
 }
 
 function sharingExactness(isPoisson: boolean, isExact: boolean, queueLimit: number | null): Accuracy {

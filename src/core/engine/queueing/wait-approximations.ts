@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /**
  * Factor by which timing variability scales one server's mean queueing delay (GI/G/1 over M/M/1): (arrivalScv +
  * serviceScv)/2 · g, where g < 1 corrects Kingman's bound (Krämer and Langenbach-Belz 1976). Exact for Poisson
@@ -31,7 +33,7 @@ export function waitProbabilityGG1(utilization: number, arrivalScv: number, serv
     arrivalScv <= 1
       ? (1 + arrivalScv + rho * serviceScv) / (1 + rho * (serviceScv - 1) + squares)
       : (4 * rho) / (arrivalScv + squares);
-  return Math.min(1, Math.max(0, rho + (arrivalScv - 1) * rho * (1 - rho) * h));
+  return clamp(rho + (arrivalScv - 1) * rho * (1 - rho) * h, 0, 1);
 }
 
 /**

@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Limiter } from "../model/analysis-model.ts";
 import { limiterRejectionRate, windowLimit } from "./rate-limiter.ts";
 
@@ -24,11 +26,11 @@ export function evaluatePerUserLimit(
 ): { readonly rejectedFraction: number; readonly usersOverLimit: number } {
   const groups: { readonly size: number; readonly weight: number }[] = [];
   for (let counted = 0; counted < users; ) {
-    const size = skew === 0 ? users : Math.min(users - counted, Math.max(1, Math.floor(counted * GROUP_WIDTH)));
+    const size = skew === 0 ? users : clamp(Math.floor(counted * GROUP_WIDTH), 1, users - counted);
     groups.push({ size, weight: (counted + (size + 1) / 2) ** -skew });
     counted += size;
   }
-  const total = groups.reduce((sum, { size, weight }) => sum + size * weight, 0);
+  const total = sumBy(groups, ({ size, weight }) => size * weight);
   let rejectedFraction = 0;
   let usersOverLimit = 0;
   for (const { size, weight } of groups) {

@@ -1,4 +1,5 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { upperIncompleteGammaRatio } from "../latency/incomplete-gamma.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Limiter } from "../model/analysis-model.ts";
@@ -105,7 +106,7 @@ export function fixedWindowRejectionRate(meanArrivals: number, limit: number): n
   // Mean rejections for A arrivals with mean a and limit N: a·P(A = N) + (a − N)·P(A > N).
   const tailProbability = 1 - upperIncompleteGammaRatio(limit + 1, meanArrivals);
   const rejected = meanArrivals * poissonProbability(limit, meanArrivals) + (meanArrivals - limit) * tailProbability;
-  return Math.min(1, Math.max(0, rejected / meanArrivals));
+  return clamp(rejected / meanArrivals, 0, 1);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 
 /**
@@ -58,7 +59,7 @@ export class DependencyGraph {
   /** Each request needs one option, whether it's up or not. */
   mix(options: readonly WeightedDependency[]): Dependency {
     const merged = new Map<Dependency, number>();
-    for (const { weight, needs } of options) if (weight > 0) merged.set(needs, (merged.get(needs) ?? 0) + weight);
+    for (const { weight, needs } of options) if (weight > 0) addTo(merged, needs, weight);
     const of = [...merged.keys()];
     if (of.length < 2) return of[0] ?? this.always;
     const total = [...merged.values()].reduce((sum, weight) => sum + weight, 0);

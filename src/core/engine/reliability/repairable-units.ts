@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 export interface RepairableUnits {
   /** Mean time between failures, above 0. */
   readonly mtbfHours: number;
@@ -51,7 +53,7 @@ export function kOfNFailureMetrics({ mtbfHours, mttrHours, units, needed }: Repa
     sum = 1 - fewer;
   }
   return {
-    unavailability: Math.min(1, Math.max(0, sum)),
+    unavailability: clamp(sum, 0, 1),
     failuresPerHour: (exactlyDown(spare) * needed) / mtbfHours,
   };
 }

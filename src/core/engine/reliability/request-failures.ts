@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ProbabilityRange } from "./availability-bounds.ts";
 import { type Dependency, requiredTermsOf, termsOf } from "./dependency.ts";
 
@@ -117,8 +118,7 @@ export class RequestFailures {
 
   /** Evaluates only the terms that the failures can change, and then restores `values`. */
   private evaluateWith(values: Float64Array, down: readonly number[]): number {
-    const affected = new Set(down);
-    for (const position of affected) for (const parent of this.parents[position] ?? []) affected.add(parent);
+    const affected = reachableFrom(down, (position) => this.parents[position]);
     const positions = [...affected].sort((first, second) => first - second);
     const before = positions.map((position) => values[position] ?? 0);
     for (const position of down) values[position] = 1;

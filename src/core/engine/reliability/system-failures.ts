@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { StructureFunction } from "../model/reliability.ts";
@@ -241,8 +242,7 @@ function orderSharedLast(structure: StructureFunction): readonly number[] {
   const parentCounts = new Map<StructureFunction, number>();
   for (const term of structurePostOrder(structure)) {
     if (term.op === "component") continue;
-    for (const inner of term.of)
-      if (inner.op !== "component") parentCounts.set(inner, (parentCounts.get(inner) ?? 0) + 1);
+    for (const inner of term.of) if (inner.op !== "component") addTo(parentCounts, inner, 1);
   }
   const order = new Set<number>();
   const stack = [structure];

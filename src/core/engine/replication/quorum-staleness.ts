@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { type Quorum, quorumsOverlap } from "./quorum-overlap.ts";
@@ -136,7 +137,7 @@ function sumsOf(first: readonly number[], second: readonly number[]): Float64Arr
 }
 
 function quantileOf(sorted: Float64Array, level: number): number {
-  const i = Math.min(sorted.length - 1, Math.max(0, Math.ceil(level * sorted.length) - 1));
+  const i = clamp(Math.ceil(level * sorted.length) - 1, 0, sorted.length - 1);
   return sorted[i] ?? 0;
 }
 

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { sequence } from "../latency/sequence.ts";
 import { tailProbability } from "../latency/tail-sampler.ts";
@@ -24,5 +25,5 @@ export function replicationLagDistribution(
  * read-your-writes violation. Returns 1 if the lag grows without bound.
  */
 export function staleProbability(lag: LatencyDistribution | null, afterMs: number): number {
-  return lag === null ? 1 : Math.min(1, Math.max(0, tailProbability(lag, afterMs)));
+  return lag === null ? 1 : clamp(tailProbability(lag, afterMs), 0, 1);
 }

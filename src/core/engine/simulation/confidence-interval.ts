@@ -1,3 +1,5 @@
+import { sum, sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { QuantileSketch } from "./kernel/quantile-sketch.ts";
 import type { SketchData } from "./replication-record.ts";
 import { serializeSketch } from "./sketch-data.ts";
@@ -37,7 +39,7 @@ export function meanInterval(observations: readonly number[], confidence: number
   if (observations.length < MIN_REPLICATIONS)
     return tooShortEstimate("replications", observations.length, MIN_REPLICATIONS);
   if (observed < observations.length) return tooShortEstimate("observations", 0, 1);
-  const mean = observations.reduce((sum, observation) => sum + observation, 0) / observations.length;
+  const mean = sum(observations) / observations.length;
   return symmetricInterval(mean, observations, confidence);
 }
 
@@ -51,13 +53,13 @@ export function ratioInterval(
   denominators: readonly number[],
   confidence: number = CONFIDENCE,
 ): Estimate {
-  const total = sumOf(denominators);
+  const total = sum(denominators);
   if (total === 0) return tooShortEstimate("observations", 0, 1);
   const observed = denominators.filter((denominator) => denominator > 0).length;
   if (observed < MIN_REPLICATIONS) return tooShortEstimate("replications", observed, MIN_REPLICATIONS);
-  const value = sumOf(numerators) / total;
+  const value = sum(numerators) / total;
   const residuals = denominators.map((denominator, index) => (numerators[index] ?? 0) - value * denominator);
-  const standardError = Math.sqrt((sumOf(residuals.map((item) => item * item)) * observed) / (observed - 1)) / total;
+  const standardError = Math.sqrt((sum(residuals.map((item) => item * item)) * observed) / (observed - 1)) / total;
   const halfWidth = studentTFactor(confidence, observed - 1) * standardError;
   return { kind: "interval", value, halfWidth, replications: observed };
 }
@@ -90,7 +92,7 @@ export class PooledSample {
   }
 
   quantile(probability: number): number {
-    return this.merged.quantile(Math.min(1, Math.max(0, probability)));
+    return this.merged.quantile(clamp(probability, 0, 1));
   }
 
   /** See the function `quantileInterval`. */
@@ -120,7 +122,7 @@ export class PooledSample {
     let inBucket = this.samples.map(({ below }) => below);
     let remaining = rank;
     for (let bucket = Math.min(...filled.map(({ firstBucket }) => firstBucket)); ; bucket++) {
-      const total = sumOf(inBucket);
+      const total = sum(inBucket);
       const share = total > remaining ? remaining / total : 1;
       inBucket.forEach((count, index) => {
         counts[index] = (counts[index] ?? 0) + share * count;
@@ -132,13 +134,9 @@ export class PooledSample {
   }
 }
 
-function sumOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
-}
-
 function symmetricInterval(value: number, observations: readonly number[], confidence: number): Estimate {
   const replications = observations.length;
-  const squares = observations.reduce((sum, observation) => sum + (observation - value) * (observation - value), 0);
+  const squares = sumBy(observations, (observation) => (observation - value) * (observation - value));
   const standardError = Math.sqrt(squares / (replications - 1) / replications);
   return {
     kind: "interval",

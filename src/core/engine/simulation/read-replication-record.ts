@@ -1,3 +1,4 @@
+import { sum } from "#src/core/util/collections.ts";
 import type { SimulationPlan } from "./plan.ts";
 import {
   type BreakerRecord,
@@ -89,7 +90,7 @@ function readJourney(tape: TapeReader): JourneyRecord {
   return {
     offered,
     completed,
-    failed: failedByCause.reduce((sum, count) => sum + count, 0),
+    failed: sum(failedByCause),
     failedByCause,
     inFlightAtStart: tape.next(),
     inFlightAtEnd: tape.next(),

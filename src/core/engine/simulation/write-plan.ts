@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { forEachStep } from "../flow/program-walk.ts";
 import type { AnalysisModel, CallSite } from "../model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "../model/min-cycle-time.ts";
@@ -258,7 +259,7 @@ function requestKey({ routines }: AnalysisModel, site: CallSite): string {
 
 function writeUpstream(tape: PlanWriter, { model }: SimulationPlan, upstream: Upstream): void {
   const { ejection, healthCheck, targets } = upstream;
-  const instances = targets.reduce((sum, target) => sum + target.instances, 0);
+  const instances = sumBy(targets, (target) => target.instances);
   tape.put(upstream.maxConnections ?? NEVER, upstream.queueLimit ?? NEVER, upstream.queueTimeoutMs ?? NEVER);
   tape.put(ejection?.failures ?? 0, ejection?.durationMs ?? 0, ejection?.trigger === "consecutive");
   tape.put(ejection === null ? 0 : maxEjected(ejection, instances));

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { consumerFractions } from "../messaging/partition-load.ts";
 import type { Autoscaling, Scalability, Station } from "../model/analysis-model.ts";
 import { relativeCapacity } from "../queueing/universal-scalability.ts";
@@ -14,7 +15,7 @@ const ROUNDING = 1e-9;
 export function instancesFor(scaling: Autoscaling, busyServers: number): number {
   const { minInstances, maxInstances, instanceServers, targetUtilization } = scaling;
   const desired = Math.ceil(busyServers / (instanceServers * targetUtilization) - ROUNDING);
-  return Math.min(maxInstances, Math.max(minInstances, desired - (scaling.unavailableInstances ?? 0)));
+  return clamp(desired - (scaling.unavailableInstances ?? 0), minInstances, maxInstances);
 }
 
 /** The fraction of a fully busy instance's ideal throughput that remains after contention. */

@@ -1,3 +1,5 @@
+import { secondsPerDay } from "#src/core/util/time-units.ts";
+
 /**
  * Mean request rate: daily users × requests per user / 86,400 s (J. Dean's back-of-the-envelope rule).
  * @param dailyUsers 0 or more
@@ -34,8 +36,6 @@ export function splitByOperation(totalPerSecond: number, readsPerWrite: number):
 export function compoundGrowth(amount: number, growthPerYear: number, years: number): number {
   return amount * (1 + growthPerYear) ** years;
 }
-
-const secondsPerDay = 86_400;
 
 /** New bytes per day before replication: records × size. */
 export function bytesPerDay(recordsPerDay: number, recordBytes: number): number {

@@ -1,3 +1,4 @@
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
 import type { StationResult } from "../model/solution.ts";
@@ -136,10 +137,7 @@ export class AccuracyCaveats {
         const { meanWaitMs = null, meanServiceMs = 0 } = results[station] ?? {};
         if (caveat === null || meanWaitMs === null) continue;
         const fraction = Math.min(1, ((visits[routine] ?? 0) * (meanWaitMs + meanServiceMs)) / totalMs);
-        errorPercent = Math.min(
-          Math.max(errorPercent, caveat.errorPercent),
-          errorPercent + fraction * caveat.errorPercent,
-        );
+        errorPercent = clamp(errorPercent, caveat.errorPercent, errorPercent + fraction * caveat.errorPercent);
         dominant = worseCaveat(dominant, caveat);
       }
     }
@@ -322,6 +320,6 @@ function applyCaveat(base: Accuracy, caveat: AccuracyCaveat | null): Accuracy {
     kind: "approximation",
     model: `${base.model}, ${caveat.description}`,
     source: `${base.source}; ${caveat.source}`,
-    typicalErrorPercent: Number(caveat.errorPercent.toPrecision(2)),
+    typicalErrorPercent: roundToDigits(caveat.errorPercent, 2),
   };
 }

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { callsOf, forEachStep } from "../flow/program-walk.ts";
 import { buildRoutineGraph } from "../flow/routine-graph.ts";
@@ -193,7 +194,7 @@ class SecantStep {
     const residual = measured - value;
     this.isConverged = Math.abs(residual) <= 1e-8 * Math.abs(value);
     const slope = last === null || value === last.value ? -1 : (residual - last.residual) / (value - last.value);
-    const stepFactor = slope < 0 ? Math.min(MAX_STEP, Math.max(MIN_STEP, -1 / slope)) : 1;
+    const stepFactor = slope < 0 ? clamp(-1 / slope, MIN_STEP, MAX_STEP) : 1;
     this.last = { value, residual };
     this.value = Math.max(value + stepFactor * residual, value / 4);
     return this.value;

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { spend, WorkBudget } from "#src/core/util/work-budget.ts";
 import { findCallLoops, type UnboundedCallLoop } from "../flow/call-loops.ts";
@@ -175,9 +176,7 @@ function buildSolveSteps(
     // Sort callees first within a cycle too, so that each iteration propagates changes as far as possible.
     routines.sort((a, b) => (position[b] ?? 0) - (position[a] ?? 0));
     const needed =
-      members.length === 1
-        ? (successors[only] ?? [])
-        : [...new Set(members.flatMap((member) => successors[member] ?? []))];
+      members.length === 1 ? (successors[only] ?? []) : unique(members.flatMap((member) => successors[member] ?? []));
     const mutual = members.length > 1 || needed.includes(only);
     const dependencies = needed
       .map((vertex) => stepOf[vertex] ?? -1)
@@ -188,7 +187,7 @@ function buildSolveSteps(
       routines,
       blockingStations: members.filter((member) => member >= first).map((member) => member - first),
       nonBlockingStations: needed.filter(isNonBlocking).map((vertex) => vertex - first),
-      dependencies: dependencies.length > 1 ? [...new Set(dependencies)] : dependencies,
+      dependencies: dependencies.length > 1 ? unique(dependencies) : dependencies,
       isCyclic: mutual,
       cacheableCalls: program === undefined || needed.some(isBlocking) ? null : cacheableCallsOf(program),
     });

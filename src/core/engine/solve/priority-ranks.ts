@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { sequence } from "../latency/sequence.ts";
 import { serviceTimeDistribution } from "../latency/service-time-distribution.ts";
@@ -127,7 +128,7 @@ export function allocateToLanes(
   const activeRanks = [...(state.ranks ?? []).entries()].filter(([, { work }]) => work > 0);
   let remainingWork = activeRanks.reduce((sum, [, { work }]) => sum + work * (fraction - state.completedFraction), 0);
   for (const [rank, { work, state: own }] of remainingWork > 0 ? activeRanks : activeRanks.reverse()) {
-    const allocated = Math.min(1, Math.max(0, own.completedFraction + remainingWork / work));
+    const allocated = clamp(own.completedFraction + remainingWork / work, 0, 1);
     remainingWork -= work * (allocated - own.completedFraction);
     completed[firstLane + rank] = allocated;
     rejected[firstLane + rank] = station.queueLimit === null && station.patienceMs === null ? 0 : 1 - allocated;

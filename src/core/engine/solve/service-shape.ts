@@ -1,3 +1,4 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { lazyDistribution } from "../latency/distribution-cache.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
@@ -26,7 +27,7 @@ export function withServiceShape(
   const { servedWaitDistribution, sojournDistribution, meanWaitMs, waitProbability, exactness } = solution;
   const total = terms.reduce((sum, { weight }) => sum + weight, 0);
   // Rounding the weights gives the same cached mixture at every load.
-  const service = mixWeighted(terms.map((term) => ({ ...term, weight: Number((term.weight / total).toPrecision(6)) })));
+  const service = mixWeighted(terms.map((term) => ({ ...term, weight: roundToDigits(term.weight / total, 6) })));
   if (
     total === 0 ||
     service === null ||

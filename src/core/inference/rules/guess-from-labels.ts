@@ -1,3 +1,4 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { competingCalls } from "./weighted-calls.ts";
@@ -48,7 +49,7 @@ function guessAmounts(edge: SketchEdge, text: string, isOnMiss: boolean): void {
   const fanOut = /(?<![\d.,])(\d{1,4}) \p{L}+ per (?!s\b|sec|min|hour|day|week|month|year|batch|file)/u.exec(text);
   if (fanOut !== null) guess(edge, "calls", Number(fanOut[1]), "label");
   else if (percent <= 100)
-    guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", Number((percent / 100).toPrecision(12)), "label");
+    guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", roundToDigits(percent / 100, 12), "label");
   else if (times !== null && times[1] !== "86") guess(edge, "calls", Number(times[1] ?? times[2]), "label");
 }
 

@@ -1,5 +1,6 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { descending, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import {
   forwards,
   isCoordinator,
@@ -59,9 +60,7 @@ function stemsFor(journey: Journey): Tokens {
   const { id, name = "", keywords = [] } = journey;
   // A keyword with a hyphen is a component type ID, so don't split it.
   const words = [id, name, ...keywords.filter((keyword) => !keyword.includes("-") && !typeKeywords.has(keyword))];
-  const stems = stemsByJourney.get(journey) ?? stemsOf(words.join(" "), genericTokens);
-  stemsByJourney.set(journey, stems);
-  return stems;
+  return getOrCreate(stemsByJourney, journey, () => stemsOf(words.join(" "), genericTokens));
 }
 
 /** These keywords match only the component type, so that "cache" doesn't claim "profile cache" by name. */
@@ -182,7 +181,7 @@ function chooseBranches(visit: Visit, flow: Flow, branches: readonly SketchEdge[
   const scores = routes.map((edge) => scoreBranch(visit, flow, edge));
   const best = routes.filter((_, index) => scores[index] === Math.max(...scores));
   const twins = new Set(best.map(({ target }) => baseName(target.name)));
-  const ranked = routes.toSorted((a, b) => (scores[routes.indexOf(b)] ?? 0) - (scores[routes.indexOf(a)] ?? 0));
+  const ranked = routes.toSorted(descending((item) => scores[routes.indexOf(item)] ?? 0));
   return [
     ...(uploads.length === 0 ? findOtherHalf(flow, ranked) : []),
     ...routes.filter(({ target }) => twins.has(baseName(target.name))),
@@ -223,7 +222,7 @@ function scoreBranch({ flows }: Visit, flow: Flow, edge: SketchEdge): number {
     const matches = [...reached].flatMap(([node, weight]) => (stemsOfNode(node).has(stem) ? weight : []));
     const weight = stemsOfLabel(edge).has(stem) ? 1 : Math.max(0, ...matches);
     // A word that several journeys share says less about each of them.
-    score += (weight * claimTo(stem, journey)) / flows.reduce((sum, other) => sum + claimTo(stem, other.journey), 0);
+    score += (weight * claimTo(stem, journey)) / sumBy(flows, (other) => claimTo(stem, other.journey));
   }
   const nodes = [...reached.keys()];
   const isNamed = isNamedFor(journey, edge);

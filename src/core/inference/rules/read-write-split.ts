@@ -5,6 +5,8 @@ import { confirmGuesses, isGuessed, singleRateRule, writeShareRule } from "#src/
 import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { depthsFrom, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 
@@ -57,7 +59,7 @@ export function findSingleRates(design: Design): {
   const confirmed = all.map((journey) =>
     inRates.has(journey) ? journey : confirmGuesses(journey, ["operation", "ratePerSecond"]),
   );
-  return { journeys: new Map(confirmed.map((journey) => [journey.id, journey])), rates };
+  return { journeys: indexById(confirmed), rates };
 }
 
 function hasPlainRate({ ratePerSecond, users, ranges, arrivals }: Journey): boolean {
@@ -86,7 +88,7 @@ function referencedJourneyIds({ edges }: Design): ReadonlySet<string> {
 
 /** Removes floating-point drift so that 900 + 100 stays 1,000 after any number of edits. */
 function rounded(rate: number): number {
-  return Number(rate.toPrecision(12));
+  return roundToDigits(rate, 12);
 }
 
 export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRate, Mix>): Table<Journey> {
@@ -101,7 +103,7 @@ export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRat
       continue;
     }
     const writes = rounded(rounded(total) * defaultWriteFraction);
-    const ratePerSecond = Number((rounded(total) - writes).toPrecision(14));
+    const ratePerSecond = roundToDigits(rounded(total) - writes, 14);
     result.set(journey.id, {
       ...reads,
       ...nameFor(journey, mix),

@@ -1,6 +1,8 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { appendTo, sum, unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
   behindPooler,
   forwards,
@@ -103,7 +105,7 @@ export const genericTokens = tokenize(
 );
 
 function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdge[]): void {
-  const journeys = [...new Set(flows.map(({ journey }) => journey))];
+  const journeys = unique(flows.map(({ journey }) => journey));
   if (journeys.length < 2) return;
   const matches = new Map(journeys.map((journey) => [journey, servicesNamedBy(journey, services)]));
   const named = services.filter(
@@ -186,7 +188,7 @@ export function guessSplits(visit: Visit): void {
   const groups = new Map<string, SketchEdge[]>();
   for (const edge of calls) {
     const key = groupKey(edge);
-    if (key !== null) groups.set(key, [...(groups.get(key) ?? []), edge]);
+    if (key !== null) appendTo(groups, key, edge);
   }
   for (const group of groups.values())
     if (new Set(group.map(({ target }) => target)).size > 1) guessFractions(visit, group);
@@ -222,8 +224,8 @@ function guessFractions({ flows }: Visit, group: readonly SketchEdge[]): void {
       .filter((edge) => !isFree(edge))
       .map((edge) => callsOf(edge, flow))
       .filter((calls) => calls < 1);
-    const rest = Math.max(0, 1 - taken.reduce((sum, calls) => sum + calls, 0));
-    return Number((rest / Math.max(1, carriers.filter(isFree).length)).toPrecision(12));
+    const rest = Math.max(0, 1 - sum(taken));
+    return roundToDigits(rest / Math.max(1, carriers.filter(isFree).length), 12);
   };
   const fractions = new Map(flows.map((flow) => [flow, fractionOf(flow)]));
   const guesses = free.map((edge) =>
@@ -248,9 +250,9 @@ function guessWeights({ node, flows }: Visit): void {
   const weights = targets.flatMap(({ values }) =>
     typeof values.get("weight") === "number" ? [Number(values.get("weight"))] : [],
   );
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const total = sum(weights);
   if (weights.length > 0) {
-    const rest = Number(((1 - total) / (targets.length - weights.length)).toPrecision(12));
+    const rest = roundToDigits((1 - total) / (targets.length - weights.length), 12);
     if (total < 1) for (const edge of targets) guess(edge, "weight", rest, "split");
     return;
   }

@@ -1,3 +1,5 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
+
 /** One row of the model accuracy table: a model's error against a reference, over all test cases. */
 export interface AccuracyRow {
   /** The model's textbook name. */
@@ -29,5 +31,5 @@ export interface AccuracySection {
 export function formatErrorPercent(percent: number): string {
   if (percent === 0) return "0";
   if (percent < 1e-3) return `< 1e${Math.ceil(Math.log10(percent))}%`;
-  return `${Number(percent.toPrecision(2))}%`;
+  return `${roundToDigits(percent, 2)}%`;
 }

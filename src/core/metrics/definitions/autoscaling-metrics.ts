@@ -1,5 +1,6 @@
 import type { DataReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { findReportedNode } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, byDefinition, type MetricDefinition } from "./metric-definition.ts";
@@ -16,7 +17,7 @@ export const autoscalingMetrics = {
     read: ({ instances }) => instances,
     formula: "n = ⌈λS / (c · target)⌉, clamped to the min and max instances",
     substituted: ({ node, instances, minInstances, maxInstances, targetUtilization }, { report }) =>
-      `${formatCount(instances)} (range ${formatCount(minInstances)} to ${formatCount(maxInstances)}) at ${formatPercent(report.nodes.find(({ id }) => id === node)?.demandUtilization)} utilization, with a target of ${formatPercent(targetUtilization)}`,
+      `${formatCount(instances)} (range ${formatCount(minInstances)} to ${formatCount(maxInstances)}) at ${formatPercent(itemById(report.nodes, node)?.demandUtilization)} utilization, with a target of ${formatPercent(targetUtilization)}`,
   },
   reactionMs: {
     title: "scale-up delay",

@@ -9,6 +9,7 @@ import {
   formatRate,
   formatRateOf,
 } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatEdgeCondition } from "../format-condition.ts";
 import { explainCache } from "./cache-metrics.ts";
 import { findReportedEdge, type ReportedEdge } from "./element-lookup.ts";
@@ -23,7 +24,7 @@ const formatCalls = ({ calls, callsPerTrip = 1, batch = 1 }: ReturnType<typeof e
   `${typeof calls === "object" ? "per journey" : formatNumber(calls ?? 1)}${callsPerTrip > 1 ? `, up to ${callsPerTrip} per round trip` : ""}${batch > 1 ? `, writes in batches of ${formatNumber(batch)}` : ""}`;
 const callerThroughput = (edge: EdgeReport, { design, report }: ExplanationContext): number => {
   const source = design.edges.get(edge.id)?.source;
-  return report.nodes.find(({ id }) => id === source)?.completedPerSecond ?? 0;
+  return itemById(report.nodes, source)?.completedPerSecond ?? 0;
 };
 
 const payloadPerCall = (edge: EdgeReport, context: ExplanationContext): number =>

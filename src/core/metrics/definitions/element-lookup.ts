@@ -4,6 +4,7 @@ import type { DesignEdge, DesignNode, Journey } from "#src/core/design/document.
 import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { settingAssumptions } from "./assumptions.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 
@@ -18,7 +19,7 @@ export interface ReportedNode {
 export function findReportedNode({ design, report, catalog }: ExplanationContext, id: string): ReportedNode | null {
   const node = design.nodes.get(ownerId(id));
   const kind = node === undefined ? undefined : catalog.get(node.kind);
-  const found = report.nodes.find((entry) => entry.id === id);
+  const found = itemById(report.nodes, id);
   if (node === undefined || kind === undefined || found === undefined) return null;
   const assume = (settings: readonly string[]) => settingAssumptions(node, kind, settings);
   return { node, kind, report: found, name: nodeName(design, id), assume };
@@ -38,7 +39,7 @@ export interface ReportedEdge {
 
 export function findReportedEdge(context: ExplanationContext, id: string): ReportedEdge | null {
   const edge = isDerivedId(id) ? replicationEdge(ownerId(id)) : context.design.edges.get(id);
-  const report = context.report.edges.find((entry) => entry.id === id);
+  const report = itemById(context.report.edges, id);
   if (edge === undefined || report === undefined) return null;
   return { edge, report, name: `${nodeName(context.design, edge.source)} → ${nodeName(context.design, edge.target)}` };
 }
@@ -51,6 +52,6 @@ interface ReportedJourney {
 
 export function findReportedJourney({ design, report }: ExplanationContext, id: string): ReportedJourney | null {
   const journey = design.journeys.get(id);
-  const found = report.journeys.find((entry) => entry.id === id);
+  const found = itemById(report.journeys, id);
   return journey === undefined || found === undefined ? null : { journey, report: found, name: journey.name ?? id };
 }

@@ -65,7 +65,6 @@ export function formulaNote(label: string, text = ""): Term {
 
 export const roundedUp = formulaNote(", rounded up");
 export const roundedDown = formulaNote(", rounded down");
-export const secondsPerDay = 86_400;
 
 export function inputsOf(...terms: readonly Term[]): readonly EstimateInput[] {
   const inputs = terms.flatMap((term) => term.inputs);

@@ -1,5 +1,6 @@
 import { nodeName } from "#src/core/design/names.ts";
 import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -8,6 +9,7 @@ import {
   formatRate,
   formatRateOf,
 } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatEdgeCondition } from "../format-condition.ts";
 import { explainAutoscaling } from "./autoscaling-metrics.ts";
 import { elementCostMetric } from "./cost-metrics.ts";
@@ -353,7 +355,7 @@ function arrivalsByJourney({ id, arrivalsPerSecond }: NodeReport, { report }: Ex
     const visits = breakdown.find(({ node }) => node === id)?.visits ?? 0;
     return visits === 0 ? [] : [{ rate: completedPerSecond ?? 0, visits }];
   });
-  const sum = terms.reduce((total, { rate, visits }) => total + rate * visits, 0);
+  const sum = sumBy(terms, ({ rate, visits }) => rate * visits);
   // Allow 0.5%, because rates are shown with three digits.
   if (Math.abs(sum - arrivalsPerSecond) > 0.005 * arrivalsPerSecond) return "";
   return terms.map(({ rate, visits }) => `${formatRate(rate)} × ${formatNumber(visits)}`).join(" + ");
@@ -363,7 +365,7 @@ function arrivalsByEdge({ id }: NodeReport, context: ExplanationContext): Explan
   return [...context.design.edges.values()]
     .filter((edge) => edge.target === id)
     .map((edge) => {
-      const report = context.report.edges.find((entry) => entry.id === edge.id);
+      const report = itemById(context.report.edges, edge.id);
       const meaning = `from ${nodeName(context.design, edge.source)} (${report === undefined ? "always" : formatEdgeCondition(context.design, report)})`;
       return { symbol: "λ", meaning, value: formatRate(report?.callsPerSecond ?? 0) };
     });

@@ -2,6 +2,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeCommonCause } from "../availability-text.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
@@ -227,7 +228,7 @@ function failureSymbols({ nodes, awaitingCopy, copies = [], probability }: CutSe
       .filter((node) => !awaitingCopy.includes(node) && !copies.some((group) => group.nodes.includes(node)))
       .map((node) => ({
         meaning: `${nodeName(context.design, node)} is down`,
-        unavailability: 1 - (context.report.nodes.find(({ id }) => id === node)?.availability ?? 1),
+        unavailability: 1 - (itemById(context.report.nodes, node)?.availability ?? 1),
       })),
     ...copies.map(({ nodes: ids, probability: unavailability }) => ({
       meaning:
@@ -254,5 +255,5 @@ function failureSymbols({ nodes, awaitingCopy, copies = [], probability }: CutSe
 }
 
 function outagesOf({ report }: ExplanationContext, id: string | null): Outages | null {
-  return id === null ? report.outages : (report.journeys.find((journey) => journey.id === id) ?? null);
+  return id === null ? report.outages : (itemById(report.journeys, id) ?? null);
 }

@@ -1,6 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { findReportedJourney } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, byDefinition, exact, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
@@ -149,7 +150,7 @@ export function explainHop(
 ): Explanation | null {
   const journey = findReportedJourney(context, id);
   const hop = journey?.report.breakdown.find(({ node }) => node === nodeId);
-  const nodeReport = context.report.nodes.find((node) => node.id === nodeId);
+  const nodeReport = itemById(context.report.nodes, nodeId);
   if (journey === null || hop === undefined || nodeReport === undefined) return null;
   const metric: MetricDefinition<Hop> = hopMetrics[name];
   return buildExplanation(context, metric, {

@@ -1,6 +1,7 @@
 import type { Priority } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -59,9 +60,7 @@ export function explainPriority(
   const all = component?.report.priorities ?? [];
   const row = all.find((entry) => entry.priority === priority);
   if (component === null || row === undefined) return null;
-  const higherPriorityRate = all
-    .slice(0, all.indexOf(row))
-    .reduce((sum, { arrivalsPerSecond }) => sum + arrivalsPerSecond, 0);
+  const higherPriorityRate = sumBy(all.slice(0, all.indexOf(row)), ({ arrivalsPerSecond }) => arrivalsPerSecond);
   return buildExplanation<PriorityReport>(context, priorityMetrics[name], {
     row,
     name: `${component.name}, ${priority} priority`,

@@ -1,6 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
 import type { QuorumReport, ReplicaReport } from "#src/core/results/data-report.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { nodeAssumptions } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import {
@@ -155,13 +156,13 @@ function quorumSymbols({ replicas, writeQuorum, readQuorum }: QuorumReport): Exp
 function describeLag({ mode, fallsBehind, lagMs, node }: ReplicaReport, context: ExplanationContext): string {
   if (mode === "synchronous") return "Replication is synchronous, so there's no lag.";
   if (fallsBehind) return "The replica is overloaded with writes, so its lag grows without bound.";
-  const waitMs = context.report.nodes.find(({ id }) => id === node)?.waitMs.mean;
+  const waitMs = itemById(context.report.nodes, node)?.waitMs.mean;
   return `The mean lag is ${formatDurationMs(lagMs.mean)}, including ${formatDurationMs(waitMs)} of queueing at ${nodeName(context.design, node)}.`;
 }
 
 function lagSymbols(replica: ReplicaReport, { report }: ExplanationContext): Explanation["values"] {
-  const edge = report.edges.find(({ id }) => id === replica.edge);
-  const node = report.nodes.find(({ id }) => id === replica.node);
+  const edge = itemById(report.edges, replica.edge);
+  const node = itemById(report.nodes, replica.node);
   return [
     { symbol: "RTT", meaning: "network round trip", value: formatDurationMs(edge?.networkMs) },
     {

@@ -3,6 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMultiple, formatNumber, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { edgeAssumptions } from "./edge-assumptions.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
@@ -68,7 +69,7 @@ export function explainRetries(
   name: keyof typeof retryMetrics,
 ): Explanation | null {
   const { report } = context;
-  const limits = id === null ? report : report.nodes.find((node) => node.id === id);
+  const limits = id === null ? report : itemById(report.nodes, id);
   if (limits === undefined) return null;
   const metric: MetricDefinition<RetryLimits> = retryMetrics[name];
   return buildExplanation(context, metric, {
@@ -91,7 +92,7 @@ function describeTimeToCollapse(
   { report }: ExplanationContext,
 ): string {
   if (seconds === null) return "A retry budget, a short queue, or another safeguard ends every retry storm.";
-  const node = report.nodes.find((candidate) => candidate.id === id);
+  const node = itemById(report.nodes, id);
   const saturationLoad = report.breakingLoads.find((entry) => entry.node === id)?.load;
   if (seconds === undefined || saturationLoad === undefined || node?.retrySafeUpToLoad == null)
     return "Estimated only for a component that retries can overload at this load.";

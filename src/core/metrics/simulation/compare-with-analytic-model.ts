@@ -8,6 +8,7 @@ import type {
   SimulatedNode,
   SimulationReport,
 } from "#src/core/results/simulation-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { measuredSecondsOf } from "./completion-rate.ts";
 import type { ComparisonRow, SimulatedMetricName } from "./simulation-comparison.ts";
 
@@ -63,7 +64,7 @@ function byId<Expected extends { readonly id: string }, Simulated extends { read
   expected: readonly Expected[],
   simulated: readonly Simulated[],
 ): readonly (readonly [Expected, Simulated])[] {
-  const simulatedById = new Map(simulated.map((item) => [item.id, item]));
+  const simulatedById = indexById(simulated);
   return expected.flatMap((item) => {
     const other = simulatedById.get(item.id);
     return other === undefined ? [] : [[item, other] as const];

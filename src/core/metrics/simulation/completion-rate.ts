@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { SeriesPoint, SimulationReport } from "#src/core/results/simulation-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { describeCollapse, formatCollapse } from "./format-collapse.ts";
 
@@ -79,13 +80,14 @@ export function recentCompletion(points: readonly SeriesPoint[]): RunCompletion 
   const [first, second] = points;
   const pointSeconds = first === undefined || second === undefined ? 1 : second.second - first.second;
   const requestsIn = (count: number): number =>
-    sum(points.slice(-count), ({ journeys }) => sum(journeys, (journey) => journey.offeredPerSecond)) * pointSeconds;
+    sumBy(points.slice(-count), ({ journeys }) => sumBy(journeys, (journey) => journey.offeredPerSecond)) *
+    pointSeconds;
   let count = liveWindow.minPoints;
   while (count < liveWindow.maxPoints && requestsIn(count) < liveWindow.requests) count += 1;
   const recent = points.slice(-count);
   const samples = (recent.at(-1)?.journeys ?? []).map(({ id, latencyMs }, index) => {
     const mean = (rate: keyof Omit<Rates, "backlogPerSecond">): number =>
-      sum(recent, ({ journeys }) => journeys[index]?.[rate] ?? 0) / recent.length;
+      sumBy(recent, ({ journeys }) => journeys[index]?.[rate] ?? 0) / recent.length;
     return {
       id,
       offeredPerSecond: mean("offeredPerSecond"),
@@ -104,10 +106,10 @@ function runCompletion(samples: readonly Sample[], period: TimeWindow): RunCompl
     ...completionOf({ ...sample, backlogPerSecond: significantBacklog(sample, period) }),
   }));
   const total = completionOf({
-    offeredPerSecond: sum(journeys, (journey) => journey.offeredPerSecond),
-    completedPerSecond: sum(journeys, (journey) => journey.completedPerSecond),
-    failedPerSecond: sum(journeys, (journey) => journey.failedPerSecond),
-    backlogPerSecond: sum(journeys, (journey) => journey.backlogPerSecond),
+    offeredPerSecond: sumBy(journeys, (journey) => journey.offeredPerSecond),
+    completedPerSecond: sumBy(journeys, (journey) => journey.completedPerSecond),
+    failedPerSecond: sumBy(journeys, (journey) => journey.failedPerSecond),
+    backlogPerSecond: sumBy(journeys, (journey) => journey.backlogPerSecond),
   });
   const status =
     total.status === "ok" ? (journeys.find((journey) => journey.status !== "ok")?.status ?? "ok") : total.status;
@@ -137,10 +139,6 @@ function completionOf({ offeredPerSecond, completedPerSecond, failedPerSecond, b
     fraction: base > 0 ? Math.min(1, completedPerSecond / base) : null,
     status: failedPerSecond + backlogPerSecond > tolerated ? cause : "ok",
   };
-}
-
-function sum<Item>(items: readonly Item[], amountOf: (item: Item) => number): number {
-  return items.reduce((total, item) => total + amountOf(item), 0);
 }
 
 /** Returns text such as "Falling behind: 27% of requests completed". */

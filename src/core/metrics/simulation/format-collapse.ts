@@ -1,13 +1,14 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { CollapseReport } from "#src/core/results/simulation-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatRoughDuration, UNIT_SPACE } from "#src/core/util/format.ts";
 
 /** Example: "3 of 8 runs collapsed, after 44 s to 285 s". */
 export function formatCollapse({ atSeconds }: CollapseReport): string {
   const times = atSeconds.filter((seconds) => seconds !== null);
   const ends = [Math.min(...times), Math.max(...times)].map((seconds) => `${formatNumber(seconds)}${UNIT_SPACE}s`);
-  const range = [...new Set(ends)].join(" to ");
+  const range = unique(ends).join(" to ");
   if (atSeconds.length === 1) return `The run collapsed after ${range}`;
   return `${times.length} of ${atSeconds.length} runs collapsed, after ${range}`;
 }

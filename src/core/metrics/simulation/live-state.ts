@@ -2,6 +2,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { appendTo, descending } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { type LiveJourney, type LiveTraffic, trafficAt } from "./live-traffic.ts";
 
@@ -198,9 +200,7 @@ const minLead = 0.1;
  */
 function findLiveBottleneck(nodes: Loads, { edges, analyzedBottleneck }: BottleneckContext): string | null {
   const loadOf = (id: string | null): number => nodes.get(id ?? "")?.offeredUtilization ?? -1;
-  const ranked = [...nodes.keys()]
-    .filter((id) => !isDerivedId(id) && loadOf(id) >= 0)
-    .sort((first, second) => loadOf(second) - loadOf(first));
+  const ranked = [...nodes.keys()].filter((id) => !isDerivedId(id) && loadOf(id) >= 0).sort(descending(loadOf));
   const [busiest = null] = ranked;
   const overloaded = ranked.filter((id) => loadOf(id) >= 1);
   if (overloaded.length > 0) {
@@ -218,9 +218,10 @@ function findLiveBottleneck(nodes: Loads, { edges, analyzedBottleneck }: Bottlen
 function findCallers(targets: readonly string[], edges: Design["edges"]): ReadonlySet<string> {
   const sourcesByTarget = new Map<string, string[]>();
   for (const { source, target, drawnOnly } of edges.values()) {
-    if (drawnOnly !== true) sourcesByTarget.set(target, [...(sourcesByTarget.get(target) ?? []), source]);
+    if (drawnOnly !== true) appendTo(sourcesByTarget, target, source);
   }
-  const callers = new Set(targets.flatMap((id) => sourcesByTarget.get(id) ?? []));
-  for (const id of callers) for (const source of sourcesByTarget.get(id) ?? []) callers.add(source);
-  return callers;
+  return reachableFrom(
+    targets.flatMap((id) => sourcesByTarget.get(id) ?? []),
+    (id) => sourcesByTarget.get(id),
+  );
 }

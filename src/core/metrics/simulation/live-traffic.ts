@@ -1,4 +1,5 @@
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { type Completion, maxRecentPoints, recentCompletion } from "./completion-rate.ts";
 
 export interface LiveTraffic {
@@ -26,7 +27,7 @@ export function trafficAt(
 ): { readonly total: LiveTraffic; readonly journeys: ReadonlyMap<string, LiveJourney> } {
   const recent = recentCompletion(points.slice(Math.max(0, pointIndex + 1 - maxRecentPoints), pointIndex + 1));
   const journeys = points[pointIndex]?.journeys ?? [];
-  const sum = (rate: keyof Rates): number => journeys.reduce((total, journey) => total + journey[rate], 0);
+  const sum = (rate: keyof Rates): number => sumBy(journeys, (journey) => journey[rate]);
   const totalRates = {
     offeredPerSecond: sum("offeredPerSecond"),
     completedPerSecond: sum("completedPerSecond"),

@@ -1,5 +1,8 @@
 import type { Position } from "#src/core/design/document.ts";
+import { manhattanDistance } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { addTo } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { AnimationLeg } from "./trace-animation.ts";
 
 export type Routes = ReadonlyMap<string, { readonly points: readonly Position[] }>;
@@ -39,7 +42,7 @@ export function positionDot(
     return { x, y: box.y + box.height, isWaiting: false, failed };
   }
   const slot = Math.min(queuedCounts.get(at.id) ?? 0, maxDotsPerRow - 1);
-  queuedCounts.set(at.id, (queuedCounts.get(at.id) ?? 0) + 1);
+  addTo(queuedCounts, at.id, 1);
   return { x: box.x + inset + slot * rowStep, y: box.y, isWaiting: true, failed };
 }
 
@@ -47,7 +50,7 @@ export function positionDot(
 export function pointAlong(points: readonly Position[], progress: number): Position | null {
   let length = 0;
   for (let index = 1; index < points.length; index += 1) length += segmentLength(points, index);
-  let remaining = Math.min(1, Math.max(0, progress)) * length;
+  let remaining = clamp(progress, 0, 1) * length;
   for (let index = 1; index < points.length; index += 1) {
     const from = points[index - 1];
     const to = points[index];
@@ -64,5 +67,5 @@ export function pointAlong(points: readonly Position[], progress: number): Posit
 function segmentLength(points: readonly Position[], index: number): number {
   const from = points[index - 1];
   const to = points[index];
-  return from === undefined || to === undefined ? 0 : Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
+  return from === undefined || to === undefined ? 0 : manhattanDistance(from, to);
 }

@@ -13,6 +13,7 @@ import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedTrace, SimulationReport } from "#src/core/results/simulation-report.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 import type { SimulationComparison } from "./simulation-comparison.ts";
@@ -153,7 +154,7 @@ function withoutFanOutResidence(design: Design, report: AnalysisReport): Analysi
   const calls = new Map<string | undefined, number>();
   for (const { id, callsPerSecond } of report.edges) {
     const target = design.edges.get(id)?.target;
-    calls.set(target, (calls.get(target) ?? 0) + callsPerSecond);
+    addTo(calls, target, callsPerSecond);
   }
   const nodes = report.nodes.map((node) =>
     node.arrivalsPerSecond > 1.001 * (calls.get(node.id) ?? Number.POSITIVE_INFINITY)

@@ -1,12 +1,13 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /**
  * Returns the req/s summed over all components, which determines the cost of a simulation. Without a report, assumes
  * that each request reaches half of the components.
  */
 export function totalArrivalRate({ journeys, nodes }: Design, report: AnalysisReport | null): number {
-  if (report !== null) return report.nodes.reduce((sum, { arrivalsPerSecond }) => sum + arrivalsPerSecond, 0);
+  if (report !== null) return sumBy(report.nodes, ({ arrivalsPerSecond }) => arrivalsPerSecond);
   let perSecond = 0;
   for (const { ratePerSecond = 0 } of journeys.values()) perSecond += ratePerSecond;
   return (perSecond * nodes.size) / 2;

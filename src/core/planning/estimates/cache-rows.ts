@@ -18,9 +18,9 @@ import {
   requirementOrDefault,
   requirementTerm,
   retentionTerm,
-  secondsPerDay,
 } from "#src/core/metrics/definitions/formula.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
 import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
 

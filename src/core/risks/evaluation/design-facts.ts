@@ -12,6 +12,7 @@ import type {
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { explainFixedInstances, explainShardedScaling, hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
+import { getOrCreate, indexById, sumBy } from "#src/core/util/collections.ts";
 
 /** Adapts an analysis report to the view that rules read. Connection and visit data is computed lazily. */
 export function createDesignFacts(analysis: PreparedAnalysis, report: AnalysisReport): DesignFacts {
@@ -42,7 +43,7 @@ class LazyDesignFacts implements DesignFacts {
     this.monthlyCost = report.cost.monthlyTotal;
     this.journeys = journeyFacts(analysis, report);
     this.availabilities = new Map(report.nodes.map(({ id, availability }) => [id, availability]));
-    this.edgeReports = new Map(report.edges.map((edge) => [edge.id, edge]));
+    this.edgeReports = indexById(report.edges);
     this.replicas = new Map(report.data.replicas.map((replica) => [replica.edge, replica]));
     this.stores = new Map(report.data.stores.map((store) => [store.node, store]));
     this.growth = growthFacts(report);
@@ -50,15 +51,13 @@ class LazyDesignFacts implements DesignFacts {
       const metrics = report.nodes[node.index];
       return node.kind.isContainer || metrics === undefined ? [] : [new LazyNodeFacts(this, node, metrics)];
     });
-    this.nodeById = new Map(this.nodes.map((component) => [component.id, component]));
+    this.nodeById = indexById(this.nodes);
   }
 
   isSetOnAnyEdge(setting: string): boolean {
-    const isSet =
-      this.edgeSettingCache.get(setting) ??
-      this.analysis.compiled.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting));
-    this.edgeSettingCache.set(setting, isSet);
-    return isSet;
+    return getOrCreate(this.edgeSettingCache, setting, () =>
+      this.analysis.compiled.resolved.edges.some(({ edge }) => hasOwnSetting(edge, setting)),
+    );
   }
 
   part(id: string): NodeFacts {
@@ -68,9 +67,7 @@ class LazyDesignFacts implements DesignFacts {
   }
 
   call(edge: ResolvedEdge): CallFacts {
-    const cached = this.callById.get(edge.edge.id) ?? callFacts(this, edge);
-    this.callById.set(edge.edge.id, cached);
-    return cached;
+    return getOrCreate(this.callById, edge.edge.id, () => callFacts(this, edge));
   }
 }
 
@@ -151,11 +148,11 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   get readsPerSecond(): number {
-    return this.visits.reduce((sum, { perSecond, writesPerSecond }) => sum + (perSecond - writesPerSecond), 0);
+    return sumBy(this.visits, ({ perSecond, writesPerSecond }) => perSecond - writesPerSecond);
   }
 
   get writesPerSecond(): number {
-    return this.visits.reduce((sum, { writesPerSecond }) => sum + writesPerSecond, 0);
+    return sumBy(this.visits, ({ writesPerSecond }) => writesPerSecond);
   }
 
   get callers(): readonly CallFacts[] {
@@ -212,7 +209,7 @@ function growthFacts({ data, cost }: AnalysisReport): LazyDesignFacts["growth"] 
 
 function journeyFacts(analysis: PreparedAnalysis, report: AnalysisReport): readonly JourneyFacts[] {
   const { journeys } = analysis.compiled.resolved.design;
-  const reads = new Map(report.data.journeys.map((read) => [read.id, read]));
+  const reads = indexById(report.data.journeys);
   return report.journeys.map((journey) => {
     const definition = journeys.get(journey.id);
     if (definition === undefined) throw new Error(`Unknown journey "${journey.id}"`);

@@ -9,6 +9,7 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeAssumedOverload } from "./assumed-overload.ts";
 import { type Assumption, type BudgetUse, overloadRules, rateFinding } from "./severity.ts";
@@ -25,7 +26,7 @@ export function findingToRisk(
   subject: NodeFacts | null,
   isSingleFinding = false,
 ): Risk | null {
-  const nodes = [...new Set([...(subject === null ? [] : [subject.id]), ...(finding.nodes ?? [])])];
+  const nodes = unique([...(subject === null ? [] : [subject.id]), ...(finding.nodes ?? [])]);
   const affected = subject ?? itemById(design.nodes, nodes[0] ?? "") ?? null;
   const use = computeBudgetUse(finding.budgetImpact, design, affected);
   const rating = rateFinding(rule.id, finding, nodes, design, use);
@@ -44,7 +45,7 @@ export function findingToRisk(
     budgetShare: use.overall,
     budget: finding.budgetImpact.overspent === undefined ? "errors" : "money",
     // Report a replica set under its database, because the canvas shows them as one node.
-    nodes: [...new Set(nodes.map(ownerId))],
+    nodes: unique(nodes.map(ownerId)),
     edges: (finding.edges ?? []).filter((id) => !isDerivedId(id)),
     title: isDerivedId(nodes[0] ?? "")
       ? title.replace(" replicas is ", " replicas are ").replace(" replicas gets ", " replicas get ")

@@ -3,6 +3,7 @@ import type { KindRule, MissingSettingsResult } from "#src/core/component-api/ru
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount, inSentence } from "#src/core/util/format.ts";
 
 type SkippedCheck = MissingSettingsResult & { readonly rule: KindRule; readonly node: NodeFacts };
@@ -21,13 +22,13 @@ export function missingSettingsRisk(skippedChecks: readonly SkippedCheck[], cata
   const settings = new Set(skippedChecks.flatMap((check) => missingSettingTitles(check, catalog)));
   return {
     rule: missingSettingsRuleId,
-    at: [...new Set(skippedChecks.map(({ edge, node }) => edge ?? node.id))],
+    at: unique(skippedChecks.map(({ edge, node }) => edge ?? node.id)),
     severity: "low",
     waitsForReview: true,
     budgetShare: 0,
     budget: "errors",
-    nodes: [...new Set(skippedChecks.map(({ node }) => node.id))],
-    edges: [...new Set(skippedChecks.flatMap(({ edge }) => edge ?? []))],
+    nodes: unique(skippedChecks.map(({ node }) => node.id)),
+    edges: unique(skippedChecks.flatMap(({ edge }) => edge ?? [])),
     title: `${formatCount(modes.size)} ${modes.size === 1 ? "failure mode wasn't" : "failure modes weren't"} checked`,
     evidence: { failuresNotJudged: modes.size, settingsMissing: settings.size },
     impact: `Set these first: ${[...settings].slice(0, 3).map(inSentence).join("; ")}. Skipped checks: ${[...modes.values()].map(inSentence).join("; ")}.`,

@@ -7,6 +7,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { assumedLimitOf, isRateLimited } from "#src/core/metrics/assumed-limits.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Severity, severities } from "#src/core/results/finding.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 
@@ -199,7 +200,7 @@ function isConfirmed(record: DesignNode, setting: string): boolean {
 
 /** Returns the event stream that this consumer reads, if it has no spare partition for another consumer instance. */
 function limitingStream({ callers, metrics }: NodeFacts): NodeFacts | undefined {
-  const partitions = callers.reduce((sum, { from }) => sum + Number(from.settings["partitions"]), 0);
+  const partitions = sumBy(callers, ({ from }) => Number(from.settings["partitions"]));
   return partitions <= (metrics.instances ?? 1) ? callers[0]?.from : undefined;
 }
 

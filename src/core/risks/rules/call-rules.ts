@@ -10,6 +10,7 @@ import { formatNameList, formatQuantity } from "#src/core/component-api/rules/ru
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -30,7 +31,7 @@ const synchronousChain: StructuralRule = {
     design.journeys.flatMap((journey) => {
       const nodes = requiredNodes(design.nodes, journey);
       const combinedAvailability = nodes.reduce((product, { metrics }) => product * metrics.availability, 1);
-      const [weakest] = [...nodes].sort((first, second) => first.metrics.availability - second.metrics.availability);
+      const weakest = minBy(nodes, (item) => item.metrics.availability);
       if (nodes.length < minChainLength || weakest === undefined) return [];
       const slo = availabilityTargetOf(design, journey.definition);
       const target = slo ?? defaultAvailabilityTarget;
@@ -96,7 +97,7 @@ const dependencyCycle: StructuralRule = {
         const calls = members.flatMap(({ callees }) =>
           callees.filter((call) => isBlockingCall(call) && members.includes(call.to)),
         );
-        const perSecond = calls.reduce((sum, { callsPerSecond }) => sum + callsPerSecond, 0);
+        const perSecond = sumBy(calls, ({ callsPerSecond }) => callsPerSecond);
         const names = formatNameList(members.map(({ name }) => name));
         return {
           nodes: members.map(({ id }) => id),
@@ -124,9 +125,7 @@ const noCircuitBreaker: StructuralRule = {
       .flatMap(({ callees }) => callees.filter(hangsOnFailure))
       // Skip calls to caches if any connection sets a timeout, because the cache rules then report them.
       .filter(({ to }) => !(cacheAsideKinds.has(to.kind) && design.isSetOnAnyEdge("timeoutMs")));
-    const [worst] = [...unprotected].sort(
-      (first, second) => first.to.metrics.availability - second.to.metrics.availability,
-    );
+    const worst = minBy(unprotected, (item) => item.to.metrics.availability);
     if (worst === undefined) return [];
     const minutesPerYear = (1 - worst.to.metrics.availability) * minutesPerAverageYear;
     const callers = new Set(unprotected.map(({ from }) => from.name));
@@ -139,9 +138,9 @@ const noCircuitBreaker: StructuralRule = {
         title: `${formatQuantity(unprotected.length, "call")} ${unprotected.length === 1 ? "has" : "have"} no timeout`,
         evidence: {
           callsWithoutLimit: unprotected.length,
-          callsWithTimeout: design.nodes.reduce(
-            (sum, { callees }) => sum + callees.filter(({ timeoutMs }) => timeoutMs !== null).length,
-            0,
+          callsWithTimeout: sumBy(
+            design.nodes,
+            ({ callees }) => callees.filter(({ timeoutMs }) => timeoutMs !== null).length,
           ),
           worstAvailability: worst.to.metrics.availability,
           worstDownMinutesPerYear: minutesPerYear,
@@ -205,7 +204,7 @@ const noRateLimit: StructuralRule = {
     const spare = report.verdict.overloaded ? 0 : Math.max(0, (report.maxLoad ?? 0) - report.load) * peakRateOf(report);
     return [
       {
-        nodes: [...new Set(entries.map(({ id }) => id))],
+        nodes: unique(entries.map(({ id }) => id)),
         budgetImpact: { lost: 1, minutesPerYear: floodMinutesPerYear },
         title: "Clients have no rate limit",
         evidence: { unlimitedEntries: new Set(entries).size, sparePerSecond: spare },

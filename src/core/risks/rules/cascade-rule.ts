@@ -4,7 +4,9 @@ import { maxCallDurationMs, suggestedTimeoutMs } from "#src/core/component-api/r
 import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
 /**
@@ -29,7 +31,7 @@ export const cascadeRule: StructuralRule = {
           .filter(
             (call) => canExhaustThreads(call) && (hasSyncCallers || slowdownToExhaustion(call) < maxSustainedSlowdown),
           )
-          .sort((first, second) => slowdownToExhaustion(first) - slowdownToExhaustion(second));
+          .sort(ascending(slowdownToExhaustion));
         const [call, ...others] = calls;
         if (call === undefined) return [];
         const { to, timeoutMs } = call;
@@ -85,7 +87,7 @@ function slowdownToExhaustion(call: CallFacts): number {
  */
 function smallestSlowdown(call: CallFacts): number {
   const { rateLimit, offeredUtilization, utilization } = call.to.metrics;
-  return Math.min(slowdownToExhaustion(call), Math.max(1, 1 / (rateLimit === null ? offeredUtilization : utilization)));
+  return clamp(1 / (rateLimit === null ? offeredUtilization : utilization), 1, slowdownToExhaustion(call));
 }
 
 function canExhaustThreads(call: CallFacts): boolean {

@@ -5,6 +5,7 @@ import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-fa
 import { assumedRecordBytes, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatBytes, formatNumber, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** A placeholder for designs that set no disk size. */
@@ -45,7 +46,7 @@ export const changeStreamRule: StructuralRule = {
       if (!Number.isFinite(daysToFull) || (diskBytes !== null && daysToFull > maxStallDays)) return [];
       reported.add(ownerId(id));
       const basis = `a mean of ${formatRateOf(meanPerSecond / instances, "writes")}${instances > 1 ? " per instance" : ""} (peak-to-average ratio: ${formatNumber(peakFactor)}) at ${formatBytes(recordBytes ?? assumedRecordBytes)} per write`;
-      const maxRetainedLogBytes = Math.ceil(Number((freeBytes / 2).toPrecision(1)));
+      const maxRetainedLogBytes = Math.ceil(roundToDigits(freeBytes / 2, 1));
       return [
         {
           nodes: [id, reader.id],

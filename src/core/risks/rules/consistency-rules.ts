@@ -1,5 +1,6 @@
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -59,7 +60,7 @@ const consistencyMismatch: StructuralRule = {
       const journey = design.journeys.find((candidate) => candidate.id === id);
       const name = journey?.name ?? id;
       const sourceNames = formatNameList(staleSources.map(({ node }) => nameOf(node)));
-      const perSecond = staleSources.reduce((sum, { staleReadsPerSecond }) => sum + (staleReadsPerSecond ?? 0), 0);
+      const perSecond = sumBy(staleSources, ({ staleReadsPerSecond }) => staleReadsPerSecond ?? 0);
       const staleForMs = Math.max(
         ...staleSources.map(({ settledAfterMs, oldestMs }) => settledAfterMs ?? oldestMs ?? 0),
       );

@@ -1,6 +1,7 @@
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -23,9 +24,10 @@ const sequentialCalls: StructuralRule = {
       .flatMap(({ callees }) => callees)
       .filter((call) => call.mode === "synchronous" && call.condition === "always" && call.isSet("calls"))
       .flatMap((call) => {
-        const [worst] = call.from.visits
-          .flatMap(({ journey }) => measureSequentialCalls(call, journey))
-          .sort((first, second) => second.shareOfTime - first.shareOfTime);
+        const worst = maxBy(
+          call.from.visits.flatMap(({ journey }) => measureSequentialCalls(call, journey)),
+          (item) => item.shareOfTime,
+        );
         if (worst === undefined || worst.shareOfTime < minLatencyFraction) return [];
         const { journey, lookups, calls, callsMs, shareOfTime } = worst;
         const { from, to } = call;

@@ -3,6 +3,7 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -16,12 +17,12 @@ export const duplicateChargeRule: StructuralRule = {
     design.nodes.flatMap((provider): readonly StructuralFinding[] => {
       if (provider.kind !== "payment-provider" || provider.writesPerSecond === 0) return [];
       const repeats = findRepeats(provider);
-      const [worst] = repeats.toSorted((first, second) => second.ratio - first.ratio);
+      const worst = maxBy(repeats, (item) => item.ratio);
       if (worst === undefined) return [];
       const { id, name, callers } = provider;
       const { call, ratio, timeoutMs } = worst;
-      const charges = [...new Set(repeats.map(({ charge }) => charge))];
-      const rateOf = (calls: readonly CallFacts[]) => calls.reduce((sum, each) => sum + each.callsPerSecond, 0);
+      const charges = unique(repeats.map(({ charge }) => charge));
+      const rateOf = (calls: readonly CallFacts[]) => sumBy(calls, (each) => each.callsPerSecond);
       const chargesPerDay = dailyTotal(design, (provider.writesPerSecond * rateOf(charges)) / rateOf(callers));
       const duplicatesPerDay = chargesPerDay * ratio;
       const cause =

@@ -3,6 +3,7 @@ import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-imp
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, formatQuantity, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
 
@@ -106,7 +107,7 @@ const objectStorageInPath: StructuralRule = {
       .flatMap((node) =>
         node.visits.flatMap(({ journey, share: fraction }) => {
           const residenceMs = node.metrics.residenceMs.mean;
-          const [target] = [...journey.targets].sort((first, second) => first.ms - second.ms);
+          const target = minBy(journey.targets, (item) => item.ms);
           const hasSyncCallers = node.callers.some(({ mode }) => mode === "synchronous");
           if (target === undefined || residenceMs === null || !hasSyncCallers || residenceMs < target.ms / 2) return [];
           // Skip requests that are too rare to affect the SLO's percentile.
@@ -209,7 +210,7 @@ const poolSize: StructuralRule = {
         const pools = node.callers.flatMap(({ id, connections }) =>
           connections === null ? [] : [{ id, size: connections.size }],
         );
-        const connections = pools.reduce((sum, { size }) => sum + size, 0);
+        const connections = sumBy(pools, ({ size }) => size);
         const cores = (numericSetting(node, "concurrency") ?? 1) * (node.metrics.instances ?? 1);
         const useful = cores * 2 + 1;
         if (connections <= maxPoolFactor * useful) return [];

@@ -1,6 +1,7 @@
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -75,22 +76,24 @@ function ephemeralReasonOf(node: NodeFacts, nodes: readonly NodeFacts[]): keyof 
 
 /** Returns the rate of a cache's writes that no other component persists. */
 export function cacheOnlyWritesPerSecond({ visits }: NodeFacts, nodes: readonly NodeFacts[]): number {
-  return visits
-    .filter(({ journey, writesPerSecond }) => writesPerSecond > 0 && !persistingJourneys(nodes).has(journey.id))
-    .reduce((sum, { writesPerSecond }) => sum + writesPerSecond, 0);
+  return sumBy(
+    visits.filter(({ journey, writesPerSecond }) => writesPerSecond > 0 && !persistingJourneys(nodes).has(journey.id)),
+    ({ writesPerSecond }) => writesPerSecond,
+  );
 }
 
 const persistingJourneysCache = new WeakMap<readonly NodeFacts[], ReadonlySet<string>>();
 
 /** Returns the IDs of the journeys that reach a component that can persist their writes. */
 function persistingJourneys(nodes: readonly NodeFacts[]): ReadonlySet<string> {
-  const cached =
-    persistingJourneysCache.get(nodes) ??
-    new Set(
-      nodes
-        .filter(({ role }) => role === "store" || role === "broker" || role === "external")
-        .flatMap(({ visits }) => visits.map(({ journey }) => journey.id)),
-    );
-  persistingJourneysCache.set(nodes, cached);
-  return cached;
+  return getOrCreate(
+    persistingJourneysCache,
+    nodes,
+    () =>
+      new Set(
+        nodes
+          .filter(({ role }) => role === "store" || role === "broker" || role === "external")
+          .flatMap(({ visits }) => visits.map(({ journey }) => journey.id)),
+      ),
+  );
 }

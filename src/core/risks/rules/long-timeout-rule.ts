@@ -1,6 +1,7 @@
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { maxCallDurationMs, suggestedTimeoutMs, timeoutFix } from "#src/core/component-api/rules/fixes.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -22,7 +23,7 @@ export const longTimeoutRule: StructuralRule = {
       // Other rules cover services with blocking I/O.
       .filter(({ role, settings }) => role === "server" && settings["holdsWorkerWhileWaiting"] !== true)
       .flatMap((node): readonly StructuralFinding[] => {
-        const calls = node.callees.filter(isTooLong).sort((first, second) => openCallsOf(second) - openCallsOf(first));
+        const calls = node.callees.filter(isTooLong).sort(descending(openCallsOf));
         const [call] = calls;
         if (call === undefined || !node.callers.some(({ mode }) => mode === "synchronous")) return [];
         const { to, timeoutMs } = call;

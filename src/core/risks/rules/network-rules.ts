@@ -1,6 +1,7 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
@@ -60,7 +61,7 @@ const missingEgress: StructuralRule = {
     findPrivateServers(context).flatMap(({ node, network }) => {
       const calls = node.callees.filter(({ to }) => to.role === "external" && networkOf(to) === undefined);
       if (calls.length === 0) return [];
-      const callsPerSecond = calls.reduce((sum, call) => sum + call.callsPerSecond, 0);
+      const callsPerSecond = sumBy(calls, (call) => call.callsPerSecond);
       return {
         nodes: [node.id],
         edges: calls.map(({ id }) => id),

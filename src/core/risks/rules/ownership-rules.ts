@@ -3,6 +3,7 @@ import { expectedDowntimeMinutes } from "#src/core/component-api/rules/failure-i
 import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
@@ -122,15 +123,15 @@ function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): Struc
   const names = `${first.to.name} and ${second.to.name}`;
   const [, ...otherWriters] = writes.map((write) => write.first.from);
   const writers = formatNameList(writes.map((write) => write.first.from.name));
-  const journeys = [...new Set(writes.map(({ visit }) => visit.journey))].map((journey) => {
+  const journeys = unique(writes.map(({ visit }) => visit.journey)).map((journey) => {
     const total = (key: "perSecond" | "share"): number =>
-      writes.reduce((sum, { visit }) => sum + (visit.journey === journey ? visit[key] : 0), 0);
+      sumBy(writes, ({ visit }) => (visit.journey === journey ? visit[key] : 0));
     const writesAt = ({ to }: CallFacts): number =>
       to.visits.find((visit) => visit.journey === journey)?.writesPerSecond ?? 0;
     const perSecond = Math.min(total("perSecond"), writesAt(first), writesAt(second));
     return { id: journey.id, name: journey.name, fraction: Math.min(1, total("share")), perSecond };
   });
-  const writesPerSecond = journeys.reduce((sum, { perSecond }) => sum + perSecond, 0);
+  const writesPerSecond = sumBy(journeys, ({ perSecond }) => perSecond);
   const jobs = writes.flatMap(({ jobsPerSecond }) => jobsPerSecond ?? []);
   return {
     nodes: [first.from, first.to, second.to, ...otherWriters].map(({ id }) => id),
@@ -145,7 +146,7 @@ function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): Struc
     title: `${names} can get out of sync`,
     evidence: {
       writesPerSecond,
-      ...(jobs.length === writes.length && { jobsPerSecond: jobs.reduce((sum, rate) => sum + rate, 0) }),
+      ...(jobs.length === writes.length && { jobsPerSecond: sum(jobs) }),
     },
     impact: `${writers} ${writes.length === 1 ? "writes" : "write"} to both for ${formatNameList(journeys.map(({ name }) => name))} (${formatRateOf(writesPerSecond, "writes")}). If one write fails, the other isn't rolled back, so users see inconsistent data. A retry duplicates the first write.`,
     detection: `Reconcile ${names} daily.`,

@@ -6,6 +6,7 @@ import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { asDistribution, shapeOf } from "#src/core/component-api/service-time-distribution.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -95,10 +96,7 @@ const inFlightLimit: StructuralRule = {
     design.nodes.flatMap((node) => {
       const maxInFlight = numericSetting(node, "maxInFlight");
       if (maxInFlight === null) return [];
-      const needed = consumersOf(node).reduce(
-        (sum, call) => sum + (call.callsPerSecond * meanRunMs(call.to)) / 1000,
-        0,
-      );
+      const needed = sumBy(consumersOf(node), (call) => (call.callsPerSecond * meanRunMs(call.to)) / 1000);
       if (needed <= maxInFlight) return [];
       return {
         nodes: [node.id],

@@ -8,6 +8,7 @@ import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -118,7 +119,7 @@ const authenticationDown: StructuralRule = {
             callsPerSecond >= minUncachedFraction * from.metrics.completedPerSecond &&
             callsPerSecond > 0,
         );
-        const [busiest] = [...calls].sort((first, second) => second.callsPerSecond - first.callsPerSecond);
+        const busiest = maxBy(calls, (item) => item.callsPerSecond);
         if (busiest === undefined) return [];
         const { availability } = authentication.metrics;
         const fraction = Math.min(1, busiest.callsPerSecond / busiest.from.metrics.completedPerSecond);

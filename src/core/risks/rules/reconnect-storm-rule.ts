@@ -3,6 +3,7 @@ import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.t
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -67,9 +68,10 @@ export const reconnectStormRule: StructuralRule = {
 
 /** Excludes pushes from the backend, whose rate says nothing about the number of clients. */
 function clientRateOf({ callers }: NodeFacts): number {
-  return callers
-    .filter(({ from }) => from.role !== "broker" && !backendKinds.has(from.kind))
-    .reduce((sum, { callsPerSecond }) => sum + callsPerSecond, 0);
+  return sumBy(
+    callers.filter(({ from }) => from.role !== "broker" && !backendKinds.has(from.kind)),
+    ({ callsPerSecond }) => callsPerSecond,
+  );
 }
 
 /** Returns the component that limits new connections, and its rate. Each connection authenticates once. */

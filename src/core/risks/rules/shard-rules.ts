@@ -4,6 +4,7 @@ import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatCount,
@@ -43,7 +44,7 @@ const hotShard: StructuralRule = {
           utilization > 0 && factor >= (utilization >= hotUtilization ? hotShardFactor : alwaysHotFactor),
       )
       .map(({ node, hottest, hottestOverMean, hottestUtilization, meanUtilization, shards, shardKey, perShard }) => ({
-        nodes: [...new Set([hottest ?? perShard[0]?.node ?? node, node])],
+        nodes: unique([hottest ?? perShard[0]?.node ?? node, node]),
         budgetImpact: { lost: 1, minutesPerYear: minutesAboveLoad(1 / hottestUtilization) },
         title:
           hottest === null
@@ -114,7 +115,7 @@ const idleUtilization = 0.1;
 
 /** Whether the design's projected data size exceeds the planned shard size. */
 function hasLargeStores({ report, design }: Pick<StructureContext, "report" | "design">): boolean {
-  const bytes = report.data.growth.stores.reduce((sum, store) => sum + (store.bytesAtHorizon ?? store.storedBytes), 0);
+  const bytes = sumBy(report.data.growth.stores, (store) => store.bytesAtHorizon ?? store.storedBytes);
   return (
     Math.max(bytes, report.data.volume?.bytesAfterYear ?? 0) >
     (design.requirements.shardBytes ?? defaultRequirements.shardBytes)
@@ -176,14 +177,10 @@ function fitsOneMachine(
   const { hotDataShare = defaultRequirements.hotDataShare, shardBytes, growthPerYear = 0 } = design.requirements;
   const ids = new Set(perShard.map(({ node }) => node));
   const { stores, horizonDays } = report.data.growth;
-  const bytes = stores.reduce(
-    (sum, store) => sum + (ids.has(store.node) ? (store.bytesAtHorizon ?? store.storedBytes) : 0),
-    0,
-  );
-  const load = perShard.reduce(
-    (sum, { count, utilization, replicaUtilization }) =>
-      sum + count * Math.max(utilization ?? 0, replicaUtilization ?? 0),
-    0,
+  const bytes = sumBy(stores, (store) => (ids.has(store.node) ? (store.bytesAtHorizon ?? store.storedBytes) : 0));
+  const load = sumBy(
+    perShard,
+    ({ count, utilization, replicaUtilization }) => count * Math.max(utilization ?? 0, replicaUtilization ?? 0),
   );
   const hasMemory = design.nodes
     .filter(({ id }) => ids.has(id))
@@ -211,7 +208,7 @@ function projectedSizeOf(
     bytes += store.bytesAtHorizon;
     diskBytes = Math.min(
       diskBytes,
-      store.diskBytes / perShard.reduce((sum, { node, count }) => sum + (node === store.node ? count : 0), 0),
+      store.diskBytes / sumBy(perShard, ({ node, count }) => (node === store.node ? count : 0)),
     );
   }
   return stores.length === 0 ? null : { bytes, diskBytes };

@@ -5,6 +5,7 @@ import { suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
 import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { appendTo, descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -32,7 +33,7 @@ export const sharedQueueRule: StructuralRule = {
       const idleWorkers = workers * Math.max(0, 1 - consumer.metrics.utilization);
       const exposed = paths
         .filter((path) => !isIsolated(path) && (rateOf(path) * maxPathWaitMs(path)) / 1000 > idleWorkers)
-        .sort((first, second) => rateOf(second) - rateOf(first));
+        .sort(descending(rateOf));
       const [worst] = exposed;
       if (worst === undefined) return [];
       const { from: queue, callsPerSecond: messagesPerSecond } = delivery;
@@ -66,9 +67,7 @@ function pathsByCaller(nodes: readonly NodeFacts[]): ReadonlyMap<NodeFacts, read
   for (const partner of nodes) {
     if (partner.role !== "external") continue;
     for (const path of callPathsTo(partner)) {
-      const paths = byCaller.get(path.from) ?? [];
-      paths.push({ ...path, partner });
-      byCaller.set(path.from, paths);
+      appendTo(byCaller, path.from, { ...path, partner });
     }
   }
   return byCaller;

@@ -2,6 +2,7 @@ import { isStalled, steadySuccessRatio } from "#src/core/compile/results/slo-ver
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatAvailability, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 const millisecondsPerYear = minutesPerAverageYear * 60_000;
@@ -41,7 +42,7 @@ const latencyMissed: StructuralRule = {
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 4: service level objectives.",
   check: ({ report, design, nameOf }) =>
     design.journeys.flatMap(({ id, name, targets, answeredRatio }) => {
-      const journey = report.journeys.find((candidate) => candidate.id === id);
+      const journey = itemById(report.journeys, id);
       // If the journey is stalled, the overload or outage is reported instead.
       if (journey === undefined || isStalled(journey) || journey.offeredPerSecond === 0) return [];
       if (journey.targets.some(({ isNotEvaluated }) => isNotEvaluated)) return [];
@@ -88,7 +89,7 @@ const availabilityMissed: StructuralRule = {
       const sloTarget = report.verdict.slos.find(
         (slo) => !slo.met && slo.type === "availability" && slo.journey === id,
       )?.target;
-      const journey = report.journeys.find((candidate) => candidate.id === id);
+      const journey = itemById(report.journeys, id);
       if (sloTarget === undefined || journey === undefined || (isStalled(journey) && availability >= sloTarget))
         return [];
       const isOverloaded = availability >= sloTarget;

@@ -1,4 +1,5 @@
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { unboundedLoopRuleId } from "../classify-risk.ts";
@@ -18,7 +19,7 @@ export const unboundedLoopRule: StructuralRule = {
       const connection = `${nameOf(source)} → ${nameOf(target)}`;
       const others = closing.length - 1;
       const edges = closing.map(({ edge }) => edge.id);
-      const callsPerSecond = edges.reduce((sum, id) => sum + (itemById(report.edges, id)?.callsPerSecond ?? 0), 0);
+      const callsPerSecond = sumBy(edges, (id) => itemById(report.edges, id)?.callsPerSecond ?? 0);
       const visits = itemById(design.nodes, target)?.visits ?? [];
       const connectionNames =
         others === 0 ? connection : `${connection} and ${others} more ${others === 1 ? "connection" : "connections"}`;

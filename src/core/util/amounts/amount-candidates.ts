@@ -1,3 +1,4 @@
+import { roundToDigits } from "../numbers.ts";
 import { type FieldUnit, unitSizesOf } from "./field-units.ts";
 import { interpretNumber, type NumberInterpretation } from "./number-interpretations.ts";
 
@@ -70,7 +71,7 @@ function valuesOf({ digits, exponent, suffix }: Term, unit: FieldUnit): readonly
     return sizesIn(unit, suffix, number).map((size) => {
       const factor = size / unit.size;
       // Round to 15 digits to remove the floating-point error of the unit conversion.
-      const value = factor === 1 ? number : Number((number * factor).toPrecision(15));
+      const value = factor === 1 ? number : roundToDigits(number * factor, 15);
       return { ...reading, value, isBare, isConverted: isRegrouped || factor !== 1 };
     });
   });
@@ -109,6 +110,6 @@ function sumOf(terms: readonly Term[], unit: FieldUnit): readonly AmountCandidat
     sum += number.value;
     previousSize = size;
   }
-  const value = Number(sum.toPrecision(15));
+  const value = roundToDigits(sum, 15);
   return [{ value, isUnlikely: false, isGrouped: false, isBare: false, isConverted: true }];
 }

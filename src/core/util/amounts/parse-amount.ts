@@ -1,3 +1,4 @@
+import { unique } from "../collections.ts";
 import { formatNumber, NO_VALUE } from "../format.ts";
 import { type AmountCandidate, parseAmountCandidates } from "./amount-candidates.ts";
 import { fieldUnitOf, type Measure } from "./field-units.ts";
@@ -57,7 +58,7 @@ export function parseAmount(text: string, field: AmountField = {}): ParsedAmount
   const allowed = candidates.filter(({ value }) => validateBounds(value, field) === null);
   const likely = allowed.filter(({ isUnlikely }) => !isUnlikely);
   const best = likely.length > 0 ? likely : allowed;
-  const values = [...new Set(best.map(({ value }) => value))];
+  const values = unique(best.map(({ value }) => value));
   const [value] = values;
   if (value === undefined) {
     return { kind: "problem", message: validateBounds(candidates[0]?.value ?? 0, field) ?? formatHints[unit.measure] };

@@ -5,6 +5,7 @@ import {
 import type { MetricSensitivity, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import styles from "./sensitivity.module.css";
 
 interface IntervalStripsProps {
@@ -27,7 +28,7 @@ export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }:
   const span = spanOf(rows.map(({ result }) => result));
   const toPercent = (ratio: number): number => {
     const fraction = (Math.log(ratio) / Math.log(span) + 1) / 2;
-    return Math.min(1, Math.max(0, fraction)) * 100;
+    return clamp(fraction, 0, 1) * 100;
   };
   return (
     <div className={styles["strips"]}>

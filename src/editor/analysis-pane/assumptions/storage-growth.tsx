@@ -6,6 +6,7 @@ import { growthLimitTitles, missingSettingTitles } from "#src/core/metrics/data-
 import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatDays, formatNumber } from "#src/core/util/format.ts";
 import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
@@ -44,7 +45,7 @@ export function StorageGrowth({ design, growth }: GrowthProps) {
 function HorizonPicker({ growth }: Pick<GrowthProps, "growth">) {
   const session = useSessionCommands();
   const years = growth.horizonDays / daysPerYear;
-  const choices = [...new Set([...defaultHorizonYears, years])].sort((first, second) => first - second);
+  const choices = unique([...defaultHorizonYears, years]).sort((first, second) => first - second);
   return (
     <div>
       <SegmentedControl

@@ -12,6 +12,7 @@ import {
 import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -85,7 +86,7 @@ export function JourneyCosts({ design, report }: BreakdownProps) {
     <>
       <CostBars
         label="Journeys by monthly cost, highest first"
-        items={report.journeys.toSorted((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0))}
+        items={report.journeys.toSorted(descending((item) => item.monthlyCost ?? 0))}
         total={report.cost.monthlyTotal}
         describe={({ id, costPerMillionRequests }) => {
           const name = journeyName(design, id);

@@ -7,6 +7,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { defaultPriceList, type PricedResource, priceListNames } from "#src/core/design/prices.ts";
 import { describeCostBasis } from "#src/core/metrics/cost-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber } from "#src/core/util/format.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
@@ -19,7 +20,7 @@ import styles from "./cost.module.css";
 export function PriceForm({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const { run } = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const used = [...new Set(report.cost.lines.flatMap(({ resource }) => resource ?? []))];
+  const used = unique(report.cost.lines.flatMap(({ resource }) => resource ?? []));
   return (
     <>
       <div className={styles["priceList"]}>

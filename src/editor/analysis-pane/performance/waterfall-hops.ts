@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 
 export interface TimedHop {
   readonly id: string;
@@ -62,9 +63,7 @@ function callGroups(design: Design, nodeId: string): readonly (readonly string[]
   const groups = new Map<number, string[]>();
   callsFrom(design, nodeId).forEach((edge, index) => {
     const order = edgeSettingsOf(edge).order ?? index;
-    const group = groups.get(order);
-    if (group === undefined) groups.set(order, [edge.target]);
-    else group.push(edge.target);
+    appendTo(groups, order, edge.target);
   });
   return [...groups].sort(([first], [second]) => first - second).map(([, targets]) => targets);
 }

@@ -10,6 +10,7 @@ import {
 import { designOutageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -124,7 +125,7 @@ function CutSets({
   readonly initial: JourneyReport;
 }) {
   const [selectedId, setSelectedId] = useState<string | null>(null);
-  const journey = report.journeys.find(({ id }) => id === selectedId) ?? initial;
+  const journey = itemById(report.journeys, selectedId) ?? initial;
   const options = report.journeys.map(({ id }) => ({ value: id, label: journeyName(design, id) }));
   return (
     <section className={styles["group"]}>

@@ -3,6 +3,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { consistencyTitles, describeStaleSource } from "#src/core/metrics/data-text.ts";
 import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
@@ -69,7 +70,7 @@ function StaleReads({ design, row }: { readonly design: Design; readonly row: Re
   const measuredSources = row.sources.filter(({ staleReadsPerSecond }) => staleReadsPerSecond !== null);
   const [first] = measuredSources;
   if (first === undefined) return row.sources.length === 0 ? "none" : "unknown";
-  const total = measuredSources.reduce((sum, { staleReadsPerSecond }) => sum + (staleReadsPerSecond ?? 0), 0);
+  const total = sumBy(measuredSources, ({ staleReadsPerSecond }) => staleReadsPerSecond ?? 0);
   const { cell } = createMetricCells(
     readSourceMetrics,
     ({ node }: typeof first, metric) => ({ of: "read-source", id: row.id, node, figure: metric }),

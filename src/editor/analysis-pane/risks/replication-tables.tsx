@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { replicaMetrics, staleReadMetric } from "#src/core/metrics/definitions/replication-metrics.ts";
 import type { QuorumReport, ReplicaReport } from "#src/core/results/data-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { groupSimilarRows, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
@@ -36,7 +37,7 @@ export function ReplicasTable({ design, rows }: { readonly design: Design; reado
       header: "Replica",
       cell: (row) => {
         const all = similarByEdge.get(row.edge) ?? [row];
-        const primaries = [...new Set(all.map(({ primary }) => nodeName(design, primary)))];
+        const primaries = unique(all.map(({ primary }) => nodeName(design, primary)));
         return (
           <span className={styles["name"]}>
             <NodeNamesButton design={design} nodes={all.map(({ node }) => node)} />

@@ -5,6 +5,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
   changePlanSettings,
   maxScalingLoad,
@@ -53,8 +54,8 @@ export function ScalingPanel() {
           min={0}
           max={95}
           step={5}
-          value={Number((headroom * 100).toPrecision(12))}
-          onCommit={(percent) => changePlanSettings(session, { headroom: Number((percent / 100).toPrecision(12)) })}
+          value={roundToDigits(headroom * 100, 12)}
+          onCommit={(percent) => changePlanSettings(session, { headroom: roundToDigits(percent / 100, 12) })}
         />
         <SegmentedControl
           label="Allowed changes"

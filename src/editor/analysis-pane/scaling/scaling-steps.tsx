@@ -3,6 +3,7 @@ import { budgetOf } from "#src/core/design/slo-targets.ts";
 import { describeScalingPlan, describeStop, type StopText } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import {
   changePlanSettings,
   previewLoad,
@@ -123,7 +124,7 @@ function CostChart({ steps, load }: { readonly steps: readonly ScalingStep[]; re
             ? []
             : [{ x: requestedLoad, label: formatMultiple(requestedLoad), tone: "ink" as const }]),
         ]}
-        onPick={(picked) => previewLoad(session, Math.min(load, Math.max(1, roundToTwoDigits(picked))))}
+        onPick={(picked) => previewLoad(session, clamp(roundToTwoDigits(picked), 1, load))}
       />
     </div>
   );

@@ -2,6 +2,7 @@ import { ChevronDown } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { describeStep } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep } from "#src/core/planning/scaling/scaling-plan.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import {
   planSettingsSlice,
@@ -85,7 +86,7 @@ interface DetailProps {
 
 function Detail({ term, lines, maxLines = Number.POSITIVE_INFINITY }: DetailProps) {
   const [isUnfolded, setUnfolded] = useState(false);
-  const all = [...new Set(lines)].filter((line) => line !== null);
+  const all = unique(lines).filter((line) => line !== null);
   const canFold = all.length > maxLines;
   if (all.length === 0) return null;
   return (

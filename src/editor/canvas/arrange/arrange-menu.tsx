@@ -3,6 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { groupPurpose } from "#src/core/appearance/is-group.ts";
 import { groupItems } from "#src/core/design/commands/group-commands.ts";
 import { type CopiedStyle, pasteStyle } from "#src/core/design/commands/style-commands.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
@@ -41,7 +42,7 @@ export function ArrangeMenu() {
       ...arrangeActions(tools.session, () => {
         const { selectedNodes } = tools.session.store.getState();
         const box = boundsOfItems(tools, selectedNodes);
-        if (box !== null) setPoint(tools.view.toClient({ x: box.x + box.width / 2, y: box.y + box.height / 2 }));
+        if (box !== null) setPoint(tools.view.toClient(centerOf(box)));
       }),
       ...copyPropertiesActions(tools.session),
     ],

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import {
   type CanvasComparison,
@@ -115,14 +116,12 @@ function useRevealHighlighted({ earlier }: CanvasComparison): readonly string[] 
   const focusIds = useUi(comparisonFocusSlice);
   const ids = useMemo(() => {
     const { design } = tools.session.store.getState();
-    return [
-      ...new Set(
-        focusIds.flatMap((id) => {
-          const edge = design.edges.get(id) ?? earlier.edges.get(id);
-          return edge === undefined ? [id] : [edge.source, edge.target];
-        }),
-      ),
-    ];
+    return unique(
+      focusIds.flatMap((id) => {
+        const edge = design.edges.get(id) ?? earlier.edges.get(id);
+        return edge === undefined ? [id] : [edge.source, edge.target];
+      }),
+    );
   }, [focusIds, earlier, tools]);
   useEffect(() => {
     const box = boundsOfItems(tools, ids);

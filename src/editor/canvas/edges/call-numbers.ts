@@ -3,6 +3,7 @@ import { callOrderOf } from "#src/core/design/commands/parallel-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
+import { unique } from "#src/core/util/collections.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";
 export const sequentialCallLabel = "Run call sequentially";
@@ -21,7 +22,7 @@ export function numberCalls(design: Design, source: string): readonly NumberedCa
   const role = catalog.get(design.nodes.get(source)?.kind ?? "")?.role;
   const calls = callsFrom(design, source);
   if (calls.length < 2 || role === "router" || role === "broker") return [];
-  const orders = [...new Set(calls.map((edge) => callOrderOf(design, edge)))].sort((first, second) => first - second);
+  const orders = unique(calls.map((edge) => callOrderOf(design, edge))).sort((first, second) => first - second);
   return calls.map((edge) => ({
     id: edge.id,
     number: orders.indexOf(callOrderOf(design, edge)) + 1,

@@ -3,6 +3,7 @@ import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { type InsertInEdgeArgs, insertInEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
@@ -92,16 +93,12 @@ export function secondHalfId(design: Design, edge: string, node: string): string
   return nextId(design, `${node}-to-${design.edges.get(edge)?.target ?? ""}`.slice(0, 56));
 }
 
-export function boxCenter({ x, y, width, height }: Box): Position {
-  return { x: x + width / 2, y: y + height / 2 };
-}
-
 /** Adjusts a dropped node's position so that it doesn't overlap other nodes. */
 export function avoidNodeOverlap(nodeBoxes: ReadonlyMap<string, Box>, id: string, dropped: Position): Position {
   const box = nodeBoxes.get(id);
   if (box === undefined) return dropped;
   const others = [...nodeBoxes].flatMap(([other, otherBox]) => (other === id ? [] : [otherBox]));
-  const center = boxCenter(box);
+  const center = centerOf(box);
   const freeCenter = findFreeCenterInColumn(others, center, box);
   return { x: dropped.x + freeCenter.x - center.x, y: dropped.y + freeCenter.y - center.y };
 }

@@ -1,4 +1,5 @@
 import type { Position } from "#src/core/design/document.ts";
+import { midpointOf } from "#src/core/design/geometry/box.ts";
 import type { Lane } from "#src/core/design/geometry/pinned-route.ts";
 
 export interface MiddleSegment extends Lane {
@@ -17,7 +18,7 @@ export function middleSegments(points: readonly Position[], pinned: readonly Lan
       axis,
       at: from[axis],
       ordinal: index + 1,
-      center: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 },
+      center: midpointOf(from, to),
       isPinned: pinned.some((lane) => lane.axis === axis && lane.at === from[axis]),
     };
   });

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { gridGap } from "#src/core/design/place-in-container.ts";
 
@@ -11,7 +12,7 @@ const alignTolerance = 24;
  * caller, so that the edge and its label are visible, and snaps into alignment if it's close.
  */
 export function computeNewNodeCenter(caller: Box, released: Position): Position {
-  const from = { x: caller.x + caller.width / 2, y: caller.y + caller.height / 2 };
+  const from = centerOf(caller);
   const offset = { x: released.x - from.x, y: released.y - from.y };
   const minOffset = {
     x: (caller.width + nodeSize.width) / 2 + gridGap.columns,

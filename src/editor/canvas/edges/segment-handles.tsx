@@ -1,6 +1,7 @@
 import type { KeyboardEvent, PointerEvent } from "react";
 import { pinSegments } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, PinnedSegment, Position } from "#src/core/design/document.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { lanesOf } from "#src/core/design/geometry/pinned-route.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -22,7 +23,7 @@ export function SegmentHandles({ edge, points }: SegmentHandlesProps) {
   if (source === undefined) return null;
   const pinned = lanesOf(edge.route ?? [], source);
   const segments = middleSegments(points, pinned);
-  const sourceCenter = { x: source.x + source.width / 2, y: source.y + source.height / 2 };
+  const sourceCenter = centerOf(source);
   const moveTo = (moved: MiddleSegment, at: number, gesture: string) => {
     const route = segments.flatMap((segment): PinnedSegment[] => {
       if (segment !== moved && !segment.isPinned) return [];

@@ -4,6 +4,7 @@ import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.t
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
@@ -28,14 +29,12 @@ const interned = new Map<string, CardDecorations>();
 function intern(sheets: number, hasStep: boolean, hasTag: boolean, size: ScreenSize): CardDecorations {
   const key = `${sheets} ${hasStep} ${hasTag} ${size}`;
   const compactFontSize = compactFontSizes[size];
-  const value = interned.get(key) ?? {
+  return getOrCreate(interned, key, () => ({
     sheets,
     hasStep,
     hasTag,
     ...(compactFontSize !== undefined && { compactFontSize }),
-  };
-  interned.set(key, value);
-  return value;
+  }));
 }
 
 /** Keeps `cardDecorationsSlice` up to date. Returns a function that stops it. */

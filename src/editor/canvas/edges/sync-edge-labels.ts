@@ -8,6 +8,7 @@ import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -178,7 +179,7 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
     const merged = groups.merged.get(edge.id) ?? [];
     const hasRate = hasMetrics && edge.drawnOnly !== true;
     if (merged.length > (hasRate ? 0 : 1)) {
-      const rate = merged.reduce((sum, { id }) => sum + (edgeReport(report, id)?.callsPerSecond ?? 0), 0);
+      const rate = sumBy(merged, ({ id }) => edgeReport(report, id)?.callsPerSecond ?? 0);
       // This text only reserves the space for one line, so it has nothing to wrap at.
       labelTexts.set(edge.id, `\n${(hasRate ? formatRateOf(rate) : "0 connections").replace(/\W/g, "t")}`);
       continue;

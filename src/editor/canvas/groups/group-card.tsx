@@ -14,6 +14,7 @@ import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -215,8 +216,7 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
       const next = groupAppearance(group, groups, catalog, throughput, (node, kind) => {
         const { id } = node;
         const [liveNode, impact] = [live?.nodes.get(id), blast?.nodes.get(id)];
-        const selectCard =
-          cardSelectors.get(id) ??
+        const selectCard = getOrCreate(cardSelectors, id, () =>
           createCardSelector({
             node,
             kind,
@@ -225,8 +225,8 @@ function useGroupAppearance(group: DesignNode): GroupAppearance {
             isLiveBottleneck: live?.bottleneck === id,
             impact,
             isUnaffected: blast !== null && impact === undefined,
-          });
-        cardSelectors.set(id, selectCard);
+          }),
+        );
         const utilization =
           impact?.utilization ?? (liveNode ? liveNode.offeredUtilization : nodeMetrics.get(id)?.demandUtilization) ?? 0;
         return { card: selectCard(state), utilization };

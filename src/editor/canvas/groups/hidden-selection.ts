@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Selection } from "#src/editor/session/undo-history.ts";
 
 /** Returns the collapsed groups, at any depth, that hide these items or an end of these connections. */
@@ -12,7 +13,7 @@ export function groupsHiding(design: Design, ids: Iterable<string>): readonly st
     const attached = (annotation.ends ?? []).flatMap((end) => ("at" in end ? ancestorsOf(design, end.at) : []));
     return [annotation.parent ?? "", ...ancestorsOf(design, anchorIdOf(annotation) ?? ""), ...attached];
   };
-  return [...new Set([...ids].flatMap(enclosing))].filter((id) => design.nodes.get(id)?.collapsed === true);
+  return unique([...ids].flatMap(enclosing)).filter((id) => design.nodes.get(id)?.collapsed === true);
 }
 
 /**

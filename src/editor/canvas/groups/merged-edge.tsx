@@ -6,6 +6,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -82,7 +83,9 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const rateOf = (edge: string) => live?.edgeRates.get(edge) ?? edgeReport(visibleReport, edge)?.callsPerSecond;
   const label = mergedEdgeLabel(design, catalog, edges, rateOf);
   const count = edges.length > 1 ? formatUnits(edges.length, "connection") : "";
-  const details = [...new Set([count, label])].filter((text) => text !== "").join(", ");
+  const details = unique([count, label])
+    .filter((text) => text !== "")
+    .join(", ");
   const isExpanded = selected || isHovered;
   const isDimmed = isUnchanged || isOffSlide;
   const path = roundedPath(points);

@@ -1,9 +1,5 @@
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** A decoded image that can be drawn at any size. Its size is the file's, after EXIF rotation. */
 export interface DecodedImage extends Size {

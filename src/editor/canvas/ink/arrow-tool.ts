@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts";
 import type { ArrowEnd, Position } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { arrowEndAt } from "../edges/arrow-endpoints.ts";
@@ -57,7 +58,7 @@ export function createArrowTool(tools: CanvasTools, line: SVGPathElement, tool: 
     end(isCommitted) {
       const call = findConnectedNodes();
       clear();
-      if (!isCommitted || Math.hypot(to.x - from.x, to.y - from.y) < minLength) return;
+      if (!isCommitted || distanceBetween(from, to) < minLength) return;
       session.setTool("select");
       if (call === null) addFreeArrow(tools, tool, from, to);
       else connect(session, { from: call.source }, call.target);

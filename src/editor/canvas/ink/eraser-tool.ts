@@ -1,5 +1,6 @@
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { undeletableItems } from "#src/core/design/queries.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
@@ -55,7 +56,7 @@ export function createEraserTool({ session }: CanvasTools): GestureHandler {
       if (clickedNode === null) touch(point);
     },
     move(point) {
-      const distance = Math.hypot(point.x - last.x, point.y - last.y);
+      const distance = distanceBetween(last, point);
       if (clickedNode !== null) {
         if (distance < hitRadius) return;
         clickedNode.element.removeAttribute(erasedAttribute);

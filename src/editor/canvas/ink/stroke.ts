@@ -1,4 +1,5 @@
 import type { Annotation, Position } from "#src/core/design/document.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 /** Maximum number of points in a stroke. */
 const maxPoints = 400;
@@ -52,7 +53,7 @@ function distanceToSegment(point: Position, from: Position, to: Position): numbe
   const dy = to.y - from.y;
   const length = dx * dx + dy * dy;
   const along = length === 0 ? 0 : ((point.x - from.x) * dx + (point.y - from.y) * dy) / length;
-  const clamped = Math.min(1, Math.max(0, along));
+  const clamped = clamp(along, 0, 1);
   // Avoid `Math.hypot`, which is several times slower.
   return Math.sqrt((point.x - from.x - clamped * dx) ** 2 + (point.y - from.y - clamped * dy) ** 2);
 }

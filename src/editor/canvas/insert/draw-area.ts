@@ -1,4 +1,5 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { plainKind } from "#src/editor/shared/components/node-suggestions.ts";
@@ -28,7 +29,7 @@ export function findEnclosedNodes({ canvas, session }: CanvasTools, { x, y, widt
  */
 export function drawArea(tools: CanvasTools, box: Box): void {
   const { design, tool } = tools.session.store.getState();
-  const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const center = centerOf(box);
   const isLarge = Math.min(box.width, box.height) >= minSide;
   if (typeof tool !== "string" && "write" in tool) {
     addAnnotationAt(tools, tool.write, center, isLarge ? box : undefined);

@@ -1,4 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
+import { appendTo } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { isCallable } from "#src/editor/shared/components/node-creation.ts";
 
 /**
@@ -10,7 +12,7 @@ export function findEntryComponent({ nodes, edges }: Design): string | null {
   const called = new Set<string>();
   for (const { source, target, drawnOnly } of edges.values()) {
     if (drawnOnly === true) continue;
-    callees.set(source, [...(callees.get(source) ?? []), target]);
+    appendTo(callees, source, target);
     called.add(target);
   }
   const callable = [...nodes.values()].filter(({ kind }) => isCallable(kind)).map(({ id }) => id);
@@ -18,8 +20,7 @@ export function findEntryComponent({ nodes, edges }: Design): string | null {
   const candidates = callable.some((id) => !called.has(id)) ? callable.filter((id) => !called.has(id)) : callable;
   let best: { readonly id: string; readonly reach: number } | null = null;
   for (const id of candidates) {
-    const reached = new Set([id]);
-    for (const caller of reached) for (const callee of callees.get(caller) ?? []) reached.add(callee);
+    const reached = reachableFrom([id], (caller) => callees.get(caller));
     if (best === null || reached.size > best.reach) best = { id, reach: reached.size };
   }
   return best?.id ?? null;

@@ -1,4 +1,4 @@
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 
 const gap = 30;
 /** How far to search for free space, in steps of one box plus one gap. */
@@ -29,4 +29,4 @@ function ringOffsets(ring: number): readonly (readonly [across: number, down: nu
   );
 }
 
-const distance = (first: Box, second: Box): number => Math.hypot(first.x - second.x, first.y - second.y);
+const distance = (first: Box, second: Box): number => distanceBetween(second, first);

@@ -1,5 +1,6 @@
 import type { Annotation } from "#src/core/design/document.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /** Returns true if the text mentions the design format or a `nodes` field, even if it isn't valid JSON. */
 export function looksLikeDesign(text: string): boolean {
@@ -26,7 +27,7 @@ export function annotationFromText(source: string): Required<Pick<Annotation, "t
   const type = lineWidths.length === 1 ? "text" : "note";
   const margin = margins[type];
   const width = Math.min(maxWidths[type], Math.max(48, ...lineWidths) / fillRatio);
-  const rows = lineWidths.reduce((sum, lineWidth) => sum + Math.max(1, Math.ceil(lineWidth / (width * fillRatio))), 0);
+  const rows = sumBy(lineWidths, (lineWidth) => Math.max(1, Math.ceil(lineWidth / (width * fillRatio))));
   const size = { width: Math.ceil(width + margin.width), height: rows * lineHeight + margin.height };
   return { type, text, size };
 }

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from "react";
 import type { Position } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 
 /**
@@ -59,6 +60,6 @@ export function usePinchZoom({ canvas, view }: CanvasTools, frame: HTMLElement |
 function measurePinch([first = { x: 0, y: 0 }, second = first]: Iterable<Position>): Position & {
   readonly span: number;
 } {
-  const span = Math.max(1, Math.hypot(first.x - second.x, first.y - second.y));
+  const span = Math.max(1, distanceBetween(second, first));
   return { x: (first.x + second.x) / 2, y: (first.y + second.y) / 2, span };
 }

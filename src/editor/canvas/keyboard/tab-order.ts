@@ -1,6 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { focusItem, itemIdAt } from "../focus.ts";
 import { boundsOfItems } from "../reveal-items.ts";
@@ -14,9 +15,7 @@ const chipSelector = "[data-chip-of]";
 export function readingOrder(design: Design, boxes: ReadonlyMap<string, Box>): readonly string[] {
   const edgesBySource = new Map<string, string[]>();
   for (const { id, source } of design.edges.values()) {
-    const edgeIds = edgesBySource.get(source);
-    if (edgeIds === undefined) edgesBySource.set(source, [id]);
-    else edgeIds.push(id);
+    appendTo(edgesBySource, source, id);
   }
   const rows: { readonly y: number; readonly members: { readonly id: string; readonly x: number }[] }[] = [];
   for (const [id, { x, y }] of [...boxes].sort(([, first], [, second]) => first.y - second.y)) {

@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
@@ -74,9 +75,7 @@ function ZoomedOutNames() {
     () => [...containerLabels(design), ...overloadedNodeLabels(design, report)],
     [design, report],
   );
-  const activeIds = [...new Set([...(hovered === null ? [] : [hovered]), ...selected])].filter((id) =>
-    design.nodes.has(id),
-  );
+  const activeIds = unique([...(hovered === null ? [] : [hovered]), ...selected]).filter((id) => design.nodes.has(id));
   // With several nodes selected, their labels get priority but are omitted if they overlap.
   const requests = [
     ...activeIds.map((id) => createLabelRequest(design, id, id === hovered || selected.size === 1)),

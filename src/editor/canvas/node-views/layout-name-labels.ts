@@ -1,4 +1,5 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { overlaps } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 
 export interface NameLabelRequest {
@@ -39,18 +40,9 @@ export function layoutNameLabels(
       name.anchor === "container"
         ? { x: nodeBox.x, y: nodeBox.y, width, height }
         : { x: nodeBox.x + (nodeBox.width - width) / 2, y: nodeBox.y + nodeBox.height, width, height };
-    const isFree = labels.every(({ box: other }) => !intersects(box, other));
+    const isFree = labels.every(({ box: other }) => !overlaps(box, other));
     const fitsContainer = name.anchor === "card" || width <= nodeBox.width;
     if (name.isRequired || (isFree && fitsContainer)) labels.push({ ...name, box });
   }
   return labels;
-}
-
-function intersects(first: Box, other: Box): boolean {
-  return (
-    first.x < other.x + other.width &&
-    other.x < first.x + first.width &&
-    first.y < other.y + other.height &&
-    other.y < first.y + first.height
-  );
 }

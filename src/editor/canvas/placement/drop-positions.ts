@@ -1,17 +1,13 @@
 import { type RefObject, useLayoutEffect, useRef } from "react";
 import type { Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import type { InsertionPoint } from "#src/editor/session/session.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind } from "../canvas-store.ts";
 import { containerAt } from "../containers.ts";
 import { findFreePositionNextTo } from "../directional-navigation.ts";
 import { toStored } from "../shards/canvas-stretch.ts";
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
 
 /** Returns the stored position of a displayed point, and the container at that point. */
 export function dropLocationAt(
@@ -46,7 +42,7 @@ export function findSpaceForText(tools: CanvasTools, size: Size): Position {
     const offsetX = (2 * (cell % gridSize)) / (gridSize - 1) - 1;
     const offsetY = (2 * Math.floor(cell / gridSize)) / (gridSize - 1) - 1;
     const point = { x: center.x + offsetX * range.x, y: center.y + offsetY * range.y };
-    const distance = Math.hypot(point.x - center.x, point.y - center.y);
+    const distance = distanceBetween(center, point);
     if ((best === null || distance < best.distance) && isFree(point)) best = { point, distance };
   }
   return best?.point ?? findFreeCenter(tools, size);

@@ -5,7 +5,8 @@ import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts"
 import { belowMembers } from "#src/core/design/commands/reparent-item.ts";
 import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { defaultAnnotationSize } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
@@ -16,7 +17,7 @@ import { collapsedGroupAt } from "../containers.ts";
 import { type Direction, findFreePositionNextTo } from "../directional-navigation.ts";
 import { focusItem } from "../focus.ts";
 import { boundsOfItems, revealWithDiagram } from "../reveal-items.ts";
-import { boxAround, centerOf, toStored } from "../shards/canvas-stretch.ts";
+import { boxAround, toStored } from "../shards/canvas-stretch.ts";
 import { startEditing } from "../text/start-editing.ts";
 import { dropLocationAt, findFreeCenter, findSpaceForText, getObstacleBoxes } from "./drop-positions.ts";
 
@@ -112,7 +113,6 @@ export function placeConnectedNode(
 }
 
 type TextAnnotationType = "note" | "text" | "frame";
-type Size = Pick<Box, "width" | "height">;
 
 /**
  * Adds a note, text, or frame at a point and starts editing it. Text starts at the point; the others are centered on

@@ -4,6 +4,7 @@ import { annotationLabels, attachedItemId } from "#src/core/design/annotations.t
 import type { Annotation, Design, DesignNode } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { isContainerKind, nameOf } from "../canvas-store.ts";
 import { readingOrder } from "../keyboard/tab-order.ts";
@@ -26,7 +27,7 @@ export function listOutlineEntries(whole: Design, boxes: ReadonlyMap<string, Box
   const { design, merged } = collapsedViewOf(whole);
   const childCounts = new Map<string, number>();
   for (const { parent } of whole.nodes.values()) {
-    if (parent !== undefined) childCounts.set(parent, (childCounts.get(parent) ?? 0) + 1);
+    if (parent !== undefined) addTo(childCounts, parent, 1);
   }
   return readingOrder(design, boxes).flatMap((id): readonly OutlineEntry[] => {
     const [node, edge, item] = [design.nodes.get(id), design.edges.get(id), design.annotations.get(id)];

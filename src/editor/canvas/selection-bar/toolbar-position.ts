@@ -1,6 +1,6 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
-
-type Size = Pick<Box, "width" | "height">;
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import { overlaps } from "#src/core/design/geometry/box.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 /**
  * Gap between the toolbar and other items, in pixels. The gap to its own node is larger, because connection handles
@@ -18,8 +18,7 @@ export function findToolbarPosition(nodeBox: Box, bar: Size, others: readonly Bo
   const paddedNodeBox = expandBox(nodeBox, ownGap);
   const blocked = [paddedNodeBox, ...others.map((box) => expandBox(box, gap))];
   const centeredX = nodeBox.x + nodeBox.width / 2 - bar.width / 2;
-  const clampToFrame = (value: number, length: number, size: number) =>
-    Math.min(Math.max(value, gap), size - length - gap);
+  const clampToFrame = (value: number, length: number, size: number) => clamp(value, gap, size - length - gap);
   const xs = [centeredX, ...blocked.flatMap((box) => [box.x - bar.width, box.x + box.width])];
   const ys = blocked.flatMap((box) => [box.y - bar.height, box.y + box.height]);
   let best: { readonly box: Box; readonly distance: number } | null = null;
@@ -35,7 +34,7 @@ export function findToolbarPosition(nodeBox: Box, bar: Size, others: readonly Bo
     for (const x of lefts) {
       const box = { x, y, ...bar };
       const distance = distanceTo(paddedNodeBox, box, centeredX);
-      if ((best === null || distance < best.distance) && !inRow.some((other) => intersects(other, box)))
+      if ((best === null || distance < best.distance) && !inRow.some((other) => overlaps(other, box)))
         best = { box, distance };
     }
   }
@@ -53,13 +52,4 @@ function distanceTo(paddedNodeBox: Box, box: Box, centeredX: number): number {
 
 function expandBox({ x, y, width, height }: Box, margin: number): Box {
   return { x: x - margin, y: y - margin, width: width + 2 * margin, height: height + 2 * margin };
-}
-
-function intersects(first: Box, other: Box): boolean {
-  return (
-    first.x < other.x + other.width &&
-    other.x < first.x + first.width &&
-    first.y < other.y + other.height &&
-    other.y < first.y + first.height
-  );
 }

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf, overlaps } from "#src/core/design/geometry/box.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 /** Stretches the two halves of a card, from its center to each edge, by `before` and `after`. */
 interface AxisStretch {
@@ -19,13 +20,13 @@ export interface CanvasStretch {
 }
 
 function stretchAxis({ center, halfSize, before, after }: AxisStretch, value: number): number {
-  const fraction = Math.max(-1, Math.min(1, (value - center) / halfSize));
+  const fraction = clamp((value - center) / halfSize, -1, 1);
   return value + fraction * (fraction < 0 ? before : after);
 }
 
 function unstretchAxis({ center, halfSize, before, after }: AxisStretch, value: number): number {
   const extra = value < center ? before : after;
-  return value - Math.max(-1, Math.min(1, (value - center) / (halfSize + extra))) * extra;
+  return value - clamp((value - center) / (halfSize + extra), -1, 1) * extra;
 }
 
 function toDisplayed(stretch: CanvasStretch, { x, y }: Position): Position {
@@ -34,10 +35,6 @@ function toDisplayed(stretch: CanvasStretch, { x, y }: Position): Position {
 
 export function toStored(stretch: CanvasStretch | null | undefined, { x, y }: Position): Position {
   return stretch ? { x: unstretchAxis(stretch.x, x), y: unstretchAxis(stretch.y, y) } : { x, y };
-}
-
-export function centerOf({ x, y, width, height }: Box): Position {
-  return { x: x + width / 2, y: y + height / 2 };
 }
 
 export function boxAround({ x, y }: Position, { width, height }: Pick<Box, "width" | "height">): Box {

@@ -1,7 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
-import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { type Box, centerOf, containsPoint, overlaps } from "#src/core/design/geometry/box.ts";
 import { boxesOf, type FlowNode } from "../react-flow-nodes.ts";
-import { boxAround, type CanvasStretch, centerOf, displayedBox, stretchAround, toStored } from "./canvas-stretch.ts";
+import { boxAround, type CanvasStretch, displayedBox, stretchAround, toStored } from "./canvas-stretch.ts";
 
 /** The displayed geometry while a database is expanded. The design's positions don't change. */
 export interface Expansion {
@@ -12,10 +12,6 @@ export interface Expansion {
 
 const annotationTypeOf = ({ data: { record } }: FlowNode): string | null => ("type" in record ? record.type : null);
 const isArea = (node: FlowNode): boolean => node.type === "container" || annotationTypeOf(node) === "frame";
-
-function contains(box: Box, { x, y }: Position): boolean {
-  return x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
-}
 
 function isSameBox(first: Box, second: Box): boolean {
   return first.x === second.x && first.y === second.y && first.width === second.width && first.height === second.height;
@@ -38,7 +34,7 @@ export function planExpansion(
   const others = nodes.flatMap((node) => {
     const other = stored.get(node.id);
     if (other === undefined || node.id === id || node.type === "arrow") return [];
-    return [{ box: other, isArea: isArea(node), isEnclosing: isArea(node) && contains(other, centerOf(card)) }];
+    return [{ box: other, isArea: isArea(node), isEnclosing: isArea(node) && containsPoint(other, centerOf(card)) }];
   });
   const neighbors = others.filter(({ isEnclosing }) => !isEnclosing);
   if (previous?.id === id && isSameBox(previous.box, box)) {
@@ -86,7 +82,7 @@ export function storedMove(expansion: Expansion, id: string, dropped: Box, delta
   // The stretch follows the expanded database, which moves by the full distance unless that leaves its container.
   if (id === expansion.id) {
     const moved = { x: from.x + delta.x, y: from.y + delta.y };
-    if (container === undefined || contains(storedArea(expansion.stretch, container), moved)) return delta;
+    if (container === undefined || containsPoint(storedArea(expansion.stretch, container), moved)) return delta;
   }
   const stored = toStored(expansion.stretch, to);
   return { x: Math.round(stored.x - from.x), y: Math.round(stored.y - from.y) };

@@ -14,6 +14,7 @@ import {
   simulatedLoad,
 } from "#src/core/metrics/shard-diagram.ts";
 import { layoutShardDiagram, shardDiagramSizes, topologyOf } from "#src/core/metrics/shard-diagram-layout.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
@@ -158,23 +159,16 @@ function Router({ columns, columnWidth, shardKey }: RouterProps): JSX.Element {
     <div className={styles["router"]} style={{ width }}>
       <svg width={width} height={height} aria-hidden="true">
         {/* Draw the hot shard's arrow last, over the segment that all arrows share. */}
-        {arrows
-          .sort((first, second) => Number(first.column.isHot) - Number(second.column.isHot))
-          .map(({ column, x }) => {
-            const bend = 8 * Math.sign(x - start);
-            const tip = column.isHot ? 4.2 : 3.3;
-            return (
-              <g
-                key={column.title}
-                className={styles["arrow"]}
-                data-hot={column.isHot}
-                data-state={columnState(column)}
-              >
-                <path d={`M${start} 38v6q0 8 ${bend} 8H${x - bend}q${bend} 0 ${bend} 8v8`} />
-                <path d={`M${x} 74l${tip} ${-1.8 * tip}h${-2 * tip}Z`} />
-              </g>
-            );
-          })}
+        {arrows.sort(ascending((item) => Number(item.column.isHot))).map(({ column, x }) => {
+          const bend = 8 * Math.sign(x - start);
+          const tip = column.isHot ? 4.2 : 3.3;
+          return (
+            <g key={column.title} className={styles["arrow"]} data-hot={column.isHot} data-state={columnState(column)}>
+              <path d={`M${start} 38v6q0 8 ${bend} 8H${x - bend}q${bend} 0 ${bend} 8v8`} />
+              <path d={`M${x} 74l${tip} ${-1.8 * tip}h${-2 * tip}Z`} />
+            </g>
+          );
+        })}
       </svg>
       <span className={styles["key"]}>
         <KeyRound size={13} aria-label="Shard key" />

@@ -7,7 +7,9 @@ import {
 import { productName } from "#src/core/component-api/product-name.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { distanceBetween } from "#src/core/design/geometry/box.ts";
 import { absolutePosition, edgesFrom } from "#src/core/design/queries.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { matchesAllTerms, normalizeForSearch } from "#src/core/util/search-match.ts";
 import { isCallable } from "./node-creation.ts";
 import { successorsByKind } from "./successors-by-kind.ts";
@@ -53,7 +55,7 @@ export function likelySuccessorKinds(design: Design, from: string): readonly str
   const role = catalog.get(kind)?.role ?? "server";
   // Don't count dead-letter queues, which aren't a next step for normal requests.
   const needsFallback = templateSuccessors.filter((next) => next !== "dead-letter-queue").length < 2;
-  const likely = needsFallback ? [...new Set([...templateSuccessors, ...successorsByRole[role]])] : templateSuccessors;
+  const likely = needsFallback ? unique([...templateSuccessors, ...successorsByRole[role]]) : templateSuccessors;
   const called = new Set(edgesFrom(design, from).map(({ target }) => design.nodes.get(target)?.kind));
   return [...likely.filter((next) => !called.has(next)), ...likely.filter((next) => called.has(next))].slice(
     0,
@@ -163,7 +165,7 @@ function nearestUncalled(design: Design, from: string, others: readonly DesignNo
   for (const node of others) {
     const at = connectedIds.has(node.id) ? null : absolutePosition(design, node.id);
     if (at === null) continue;
-    const distance = Math.hypot(at.x - start.x, at.y - start.y);
+    const distance = distanceBetween(start, at);
     if (best === undefined || distance < best.distance) best = { node, distance };
   }
   return best?.node;

@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { categoryTitles } from "./category-titles.ts";
@@ -26,9 +27,7 @@ export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntr
         if (error !== null) session.notify("problem", error);
       },
     };
-    const entries = byCategory.get(kind.category);
-    if (entries === undefined) byCategory.set(kind.category, [entry]);
-    else entries.push(entry);
+    appendTo(byCategory, kind.category, entry);
   }
   return [...byCategory].map(([category, items]) => ({
     kind: "submenu",

@@ -2,6 +2,7 @@ import { useSyncExternalStore } from "react";
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { createPersistentToggle, type PersistentToggle } from "#src/editor/widgets/persistent-toggle.ts";
 import type { Logo } from "#src/io/logos/find-logo.ts";
 import type { logoOf } from "#src/io/logos/logo-of.ts";
@@ -42,9 +43,7 @@ export function useLogoUrl(node: DesignNode | undefined, kind: ComponentKind | u
   const find = useSyncExternalStore(hasProduct(node, kind) ? subscribe : subscribeToNothing, currentFinder, () => null);
   const logo = find === null || node === undefined || kind === undefined ? null : find(node, kind);
   if (logo === null) return null;
-  const url = dataUrls.get(logo) ?? toDataUrl(logo);
-  dataUrls.set(logo, url);
-  return url;
+  return getOrCreate(dataUrls, logo, () => toDataUrl(logo));
 }
 
 function toDataUrl({ width, height, body }: Logo): string {

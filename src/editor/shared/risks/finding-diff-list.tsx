@@ -1,6 +1,7 @@
 import { Minus, Plus } from "lucide-react";
 import { type FindingDiff, mergeDuplicateChanges, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import styles from "./finding-diff-list.module.css";
 
@@ -11,10 +12,7 @@ export function hasFindingChanges({ came, went, masked }: FindingDiff): boolean 
 /** Lists the risks that were added or resolved between two versions, with the reason for each. */
 export function FindingDiffList({ diff, maxPerGroup }: { readonly diff: FindingDiff; readonly maxPerGroup: number }) {
   const distinct = { came: mergeDuplicateChanges(diff.came), went: mergeDuplicateChanges(diff.went) };
-  const omittedCount = [distinct.came, distinct.went].reduce(
-    (sum, { length }) => sum + Math.max(0, length - maxPerGroup),
-    0,
-  );
+  const omittedCount = sumBy([distinct.came, distinct.went], ({ length }) => Math.max(0, length - maxPerGroup));
   return (
     <>
       <p className={styles["quiet"]}>{summarizeFindingDiff(diff)}</p>

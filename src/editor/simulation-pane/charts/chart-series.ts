@@ -1,5 +1,6 @@
 import { type FailureCause, failureCauses } from "#src/core/engine/simulation/replication-record.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { LineSeries } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { failureCauseLabels } from "../simulation-text.ts";
 
@@ -123,7 +124,7 @@ export function errorSeries({ points, earlier }: ChartRuns, journey: string): Ch
   const grid = new TimeGrid(points, earlier ?? []);
   const of = (cause: FailureCause) => (point: SeriesPoint) =>
     journeyOf(point, journey)?.failedPerSecondByCause[cause] ?? 0;
-  const total = (cause: FailureCause) => points.reduce((sum, point) => sum + of(cause)(point), 0);
+  const total = (cause: FailureCause) => sumBy(points, (point) => of(cause)(point));
   const occurred = failureCauses
     .map((cause) => ({ cause, total: total(cause) }))
     .filter((entry) => entry.total > 0)

@@ -1,5 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { LineChartSpec } from "#src/editor/widgets/charts/line-chart-spec.ts";
 import { formatEventGroupLabel, groupEvents, isInjectedEvent } from "../event-text.ts";
 
@@ -20,9 +21,7 @@ export function buildEventMarkers(
 ): { readonly labeled: Markers; readonly unlabeled: Markers } {
   const labelsByTime = new Map<number, string[]>();
   for (const group of groupEvents(events.filter(isInjectedEvent))) {
-    const labels = labelsByTime.get(group.atSeconds) ?? [];
-    labels.push(formatEventGroupLabel(design, group));
-    labelsByTime.set(group.atSeconds, labels);
+    appendTo(labelsByTime, group.atSeconds, formatEventGroupLabel(design, group));
   }
   const markers = [...labelsByTime].slice(0, maxMarkers);
   const tone = "over" as const;

@@ -1,6 +1,7 @@
 import type { ComparisonRow } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured } from "#src/core/results/simulation-report.ts";
 import { formatNumber, NO_VALUE, UNIT_SPACE } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 export type MetricUnit = ComparisonRow["unit"];
 
@@ -33,7 +34,7 @@ export function displayScaleOf(unit: MetricUnit, value: number): Scale {
 function decimalsFor(halfWidth: number): number {
   const exponent = Math.floor(Math.log10(halfWidth));
   const digits = halfWidth / 10 ** exponent < 1.95 ? 2 : 1;
-  return Math.min(9, Math.max(0, digits - 1 - exponent));
+  return clamp(digits - 1 - exponent, 0, 9);
 }
 
 function fixed(value: number, decimals: number): string {

@@ -3,6 +3,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { metricHeadingOf } from "#src/core/metrics/definitions/headline-metrics.ts";
 import { analyticMetricOf } from "#src/core/metrics/simulation/analytic-metric-reference.ts";
 import type { ComparisonRow, SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
@@ -172,9 +173,7 @@ function buildComparisonGroups(design: Design, { rows }: SimulationComparison): 
   const groups = new Map<string, ComparisonRow[]>();
   for (const row of rows) {
     const key = subjectKey(row.part);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [row]);
-    else group.push(row);
+    appendTo(groups, key, row);
   }
   const mismatches = rows.filter(({ verdict }) => verdict === "off");
   return [

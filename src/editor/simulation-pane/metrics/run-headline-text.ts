@@ -10,6 +10,7 @@ import { describeCollapse, formatCollapse } from "#src/core/metrics/simulation/f
 import type { SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
 import type { Measured, SimulatedJourney } from "#src/core/results/simulation-report.ts";
 import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { formatFailures } from "../format-failures.ts";
@@ -49,7 +50,7 @@ export function buildRunHeadline(design: Design, run: SimulationRun, journey: st
     };
   }
   const completion = reportCompletion(report);
-  const shown = report.journeys.find(({ id }) => id === journey) ?? report.journeys[0];
+  const shown = itemById(report.journeys, journey) ?? report.journeys[0];
   const tail = shown === undefined ? null : findTailLatency(shown);
   const latency = tail === null ? "" : `, ${tail.name} ${formatMeasurement(tail.measured, "ms")}`;
   const summary = `${formatCompletion(completion.total)}${latency}`;

@@ -1,6 +1,7 @@
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { type LiveJourney, type LiveTraffic, trafficAt } from "#src/core/metrics/simulation/live-traffic.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 
 export interface ChartSample {
@@ -30,9 +31,7 @@ const trafficByPoint = new WeakMap<SeriesPoint, ReturnType<typeof trafficAt>>();
 
 function trafficSeries(points: readonly SeriesPoint[]): readonly ReturnType<typeof trafficAt>[] {
   return points.map((point, index) => {
-    const traffic = trafficByPoint.get(point) ?? trafficAt(points, index);
-    trafficByPoint.set(point, traffic);
-    return traffic;
+    return getOrCreate(trafficByPoint, point, () => trafficAt(points, index));
   });
 }
 

@@ -1,6 +1,7 @@
 import { Trash2 } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -55,13 +56,11 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
           <NumberField
             label={amount.label}
             unit={amount.unit}
-            value={
-              effect.amount === undefined ? amount.defaultValue : Number((effect.amount * amount.scale).toPrecision(12))
-            }
+            value={effect.amount === undefined ? amount.defaultValue : roundToDigits(effect.amount * amount.scale, 12)}
             min={amount.min}
             max={amount.max}
             integer={amount.integer}
-            onCommit={(value) => onCommit({ ...effect, amount: Number((value / amount.scale).toPrecision(12)) })}
+            onCommit={(value) => onCommit({ ...effect, amount: roundToDigits(value / amount.scale, 12) })}
           />
         )}
         <NumberField

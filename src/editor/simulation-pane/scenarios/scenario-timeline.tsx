@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { formatSimulatedTime } from "../simulation-text.ts";
@@ -93,7 +94,7 @@ export function ScenarioTimeline({
     if (direction === 0 || effect === undefined || onChange === undefined) return;
     event.preventDefault();
     const step = (runMs <= 20_000 ? 100 : 1_000) * (event.shiftKey ? 10 : 1);
-    const atMs = Math.min(runMs, Math.max(0, (effect.atMs ?? 0) + direction * step));
+    const atMs = clamp((effect.atMs ?? 0) + direction * step, 0, runMs);
     onChange(index, withTimes(effect, atMs, effect.forMs ?? null));
   }
 

@@ -1,5 +1,6 @@
 import { type NetworkTime, visitNetworkTimes } from "#src/core/metrics/simulation/visit-network-times.ts";
 import type { SimulatedSpan, SimulatedTrace } from "#src/core/results/simulation-report.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 
 /** A time segment within a waterfall row. */
 export interface TraceSegment {
@@ -79,9 +80,12 @@ export function traceRows(trace: SimulatedTrace): readonly TraceRow[] {
         break;
       default: {
         const visitIndex = visitOf[index] ?? -1;
-        const list = segments.get(visitIndex) ?? [];
-        list.push({ type: segmentTypes[span.type], startMs: row.startMs, endMs: row.endMs, failed: span.failed });
-        segments.set(visitIndex, list);
+        appendTo(segments, visitIndex, {
+          type: segmentTypes[span.type],
+          startMs: row.startMs,
+          endMs: row.endMs,
+          failed: span.failed,
+        });
       }
     }
   }
@@ -119,5 +123,5 @@ function depthOf(spans: readonly SimulatedSpan[], index: number): number {
 }
 
 function totalDurationMs(segments: readonly TraceSegment[], type: TraceSegment["type"]): number {
-  return segments.reduce((sum, segment) => sum + (segment.type === type ? segment.endMs - segment.startMs : 0), 0);
+  return sumBy(segments, (segment) => (segment.type === type ? segment.endMs - segment.startMs : 0));
 }

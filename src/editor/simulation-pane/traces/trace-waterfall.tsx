@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatDurationMs } from "#src/core/util/format.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -33,8 +34,8 @@ export function TraceWaterfall({ design, trace, outcome }: TraceWaterfallProps) 
   const [isTable, setTable] = useState(false);
   const rows = traceRows(trace);
   const totalMs = Math.max(Number.MIN_VALUE, ...rows.map(({ endMs }) => endMs), (trace.endedMs ?? 0) - trace.arrivedMs);
-  const waitingMs = rows.reduce((sum, row) => sum + row.waitingMs, 0);
-  const serviceMs = rows.reduce((sum, row) => sum + row.serviceMs, 0);
+  const waitingMs = sumBy(rows, (row) => row.waitingMs);
+  const serviceMs = sumBy(rows, (row) => row.serviceMs);
   return (
     <div className={styles["trace"]}>
       <div className={styles["head"]}>

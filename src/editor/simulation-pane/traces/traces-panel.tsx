@@ -2,6 +2,7 @@ import { Play } from "lucide-react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { isCurrentRun, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
@@ -140,7 +141,7 @@ export function pickTraces(traces: readonly SimulatedTrace[], journey: string): 
     .sort((one, other) => other.latencyMs - one.latencyMs);
   const failed = ended
     .filter(({ trace }) => trace.outcome !== "completed")
-    .sort((one, other) => other.trace.arrivedMs - one.trace.arrivedMs);
+    .sort(descending((item) => item.trace.arrivedMs));
   const median = succeeded[Math.floor(succeeded.length / 2)];
   const pick =
     (reason: PickedTrace["reason"]) => (entry: { readonly trace: SimulatedTrace; readonly latencyMs: number }) => ({

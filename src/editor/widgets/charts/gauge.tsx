@@ -1,4 +1,5 @@
 import { formatUtilization } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { classNames } from "../class-names.ts";
 import styles from "./gauge.module.css";
 
@@ -17,7 +18,7 @@ interface GaugeProps {
 /** A utilization bar: gray up to the target, amber above it, and hatched red from 100%. */
 export function Gauge({ utilization, target = DEFAULT_UTILIZATION_TARGET, state, size = "medium", label }: GaugeProps) {
   const displayedState = state ?? gaugeState(utilization, target);
-  const filled = utilization === null || Number.isNaN(utilization) ? 0 : Math.min(1, Math.max(0, utilization));
+  const filled = utilization === null || Number.isNaN(utilization) ? 0 : clamp(utilization, 0, 1);
   const className = classNames(styles["gauge"], styles[displayedState], size === "wide" && styles["wide"]);
   const content = <span className={styles["fill"]} style={{ width: `${filled * 100}%` }} />;
   if (label === undefined) {

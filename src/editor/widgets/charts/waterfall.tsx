@@ -1,4 +1,5 @@
 import { linearTicks } from "#src/core/util/axis-ticks.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCompactDuration } from "#src/core/util/format.ts";
 import { classNames } from "../class-names.ts";
 import { VisuallyHidden } from "../visually-hidden.tsx";
@@ -44,7 +45,7 @@ export function Waterfall({ label, hops, totalMs, onSelect }: WaterfallProps) {
           <span key={segment.kind} className={styles["key"]}>
             <span className={classNames(styles["swatch"], styles[segment.kind])} aria-hidden="true" />
             {segment.label}
-            <b>{formatCompactDuration(hops.reduce((sum, hop) => sum + segment.of(hop), 0))}</b>
+            <b>{formatCompactDuration(sumBy(hops, (hop) => segment.of(hop)))}</b>
           </span>
         ))}
       </div>

@@ -3,6 +3,7 @@ import { type JSX, type KeyboardEvent, useRef, useState } from "react";
 import type { Measure } from "#src/core/util/amounts/field-units.ts";
 import { formatFieldAmount, parseAmount, validateBounds } from "#src/core/util/amounts/parse-amount.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { classNames } from "../class-names.ts";
 import { isComposing } from "../shortcuts.ts";
 import styles from "./field.module.css";
@@ -95,7 +96,7 @@ export function NumberField({
   function stepBy(amount: number): void {
     const typed = parseAmount(editor.text, { unit, measure, value });
     const from = typed.kind === "value" ? typed.value : (value ?? stepFrom ?? min ?? 0);
-    const moved = Number((from + amount).toPrecision(12));
+    const moved = roundToDigits(from + amount, 12);
     const bounded = Math.min(max ?? Number.POSITIVE_INFINITY, Math.max(min ?? Number.NEGATIVE_INFINITY, moved));
     if (validateBounds(bounded, rule) !== null) return;
     editor.resetText();

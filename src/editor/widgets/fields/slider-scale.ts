@@ -1,3 +1,5 @@
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+
 export type SliderScale = "linear" | "log";
 
 export interface SliderRange {
@@ -9,18 +11,18 @@ export interface SliderRange {
 /** Returns a value's position on the track, from 0 to 1. */
 export function positionOf(value: number, { min, max, scale }: SliderRange): number {
   const fraction = scale === "log" ? Math.log(value / min) / Math.log(max / min) : (value - min) / (max - min);
-  return Math.min(1, Math.max(0, Number.isNaN(fraction) ? 0 : fraction));
+  return clamp(Number.isNaN(fraction) ? 0 : fraction, 0, 1);
 }
 
 /** Returns the value at a track position. The position is clamped to the range 0 to 1. */
 export function valueAt(position: number, { min, max, scale }: SliderRange): number {
-  const fraction = Math.min(1, Math.max(0, position));
+  const fraction = clamp(position, 0, 1);
   return scale === "log" ? min * (max / min) ** fraction : min + (max - min) * fraction;
 }
 
 /** Rounds to two significant digits: 0.97, 1.3, 12, 85. */
 export function roundToTwoDigits(value: number): number {
-  return Number(value.toPrecision(2));
+  return roundToDigits(value, 2);
 }
 
 const ONE_TWO_FIVE = [1, 2, 5] as const;
@@ -33,7 +35,7 @@ export function nextLogValue(value: number, direction: 1 | -1, large: boolean): 
   if (large) {
     const exponent = Math.floor(Math.log10(value));
     const candidates = [exponent - 1, exponent, exponent + 1].flatMap((power) =>
-      ONE_TWO_FIVE.map((mantissa) => Number((mantissa * 10 ** power).toPrecision(1))),
+      ONE_TWO_FIVE.map((mantissa) => roundToDigits(mantissa * 10 ** power, 1)),
     );
     const tolerance = value * 1e-9;
     return direction === 1
@@ -60,7 +62,7 @@ export function logTicks(min: number, max: number, maxTicks: number): readonly n
     const ticks: number[] = [];
     for (let power = from; power <= to; power += 1) {
       for (const mantissa of mantissas) {
-        const tick = Number((mantissa * 10 ** power).toPrecision(2));
+        const tick = roundToDigits(mantissa * 10 ** power, 2);
         if (tick >= min * (1 - 1e-9) && tick <= max * (1 + 1e-9)) ticks.push(tick);
       }
     }

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState } from "react";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import styles from "./slider.module.css";
 import { positionOf, type SliderScale, valueAt } from "./slider-scale.ts";
 
@@ -46,7 +47,7 @@ export function Slider({
   const percent = `${positionOf(value, range) * 100}%`;
 
   function clamp(raw: number): number {
-    return Number(Math.min(max, Math.max(min, raw)).toPrecision(12));
+    return roundToDigits(Math.min(max, Math.max(min, raw)), 12);
   }
 
   function valueAtPointer(event: PointerEvent): number {

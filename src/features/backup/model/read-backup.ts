@@ -7,6 +7,7 @@ import type { ReadableDesign, StoredDesign, StoredVersion } from "#src/core/desi
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import {
   type DesignRow,
@@ -68,7 +69,7 @@ export function openBackup(
 
 function openZip(bytes: Uint8Array, kinds: KindDirectory): Result<readonly BackupEntry[], readonly Problem[]> {
   const files = listZipFiles(bytes);
-  const uncompressedBytes = files.reduce((sum, file) => sum + file.originalSize, 0);
+  const uncompressedBytes = sumBy(files, (file) => file.originalSize);
   if (uncompressedBytes > maxBackupBytes) return reject("too-large", "The uncompressed backup is larger than 500 MB.");
   const { folder, manifest } = findManifest(bytes, files);
   const rows = readManifest(manifest);

@@ -1,4 +1,5 @@
 import { checksum } from "#src/core/util/checksum.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { BackupFileControls, BackupFileState } from "#src/editor/session/backup-file.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 
@@ -109,7 +110,7 @@ export function createBackupFile(options: BackupFileOptions): BackupFile {
   }
 
   function fail(name: string, error: unknown): void {
-    onState({ state: "failed", name, message: error instanceof Error ? error.message : String(error) });
+    onState({ state: "failed", name, message: errorMessageOf(error) });
   }
 
   return {

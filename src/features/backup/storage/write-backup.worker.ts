@@ -1,3 +1,5 @@
+import { ascending } from "#src/core/util/collections.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { InterviewEventRecord, InterviewRecord } from "#src/editor/storage/database.ts";
 import { openExistingDatabase, promisifyRequest } from "#src/editor/storage/raw-records.ts";
 import type { InterviewRow } from "#src/features/backup/model/backup-format.ts";
@@ -11,7 +13,7 @@ const post = (message: BackupWriterMessage): void => self.postMessage(message);
 self.onmessage = (event: MessageEvent<BackupWriterRequest>) => {
   write(event.data).then(
     (backup) => post({ type: "written", backup }),
-    (error: unknown) => post({ type: "failed", message: error instanceof Error ? error.message : String(error) }),
+    (error: unknown) => post({ type: "failed", message: errorMessageOf(error) }),
   );
 };
 
@@ -61,7 +63,7 @@ async function* readStoredInterviews(factory: IDBFactory): AsyncGenerator<Interv
     for (const { id, name, me, text, boardId, elapsedMs } of await getAll<InterviewRecord>("interviews")) {
       const rows = await getAll<InterviewEventRecord>("interviewEvents", IDBKeyRange.bound([id], [id, []]));
       // Rows are ordered by author and sequence number. The stable sort preserves that order for equal timestamps.
-      const events = rows.map((row) => String(row.text)).sort((a, b) => timeOf(a) - timeOf(b));
+      const events = rows.map((row) => String(row.text)).sort(ascending(timeOf));
       const running = boardId === null ? undefined : { design: boardId, elapsedMs };
       yield { id, name, me, running, text: buildRecordingText(String(text), events) };
     }

@@ -1,4 +1,5 @@
 import { fromBase64, toBase64 } from "#src/core/util/base64.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -17,7 +18,7 @@ export async function idOfSecret(secret: string): Promise<string> {
 }
 
 export function concatBytes(chunks: readonly Uint8Array[]): Bytes {
-  const result = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
+  const result = new Uint8Array(sumBy(chunks, ({ length }) => length));
   let offset = 0;
   for (const chunk of chunks) {
     result.set(chunk, offset);

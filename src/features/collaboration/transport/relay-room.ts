@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { fromBase64 } from "#src/core/util/base64.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type {
   EncryptedRoom,
   RelayError,
@@ -112,8 +113,7 @@ export function joinRoom(ticket: RoomCredentials, options: RelayOptions = {}): E
     const from = state.is === "in" ? state.others.find((member) => member.id === sender) : undefined;
     const ciphertext = fromBase64(text);
     if (from === undefined || ciphertext === null) return;
-    const unpacker = unpackers.get(sender) ?? createUnpacker(ciphers, contextOf(sender));
-    unpackers.set(sender, unpacker);
+    const unpacker = getOrCreate(unpackers, sender, () => createUnpacker(ciphers, contextOf(sender)));
     for (const message of await unpacker.take(ciphertext)) if (!hasLeft) messageListeners.tell(message, from);
   }
 

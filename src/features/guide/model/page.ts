@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { ExperimentOptions } from "#src/core/what-if/optimization-experiment.ts";
 import type { Selection } from "./selection/selection.ts";
 import type { SourceId } from "./sources.ts";
@@ -80,5 +81,5 @@ export function claimsOf(block: Block): readonly Claim[] {
 
 /** Returns a page's sources in order of first citation. */
 export function sourcesOf({ blocks }: GuidePage): readonly SourceId[] {
-  return [...new Set(blocks.flatMap(claimsOf).map(([, source]) => source))];
+  return unique(blocks.flatMap(claimsOf).map(([, source]) => source));
 }

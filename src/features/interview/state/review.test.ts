@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { fail, succeed } from "#src/core/util/result.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { candidate } from "#src/features/interview/model/recording/recording.ts";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
-import { minuteMs } from "#src/features/interview/model/round/phases.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { openInterviewLog } from "./interview-log.ts";

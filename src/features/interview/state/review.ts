@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { diffDesigns, isEmpty } from "#src/core/design/change.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -86,7 +87,7 @@ export function startReview(session: Session, log: InterviewLog, engine: Intervi
 
   function show(targetMs: number): void {
     const { endMs, round } = getState();
-    const atMs = Math.min(endMs, Math.max(0, Math.round(targetMs)));
+    const atMs = clamp(Math.round(targetMs), 0, endMs);
     showDesign(session, designAt(atMs), effectsAt(round, atMs));
     setState({ atMs });
   }

@@ -1,8 +1,8 @@
+import { dayMs } from "#src/core/util/time-units.ts";
+
 const timeFormat = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit" });
 const weekdayFormat = new Intl.DateTimeFormat(undefined, { weekday: "long" });
 const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
-
-const dayMs = 86_400_000;
 
 /** Formats the time of day, such as "14:31". */
 export function formatTimeOfDay(atMs: number): string {

@@ -1,6 +1,7 @@
 import { Check, TriangleAlert } from "lucide-react";
 import { useState } from "react";
 import type { ComparedValue, MetricComparison } from "#src/core/comparison/metric-comparison.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -17,7 +18,7 @@ const maxJourneys = 5;
 export function MetricsTable({ metrics }: { readonly metrics: readonly MetricComparison[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const journeys = metrics.filter(({ metric }) => metric.of === "journey");
-  const topJourneys = new Set([...journeys].sort((a, b) => rank(a) - rank(b)).slice(0, maxJourneys));
+  const topJourneys = new Set([...journeys].sort(ascending(rank)).slice(0, maxJourneys));
   const shown = metrics.filter((row) => showsAll || row.metric.of !== "journey" || topJourneys.has(row));
   return (
     <>

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Settings } from "#src/core/design/document.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent, ImportedSizes } from "../../import/imported-graph.ts";
 import { parseCallOptions } from "../../text-syntax/read-label.ts";
 import type { Chart } from "./chart.ts";
@@ -83,7 +84,7 @@ function readCondition(clause: string): Settings {
     if (digits !== undefined) return { [key]: Number(digits.replaceAll(",", "")) };
   }
   const percentage = /^([\d.]{1,12})% of requests$/.exec(clause)?.[1];
-  if (percentage !== undefined) return { calls: Number((Number(percentage) / 100).toPrecision(12)) };
+  if (percentage !== undefined) return { calls: roundToDigits(Number(percentage) / 100, 12) };
   const options = clause
     .replace(/^batched ×/, "batch ")
     .replace(/^([\d,.]{1,12}) per request$/, (_, count: string) => `x${count.replaceAll(",", "")}`);

@@ -1,3 +1,4 @@
+import { maxBy } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphResult, ReadInput } from "../../import/graph-reader.ts";
 import type { ImportedGraph, ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
@@ -40,7 +41,7 @@ export function readPages(input: ReadInput, findPages: () => readonly Page[]): G
   const pages = found.slice(0, maxPages).flatMap((page, index) => attempt(() => [readPage(page, index)]));
   const unread = found[maxPages];
   if (unread !== undefined) problems.push({ message: `Only the first ${maxPages} diagrams were read.`, at: unread.at });
-  const best = pages.toSorted((one, other) => other.score - one.score)[0];
+  const best = maxBy(pages, (item) => item.score);
   const page = pages[input.page ?? -1] ?? best;
   if (page === undefined)
     return fail(problems[0] ?? { message: "The file has no diagram.", at: { file: input.files[0].path, line: 1 } });

@@ -1,5 +1,7 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { addTo } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, checkCount, checkDepth } from "./chart.ts";
 import { parseLabel } from "./label.ts";
@@ -117,11 +119,11 @@ export class Sequence {
     while (this.#blocks.length > 0) this.close();
     const counts = this.#root.branch;
     const received = new Map<string, number>();
-    for (const [{ target }, count] of counts) received.set(target, (received.get(target) ?? 0) + count);
+    for (const [{ target }, count] of counts) addTo(received, target, count);
     for (const call of this.#calls.values()) {
       const { source, target, at, isAsync, order, retries } = call;
       const perRequest = (counts.get(call) ?? 1) / (received.get(source) ?? 1);
-      const calls = Number(Math.min(maxCallsPerRequest, perRequest).toPrecision(3));
+      const calls = roundToDigits(Math.min(maxCallsPerRequest, perRequest), 3);
       // A router or a broker passes on what it receives.
       const forwards = ["router", "broker"].includes(roleOf(kindOf(this.#chart.nodes.get(source)?.name ?? "")));
       const settings: Settings = {
@@ -165,7 +167,7 @@ export class Sequence {
 
   #count(call: Call, count: number): void {
     const { branch } = this.#blocks.at(-1) ?? this.#root;
-    branch.set(call, (branch.get(call) ?? 0) + count);
+    addTo(branch, call, count);
   }
 }
 

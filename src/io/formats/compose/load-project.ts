@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf, isRelativePath, joinPath } from "../../import/paths.ts";
@@ -56,15 +57,13 @@ export class ProjectLoader {
       if (isRequired) this.warnMissing(path, at, "connections");
       return undefined;
     }
-    const known = this.#envFiles.get(file.path);
-    if (known !== undefined) return known;
-    if (exact === undefined)
-      this.warnings.push({
-        message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.`,
-      });
-    const variables = parseEnvFile(file, outer, this.budget);
-    this.#envFiles.set(file.path, variables);
-    return variables;
+    return getOrCreate(this.#envFiles, file.path, () => {
+      if (exact === undefined)
+        this.warnings.push({
+          message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.`,
+        });
+      return parseEnvFile(file, outer, this.budget);
+    });
   }
 
   /** Merges files in order, so that later ones override earlier ones. */
@@ -141,11 +140,9 @@ export class ProjectLoader {
 
   /** Returns a file's content with its variables substituted, and with one syntax for the keys that have two. */
   #read(file: SourceFile, environment: Environment): OptionalNode {
-    const cache = this.#interpolated.get(environment) ?? new Map<string, YamlNode>();
-    this.#interpolated.set(environment, cache);
+    const cache = getOrCreate(this.#interpolated, environment, () => new Map<string, YamlNode>());
     if (cache.has(file.path)) return cache.get(file.path);
-    const documents = this.#documents.get(file.path) ?? parseYaml(file, this.budget);
-    this.#documents.set(file.path, documents);
+    const documents = getOrCreate(this.#documents, file.path, () => parseYaml(file, this.budget));
     let root: OptionalNode;
     for (const document of documents) {
       if (document.fields !== undefined) root = this.#merge(root, normalize(this.#substitute(document, environment)));

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { ascending, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type {
   ImportedComponent,
@@ -95,10 +96,8 @@ function findProjects(files: readonly SourceFile[], loader: ProjectLoader): read
   );
   const unreferenced = files.filter((file) => !loader.referenced.has(file.path));
   const depthOf = ({ path }: SourceFile): number => path.split("/").length;
-  const bases = (unreferenced.length > 0 ? unreferenced : files)
-    .filter(isBaseFile)
-    .sort((a, b) => depthOf(a) - depthOf(b));
-  const roots = [...new Set([...bases, ...(unreferenced.length > 0 ? unreferenced : files)])];
+  const bases = (unreferenced.length > 0 ? unreferenced : files).filter(isBaseFile).sort(ascending(depthOf));
+  const roots = unique([...bases, ...(unreferenced.length > 0 ? unreferenced : files)]);
   const definers = indexBy(bases, (file) => names.get(file) ?? []);
   const hasConflict = [...definers.values()].some((group) => new Set(group.map(({ path }) => folderOf(path))).size > 1);
   return hasConflict ? [...indexBy(roots, ({ path }) => [folderOf(path)]).values()] : [roots];

@@ -1,5 +1,6 @@
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { buildSizedOutline, createUniqueNamer, type OutlineEdge, type OutlineNode } from "../export-outline.ts";
 import type { ExportInput } from "../formats.ts";
 import { imageOf } from "./image-of.ts";
@@ -33,8 +34,7 @@ export function writeCompose(input: ExportInput): string {
     ]),
   );
   const reaches = (from: string, to: string) => {
-    const reached = new Set([from]);
-    for (const key of reached) for (const next of services.get(key)?.needs ?? []) reached.add(next);
+    const reached = reachableFrom([from], (key) => services.get(key)?.needs);
     return reached.has(to);
   };
   for (const { source, target, edge, strokeStyle } of edges) {

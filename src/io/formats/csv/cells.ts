@@ -1,3 +1,5 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
+
 export type Cell = string | number | boolean | null;
 
 /** Prevents formula injection by prefixing an apostrophe to text that a spreadsheet would evaluate. */
@@ -16,7 +18,7 @@ function formatCell(cell: Cell): string {
 function round(value: number): number {
   if (Math.abs(value) >= 1e6) return Math.round(value);
   if (value > 0.9 && value < 1) return Number((1 - round(1 - value)).toFixed(12));
-  return Number(value.toPrecision(6));
+  return roundToDigits(value, 6);
 }
 
 /** Formats rows as RFC 4180 CSV, with a byte order mark so that Excel detects UTF-8. */

@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "../../import/graph-reader.ts";
 import type { ImportWarning, SourceLocation } from "../../import/imported-graph.ts";
 import { folderOf, joinPath } from "../../import/paths.ts";
@@ -41,13 +42,11 @@ class PageFinder implements TreeContext {
 
   importFile(name: string, at: SourceLocation): readonly Statement[] {
     const path = toFilePath(at.file, name);
-    const known = this.#imports.get(path);
-    if (known !== undefined) return known;
-    const file = this.#input.findFile(path);
-    if (file === undefined) this.#missing.set(path, { message: describeMissingFile(path), at });
-    const statements = parseD2(file?.text ?? "", { file: path, line: 1 });
-    this.#imports.set(path, statements);
-    return statements;
+    return getOrCreate(this.#imports, path, () => {
+      const file = this.#input.findFile(path);
+      if (file === undefined) this.#missing.set(path, { message: describeMissingFile(path), at });
+      return parseD2(file?.text ?? "", { file: path, line: 1 });
+    });
   }
 
   /** A layer inherits only classes and variables. A scenario inherits its base, and a step the step before it. */

@@ -1,6 +1,8 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { areaOf, boxAt, centerOf, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
+import { addTo } from "#src/core/util/collections.ts";
+import { areaOf, boxAt, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
 import { absorb, isExported, type Visual } from "./visual.ts";
 
@@ -23,8 +25,7 @@ export function attachCaptions(visuals: readonly Visual[]): void {
   );
   const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
   const topTexts = new Map<Visual | undefined, number>();
-  for (const { parent } of visuals.filter((one) => one.role === "text" && isAtTop(one)))
-    topTexts.set(parent, (topTexts.get(parent) ?? 0) + 1);
+  for (const { parent } of visuals.filter((one) => one.role === "text" && isAtTop(one))) addTo(topTexts, parent, 1);
   const pairs = visuals
     .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
     .filter((text) => !isExported(text) && !isLineLabel(text.label))

@@ -2,6 +2,7 @@ import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ReadInput } from "../../import/graph-reader.ts";
@@ -187,7 +188,7 @@ function findTitle(visuals: readonly Visual[], linked: ReadonlySet<Visual>): Vis
     .filter(
       (one) => isBanner(one) || (one.role === "text" && one.shape.fontSize > 1.1 * (sizes[sizes.length >> 1] ?? 0)),
     )
-    .sort((a, b) => b.shape.fontSize - a.shape.fontSize);
+    .sort(descending((item) => item.shape.fontSize));
   const [first, second] = headings;
   return first?.shape.fontSize === second?.shape.fontSize ? undefined : first;
 }

@@ -1,10 +1,10 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 
 export const areaOf = ({ width, height }: Box): number => width * height;
-export const centerOf = ({ x, y, width, height }: Box): Position => ({ x: x + width / 2, y: y + height / 2 });
 export const boxAt = ({ x, y }: Position): Box => ({ x, y, width: 0, height: 0 });
 
 /** Returns the horizontal distance between two boxes, or the negated width of their overlap. */
@@ -21,7 +21,7 @@ export function distanceToBorder(point: Position, box: Box): number {
 export function closestOnSegment(point: Position, from: Position, to: Position): Position {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const along = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
-  const fraction = Math.min(1, Math.max(0, along));
+  const fraction = clamp(along, 0, 1);
   return { x: from.x + fraction * dx, y: from.y + fraction * dy };
 }
 

@@ -1,10 +1,11 @@
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions } from "./attach-captions.ts";
 import { attachEnds, type Wire } from "./attach-ends.ts";
 import type { Drawing } from "./drawing.ts";
-import { boxAt, centerOf, closestOnSegment, distanceBetween, findCheapest, indexByBox } from "./geometry.ts";
+import { boxAt, closestOnSegment, distanceBetween, findCheapest, indexByBox } from "./geometry.ts";
 import { markLegends } from "./mark-legends.ts";
 import { isLineLabel, isMarker, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";

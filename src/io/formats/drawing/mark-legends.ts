@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Wire } from "./attach-ends.ts";
 import type { LineEnd } from "./drawing.ts";
@@ -55,7 +56,7 @@ function findArrowLegends(wires: readonly Wire[]): Visual[] {
     if (frame === undefined || arrowheads === 0 || target?.visual?.role === "text") continue;
     const isInside = ({ point }: LineEnd) =>
       point !== undefined && distanceBetween(boxAt(point), frame.shape.box) === 0;
-    if (isInside(line.start) && isInside(line.end)) counts.set(frame, (counts.get(frame) ?? 0) + 1);
+    if (isInside(line.start) && isInside(line.end)) addTo(counts, frame, 1);
   }
   return [...counts.keys()].filter((frame) => {
     const texts = frame.children.filter(({ role }) => role === "text");

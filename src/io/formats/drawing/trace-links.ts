@@ -1,6 +1,7 @@
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
-import { centerOf, findCheapest } from "./geometry.ts";
+import { findCheapest } from "./geometry.ts";
 import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** Two visuals that a line connects, directly or by way of other lines. */

@@ -1,7 +1,9 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { descending } from "#src/core/util/collections.ts";
 import type { Shape } from "./drawing.ts";
-import { areaOf, boxAt, centerOf, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
+import { areaOf, boxAt, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 
 /** A thing that a person sees in a drawing. It starts as one shape, and absorbs its caption and other pieces. */
 export interface Visual {
@@ -77,7 +79,7 @@ export function nestShapes(shapes: readonly Shape[]): Visual[] {
     1,
   );
   // Larger shapes come first, and only a shape that already has a depth can be a parent, which rules out cycles.
-  for (const visual of visuals.toSorted((a, b) => areaOf(b.shape.box) - areaOf(a.shape.box))) {
+  for (const visual of visuals.toSorted(descending((item) => areaOf(item.shape.box)))) {
     const { box, owner = "", form, label } = visual.shape;
     const outers = findNear(boxAt(centerOf(box)), 4).filter(
       (outer) => outer.depth >= 0 && encloses(outer.shape.box, box),

@@ -1,10 +1,11 @@
 import type { XmlElement } from "@rgrove/parse-xml";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { tryParseJson } from "../../import/json-source.ts";
 import { type Drawing, type Line, type LineEnd, type Shape, toCoordinate } from "../drawing/drawing.ts";
-import { centerOf, rotate } from "../drawing/geometry.ts";
+import { rotate } from "../drawing/geometry.ts";
 import { isMarker } from "../drawing/split-label.ts";
 import { htmlToText } from "./html-to-text.ts";
 import { findIconWords } from "./icon-words.ts";

@@ -1,5 +1,6 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -13,7 +14,7 @@ import {
 } from "../../import/json-source.ts";
 import { createLineCounter } from "../../import/line-counter.ts";
 import { maxElements, toCoordinate } from "../drawing/drawing.ts";
-import { boxAt, centerOf, rotate } from "../drawing/geometry.ts";
+import { boxAt, rotate } from "../drawing/geometry.ts";
 import { decodeScene } from "./decode-scene.ts";
 
 export interface Element {

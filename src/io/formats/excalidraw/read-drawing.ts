@@ -1,8 +1,10 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
-import { boxAt, centerOf, distanceBetween, findCheapest } from "../drawing/geometry.ts";
+import { boxAt, distanceBetween, findCheapest } from "../drawing/geometry.ts";
 import type { Element } from "./parse-elements.ts";
 
 const forms: ReadonlyMap<string, Shape["form"]> = new Map([
@@ -48,7 +50,7 @@ export function readDrawing(elements: readonly Element[]): Drawing {
   const shapes: Shape[] = [];
   const icons = findIcons(labeled);
   for (const [key, pieces] of icons) {
-    const texts = pieces.filter(isReadable).sort((a, b) => a.box.y - b.box.y);
+    const texts = pieces.filter(isReadable).sort(ascending((item) => item.box.y));
     // Letters inside an icon are artwork if it also has a caption.
     const caption = isCaptioned(pieces) ? texts.slice(-1) : texts;
     shapes.push({

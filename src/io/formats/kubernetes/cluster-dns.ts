@@ -1,3 +1,4 @@
+import { minBy } from "#src/core/util/collections.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { fieldsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
@@ -28,9 +29,10 @@ export function createClusterDns(deployed: readonly Deployed[], manifests: Manif
     const { node, namespace, name } = service;
     const selector = fieldsAt(node, "spec", "selector");
     const candidates =
-      selector
-        .map(([key, { text }]) => byLabel.get(`${namespace} ${key}=${text}`) ?? [])
-        .sort((a, b) => a.length - b.length)[0] ?? [];
+      minBy(
+        selector.map(([key, { text }]) => byLabel.get(`${namespace} ${key}=${text}`) ?? []),
+        (item) => item.length,
+      ) ?? [];
     manifests.budget.spend(candidates.length * selector.length, 0, node.at);
     const matches = candidates.filter(({ template }) =>
       selector.every(([key, { text }]) => textAt(template, "metadata", "labels", key) === text),

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes } from "../workloads/quantities.ts";
@@ -60,7 +61,7 @@ export function readOperatorResource(
     .filter((pool) => itemsAt(pool.node, "spec", "roles").some(({ text }) => text === "broker"))
     .flatMap((pool) => itemsAt(pool.node, "spec", "replicas"));
   const counts = collect(spec, countPath);
-  const count = (pools.length > 0 ? pools : counts).reduce((sum, item) => sum + (countAt(item) ?? 0), 0) || 1;
+  const count = sumBy(pools.length > 0 ? pools : counts, (item) => countAt(item) ?? 0) || 1;
   const storage =
     textAt(spec, "storage", "size") ?? textAt(spec, "volume", "size") ?? textAt(spec, "persistence", "storage");
   const sizes = {

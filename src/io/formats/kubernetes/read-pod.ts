@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes, parseCores } from "../workloads/quantities.ts";
@@ -108,8 +109,11 @@ function readData(resource: Resource | undefined): ReadonlyMap<string, DataValue
     fieldsAt(resource.node, key).map(
       ([name, { text = "", at }]) => [name, { text: isEncoded ? decodeBase64(text) : text, at, isSecret }] as const,
     );
-  const data = dataCache.get(resource) ?? new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]);
-  dataCache.set(resource, data);
+  const data = getOrCreate(
+    dataCache,
+    resource,
+    () => new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]),
+  );
   return data;
 }
 

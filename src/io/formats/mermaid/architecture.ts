@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, type ChartNode, checkCount, setLabel } from "../chart/chart.ts";
 import { parseLabel, removeQuotes } from "../chart/label.ts";
@@ -64,8 +65,7 @@ export function readArchitecture(chart: Chart, lines: readonly SourceLine[]): vo
   }
   for (const id of junctions.keys()) {
     // A set's iterator also visits the items that are added during the loop.
-    const joined = new Set([id]);
-    for (const member of joined) for (const next of junctions.get(member) ?? []) joined.add(next);
+    const joined = reachableFrom([id], (member) => junctions.get(member));
     for (const member of joined) junctions.delete(member);
     connectEndpoints(
       chart,

@@ -5,6 +5,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
 import { createExportLabeler, joinDetails } from "../export-labeler.ts";
@@ -37,14 +38,14 @@ export function writeMermaid(
   const ids = new Map([...design.nodes.keys()].map((id, position) => [id, `n${position}`]));
   const kindOf = (id: string): ComponentKind | undefined => catalog.get(design.nodes.get(id)?.kind ?? "");
   const lines = ["flowchart LR", `  ${exportComment}`];
-  const idsByKind = new Map<string, readonly string[]>();
+  const idsByKind = new Map<string, string[]>();
   const roots = [...design.nodes.values()].filter(({ parent }) => parent === undefined);
   const childrenIfGroup = ({ id }: DesignNode): readonly DesignNode[] | null =>
     kindOf(id)?.isContainer === true ? childrenOf(design, id) : null;
   for (const { item: node, depth, type } of walkTree(roots, childrenIfGroup)) {
     const indent = "  ".repeat(depth + 1);
     const [id = "", kind, name] = [ids.get(node.id), kindOf(node.id), node.name ?? node.id];
-    if (type !== "close") idsByKind.set(node.kind, [...(idsByKind.get(node.kind) ?? []), id]);
+    if (type !== "close") appendTo(idsByKind, node.kind, id);
     if (type !== "leaf") {
       lines.push(type === "open" ? `${indent}subgraph ${id} [${formatLabel(name, [])}]` : `${indent}end`);
       continue;

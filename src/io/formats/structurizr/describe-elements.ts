@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "../../import/imported-graph.ts";
 import { type Chart, type ChartConnection, type ChartNode, setLabel } from "../chart/chart.ts";
 import { kindsByTitle, readCaption, readConditions, splitClauses } from "../chart/exported-labels.ts";
@@ -100,6 +101,6 @@ function countInstances(element: Element): { readonly min: number; readonly max:
 /** Returns the total size of some instances. A single instance is Structurizr's default, so it sets no size. */
 export function sizesOf(instances: readonly Element[]): ImportedSizes | undefined {
   const counts = instances.map(countInstances);
-  const [min = 0, max = 0] = (["min", "max"] as const).map((end) => counts.reduce((sum, count) => sum + count[end], 0));
+  const [min = 0, max = 0] = (["min", "max"] as const).map((end) => sumBy(counts, (count) => count[end]));
   return max > 1 ? { instances: min, ...(max > min && { autoscaling: { min, max } }) } : undefined;
 }

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "../../import/graph-reader.ts";
 import type { Chart } from "../chart/chart.ts";
 import { parseLabel } from "../chart/label.ts";
@@ -27,7 +28,7 @@ function findPages(input: ReadInput): readonly Page[] {
   const workspace = parseMainFile(input);
   const { elements, warnings } = workspace;
   const at = elements[0]?.at ?? { file: input.files[0].path, line: 1 };
-  const environments = [...new Set(elements.map(({ environment }) => environment))]
+  const environments = unique(elements.map(({ environment }) => environment))
     .filter((name) => name !== "")
     .slice(0, maxEnvironments);
   const environment = environments.find((name) => /^(?:prod|live)/i.test(name)) ?? environments.at(-1);

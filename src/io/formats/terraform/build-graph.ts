@@ -1,4 +1,5 @@
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
 import { callPath } from "./find-references.ts";
@@ -6,7 +7,7 @@ import { addFirewallLinks } from "./firewall-rules.ts";
 import { type Component, type FoldedResources, foldResources, isPermission } from "./fold-resources.ts";
 import { nameResources } from "./name-components.ts";
 import { readSizes } from "./read-sizes.ts";
-import { addTo, type References, type Resource, textOf, valuesOf } from "./resource.ts";
+import { type References, type Resource, textOf, valuesOf } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
 
 type NameOf = (component: Component) => string;
@@ -27,8 +28,8 @@ export function buildGraph(references: References): ImportedGraph {
   const links = selectLinks(found.all, folded);
   const [incoming, outgoing] = [new Map<Component, Link[]>(), new Map<Component, Link[]>()];
   for (const link of links.filter(({ role }) => role !== "administration")) {
-    addTo(incoming, link.target, link);
-    addTo(outgoing, link.source, link);
+    appendTo(incoming, link.target, link);
+    appendTo(outgoing, link.source, link);
   }
   const names = nameResources(folded.components.map(({ resource }) => resource));
   const nameOf: NameOf = ({ resource }) => names.get(resource) ?? resource.address;
@@ -64,7 +65,7 @@ export function buildGraph(references: References): ImportedGraph {
   const unread = resources.filter(
     (resource) => !resource.type.startsWith("data.") && folded.ownersOf(resource).length === 0,
   );
-  const unreadTypes = [...new Set(unread.map(({ type }) => type))].filter(
+  const unreadTypes = unique(unread.map(({ type }) => type)).filter(
     (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
   );
   const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;

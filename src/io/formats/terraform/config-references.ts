@@ -1,5 +1,6 @@
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import { asList, asRecord, asRecords, asText, type JsonRecord } from "#src/io/import/json-source.ts";
-import { addTo, type Reference, type Resource } from "./resource.ts";
+import type { Reference, Resource } from "./resource.ts";
 
 /** One instance of a module. */
 interface Scope {
@@ -36,7 +37,7 @@ export class ConfigReferences {
     this.root = { prefix: "", config: asRecord(asRecord(configuration)["root_module"]), call: null };
     this.scopes.set("", this.root);
     for (const resource of resources) {
-      addTo(this.instances, `${resource.modulePrefix}${resource.type}.${resource.name}`, resource);
+      appendTo(this.instances, `${resource.modulePrefix}${resource.type}.${resource.name}`, resource);
       let caller = this.root;
       for (const [step, name = "", index = ""] of resource.modulePrefix.matchAll(
         /module\.([\w-]+)(?:\[("[^"]*"|\d+)\])?\./g,
@@ -67,21 +68,20 @@ export class ConfigReferences {
   }
 
   private blocksOf(config: JsonRecord): ReadonlyMap<unknown, JsonRecord> {
-    const blocks =
-      this.blocks.get(config) ?? new Map(asRecords(config["resources"]).map((each) => [each["address"], each]));
-    this.blocks.set(config, blocks);
-    return blocks;
+    return getOrCreate(
+      this.blocks,
+      config,
+      () => new Map(asRecords(config["resources"]).map((each) => [each["address"], each])),
+    );
   }
 
   private scopeOf(caller: Scope, name: string, prefix: string, index: string): Scope {
     const block = asRecord(asRecord(caller.config["module_calls"])[name]);
-    const scope = this.scopes.get(prefix) ?? {
+    return getOrCreate(this.scopes, prefix, () => ({
       prefix,
       config: asRecord(block["module"]),
       call: { block, caller, index },
-    };
-    this.scopes.set(prefix, scope);
-    return scope;
+    }));
   }
 
   /** `index` is the instance of `block` that the expression belongs to. */

@@ -1,6 +1,7 @@
+import { appendTo, ascending } from "#src/core/util/collections.ts";
 import { callPath } from "./find-references.ts";
 import { type Component, type FoldedResources, isGrant, isIncidental, isPermission } from "./fold-resources.ts";
-import { addTo, type Reference, type Resource } from "./resource.ts";
+import type { Reference, Resource } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
 
 /** The sources of connections, most reliable first. */
@@ -142,7 +143,7 @@ export function selectLinks(links: readonly Link[], folded: FoldedResources): re
   const callers = new Map<Component, Link[]>();
   const keyOf = (source: Component, target: Component): string =>
     `${source.resource.address} ${target.resource.address}`;
-  for (const link of links.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+  for (const link of links.toSorted(ascending(rankOf))) {
     const { source, target, evidence, via } = link;
     if (kept.has(keyOf(source, target))) continue;
     const isExplicit = evidence === "event sources" || evidence === "references";
@@ -154,7 +155,7 @@ export function selectLinks(links: readonly Link[], folded: FoldedResources): re
     const isShared = evidence === "permissions" && folded.ownersOf(via).length > 1;
     if (isShared && callers.get(target)?.[0]?.evidence === "variables") continue;
     kept.set(keyOf(source, target), link);
-    addTo(callers, target, link);
+    appendTo(callers, target, link);
   }
   return [...kept.values()];
 }

@@ -1,6 +1,7 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
+import { appendTo, groupBy } from "#src/core/util/collections.ts";
 import { ConfigReferences } from "./config-references.ts";
-import { type Attribute, addTo, type Reference, type References, type Resource, withoutIndexes } from "./resource.ts";
+import { type Attribute, type Reference, type References, type Resource, withoutIndexes } from "./resource.ts";
 
 /** Attributes whose value names what a component calls: variables, startup scripts, definitions, and policies. */
 export const callPath =
@@ -44,8 +45,7 @@ export function findReferences(resources: readonly Resource[], configurations: r
 
 /** State lists indirect dependencies too, so this drops those that another dependency has. */
 function indexDependencies(resources: readonly Resource[]): (resource: Resource) => readonly Resource[] {
-  const byAddress = new Map<string, Resource[]>();
-  for (const resource of resources) addTo(byAddress, withoutIndexes(resource.address), resource);
+  const byAddress = groupBy(resources, (resource) => withoutIndexes(resource.address));
   // Older versions of Terraform write addresses relative to the module.
   const addressesOf = ({ dependsOn, modulePrefix }: Resource): readonly string[] =>
     dependsOn.map((address) => {
@@ -78,7 +78,7 @@ class ValueIndex {
   constructor(resources: readonly Resource[]) {
     const add = (index: Map<string, Resource[]>, key: string, resource: Resource): void => {
       const sharers = index.get(key) ?? [];
-      if (sharers.length < maxSharers && !sharers.includes(resource)) addTo(index, key, resource);
+      if (sharers.length < maxSharers && !sharers.includes(resource)) appendTo(index, key, resource);
     };
     for (const resource of resources) {
       const names = new Set(

@@ -1,7 +1,8 @@
+import { appendTo, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import type { Links } from "./find-links.ts";
 import type { Component, FoldedResources } from "./fold-resources.ts";
-import { addTo, numberOf, type Resource, textOf, valuesOf } from "./resource.ts";
+import { numberOf, type Resource, textOf, valuesOf } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
 
 type PortRange = readonly [from: number, to: number];
@@ -32,9 +33,7 @@ const isRule = ({ type }: Resource): boolean =>
 /** Adds the connections that firewall rules allow, and returns the components that take web traffic from anywhere. */
 export function addFirewallLinks(folded: FoldedResources, links: Links): ReadonlySet<Component> {
   const members = findMembers(folded);
-  const membersOf = (keys: readonly (Resource | string)[]) => [
-    ...new Set(keys.flatMap((key) => members.get(key) ?? [])),
-  ];
+  const membersOf = (keys: readonly (Resource | string)[]) => unique(keys.flatMap((key) => members.get(key) ?? []));
   const exposed = new Set<Component>();
   for (const resource of folded.references.keys()) {
     const rules = isGroup(resource)
@@ -86,7 +85,7 @@ function findMembers({
       ...valuesOf(resource, "node_config.tags"),
     ]);
     for (const key of new Set([...(explicit.length > 0 ? explicit : groups).map(({ target }) => target), ...tags]))
-      addTo(members, key, component);
+      appendTo(members, key, component);
   }
   return members;
 }
@@ -95,8 +94,7 @@ function inlineRules(via: Resource, { references }: FoldedResources, membersOf: 
   const blocks = new Map<string, Resource>();
   for (const attribute of via.attributes) {
     if (!/^(?:in|e)gress\./.test(attribute.path)) continue;
-    const block = blocks.get(attribute.block) ?? { ...via, attributes: [] };
-    blocks.set(attribute.block, block);
+    const block = getOrCreate(blocks, attribute.block, () => ({ ...via, attributes: [] }));
     block.attributes.push({ ...attribute, path: attribute.path.replace(/^\w+\./, "") });
   }
   const peers = (references.get(via) ?? []).filter(({ target, path }) => path !== null && isGroup(target));

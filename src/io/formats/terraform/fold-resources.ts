@@ -1,5 +1,6 @@
+import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
 import { callPath } from "./find-references.ts";
-import { addTo, type Reference, type References, type Resource } from "./resource.ts";
+import type { Reference, References, Resource } from "./resource.ts";
 import { type ComponentType, findResourceType, type ResourceType } from "./resource-types.ts";
 
 /** A resource that is a component, with the supporting resources that serve it. */
@@ -45,7 +46,7 @@ const maxOwners = 200;
 
 /** Folds each supporting resource, such as a listener or a task definition, into the components that it serves. */
 export function foldResources(resources: readonly Resource[], references: References): FoldedResources {
-  const types = new Map([...new Set(resources.map(({ type }) => type))].map((type) => [type, findResourceType(type)]));
+  const types = new Map(unique(resources.map(({ type }) => type)).map((type) => [type, findResourceType(type)]));
   const typeOf = ({ type }: Resource): ResourceType | undefined => types.get(type);
   const [byAttribute, byDependency] = [new Map<Resource, Resource[]>(), new Map<Resource, Resource[]>()];
   for (const [from, list] of references)
@@ -57,7 +58,7 @@ export function foldResources(resources: readonly Resource[], references: Refere
       const isUnclear = path === null && (isPermission(from) || isPermission(target));
       if (isCall || isUnclear || isIncidental(reference) || isGrant(from, reference)) continue;
       const [part, owner] = a.depth > b.depth ? [from, target] : [target, from];
-      addTo(path === null ? byDependency : byAttribute, part, owner);
+      appendTo(path === null ? byDependency : byAttribute, part, owner);
     }
 
   const owners = new Map<Resource, readonly Component[]>();
@@ -68,15 +69,15 @@ export function foldResources(resources: readonly Resource[], references: Refere
       modulePrefix === "" || depth === 0 ? [] : (byModule.get(`${modulePrefix} ${tier}`) ?? []).slice(0, maxOwners);
     return new Set(others.flatMap((other) => owners.get(other) ?? [])).size === 1 ? others : [];
   };
-  for (const resource of resources.toSorted((a, b) => (typeOf(a)?.depth ?? 0) - (typeOf(b)?.depth ?? 0))) {
+  for (const resource of resources.toSorted(ascending((item) => typeOf(item)?.depth ?? 0))) {
     const type = typeOf(resource);
     if (type === undefined) continue;
     const { component, foldsInto, tier } = type;
     const neighbors = byAttribute.get(resource) ?? byDependency.get(resource) ?? neighborsInModule(resource, type);
     const users = neighbors.filter((neighbor) => foldsInto?.test(neighbor.type) ?? true);
-    const served = [...new Set(users.flatMap((user) => owners.get(user) ?? []))].slice(0, maxOwners);
+    const served = unique(users.flatMap((user) => owners.get(user) ?? [])).slice(0, maxOwners);
     for (const { resources: parts } of served) parts.push(resource);
-    addTo(byModule, `${resource.modulePrefix} ${tier}`, resource);
+    appendTo(byModule, `${resource.modulePrefix} ${tier}`, resource);
     const isComponent = component !== undefined && served.length === 0;
     owners.set(resource, isComponent ? [{ resource, type: component, tier, resources: [resource] }] : served);
   }

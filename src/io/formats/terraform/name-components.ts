@@ -1,3 +1,4 @@
+import { addTo } from "#src/core/util/collections.ts";
 import { type Resource, textOf, withoutIndexes } from "./resource.ts";
 import { findResourceType } from "./resource-types.ts";
 
@@ -83,6 +84,6 @@ function describeType(type: string): string {
 
 function countBy<Key>(keys: readonly Key[]): ReadonlyMap<Key, number> {
   const counts = new Map<Key, number>();
-  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const key of keys) addTo(counts, key, 1);
   return counts;
 }

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import type { Component } from "./fold-resources.ts";
 import { numberOf, type Resource, textOf, valuesOf } from "./resource.ts";
@@ -79,7 +80,7 @@ function countInstances({ resources, type }: Component): number | undefined {
 /** Adds up a count over the node pools of a cluster. Undefined if the component has none. */
 function countNodes(resources: readonly Resource[], countAt: readonly string[]): number | undefined {
   const pools = resources.filter(({ type }) => /_node_(?:group|pool)$|azurerm_kubernetes_cluster$/.test(type));
-  return pools.reduce((sum, pool) => sum + (numberOf([pool], ...countAt) ?? 0), 0) || undefined;
+  return sumBy(pools, (pool) => numberOf([pool], ...countAt) ?? 0) || undefined;
 }
 
 function readTargetUtilization(resources: readonly Resource[]): number | undefined {
@@ -127,10 +128,7 @@ function readTopology({ resource, resources, type }: Component): OptionalSizes {
     const copies = replicas === undefined ? (has("tier", "STANDARD_HA") ? 2 : undefined) : replicas + 1;
     return shards > 1 || copies !== undefined ? { instances: shards * (copies ?? 1) } : {};
   }
-  const members = resources.reduce(
-    (sum, member) => sum + (/_cluster_instance$/.test(member.type) ? member.copies : 0),
-    0,
-  );
+  const members = sumBy(resources, (member) => (/_cluster_instance$/.test(member.type) ? member.copies : 0));
   const hasStandby =
     has("multi_az", "true") ||
     has("zone_redundant", "true") ||

@@ -61,9 +61,3 @@ export function numberOf(resources: readonly Resource[], ...paths: readonly stri
 export function withoutIndexes(address: string): string {
   return address.replace(/\[(?:"[^"]{0,300}"|\d+)\]/g, "");
 }
-
-export function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
-}

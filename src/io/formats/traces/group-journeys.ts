@@ -1,4 +1,5 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { addTo, descending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { explicitOperation, isGeneric, isPost, type Operation, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
 import type { TracedComponent } from "./traced-components.ts";
@@ -25,12 +26,11 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     const isInbound = span.kind === "server" || span.kind === "consumer" || span.kind === null;
     const name = nameOf(request);
     const key = `${root.key} ${isInbound ? "receives" : "starts"} ${name}`;
-    const group = groups.get(key) ?? { key, name, root, isInbound, requests: [] };
-    groups.set(key, group);
+    const group = getOrCreate(groups, key, () => ({ key, name, root, isInbound, requests: [] }));
     group.requests.push(request);
   }
   const journeys = new Map<string, TracedJourney>();
-  const sorted = [...groups.values()].sort((a, b) => b.requests.length - a.requests.length);
+  const sorted = [...groups.values()].sort(descending((item) => item.requests.length));
   for (const [index, group] of sorted.entries()) {
     const operation = operationOf(group.requests);
     const name = `Other ${operation}s`;
@@ -40,7 +40,7 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     else for (const request of group.requests) merged.requests.push(request);
   }
   const uses = new Map<string, number>();
-  for (const { name } of journeys.values()) uses.set(name, (uses.get(name) ?? 0) + 1);
+  for (const { name } of journeys.values()) addTo(uses, name, 1);
   return [...journeys.values()].map((journey) =>
     uses.get(journey.name) === 1 ? journey : { ...journey, name: `${journey.name} (${journey.root.name})` },
   );
@@ -88,6 +88,6 @@ export function measureRate(requests: readonly TracedRequest[]): number | null {
   const pauses = starts.slice(1).map((startMs, index) => startMs - (starts[index] ?? startMs));
   const medianMs = pauses.toSorted((a, b) => a - b)[pauses.length >> 1] ?? 0;
   const recorded = pauses.filter((ms) => ms < Math.max(recordingGap.minMs, recordingGap.medians * medianMs));
-  const windowMs = recorded.reduce((sum, ms) => sum + ms, 0);
+  const windowMs = sum(recorded);
   return recorded.length + 1 < minRequests || windowMs < minWindowMs ? null : (1000 * recorded.length) / windowMs;
 }

@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 
 export interface SpanNode {
@@ -23,7 +24,7 @@ export function linkSpans(spans: readonly Span[]): SpanForest {
   breakCycles(nodes);
   const kept = withoutPolls(nodes);
   for (const node of kept) node.parent?.children.push(node);
-  const roots = kept.filter(({ parent }) => parent === null).sort((a, b) => a.span.startMs - b.span.startMs);
+  const roots = kept.filter(({ parent }) => parent === null).sort(ascending((item) => item.span.startMs));
   // If no span of a trace is a true root, the trace only began in an uninstrumented caller, and nothing is missing.
   const complete = new Set(roots.flatMap(({ span }) => (span.parentId === null ? span.traceId : [])));
   const orphans = roots.filter(({ span }) => span.parentId !== null && complete.has(span.traceId));

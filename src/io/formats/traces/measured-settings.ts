@@ -1,6 +1,8 @@
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import type { ComponentTally, ConnectionTally, Times } from "./tally-visits.ts";
@@ -12,7 +14,7 @@ const minWork = 0.001;
 
 /** Four significant digits keep the rounding error below 0.05%. */
 export function roundMeasurement(value: number): number {
-  return Number(value.toPrecision(4));
+  return roundToDigits(value, 4);
 }
 
 export function sumOf<Item>(items: Iterable<Item>, amountOf: (item: Item) => number): number {
@@ -70,7 +72,7 @@ function groupParallel(connections: readonly ConnectionTally[]): readonly (reado
   );
   const steps: ConnectionTally[][] = [];
   const stepOf = new Map<ConnectionTally, ConnectionTally[]>();
-  for (const connection of connections.toSorted((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0))) {
+  for (const connection of connections.toSorted(ascending((item) => positions.get(item) ?? 0))) {
     const { parallelVotes } = connection;
     const step = [...parallelVotes]
       .flatMap(([other, votes]) => (votes > 0 ? [stepOf.get(other)] : []))

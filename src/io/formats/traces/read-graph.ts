@@ -1,3 +1,4 @@
+import { addTo, getOrCreate } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";
@@ -52,15 +53,13 @@ function graphFromDependencies(
 ): ImportedGraph {
   const services = new Map<string, Service>();
   const serviceOf = (name: string): Service => {
-    const service = services.get(name) ?? { incomingCalls: 0, isCalled: false, callCounts: new Map() };
-    services.set(name, service);
-    return service;
+    return getOrCreate(services, name, () => ({ incomingCalls: 0, isCalled: false, callCounts: new Map() }));
   };
   for (const { parent, child, callCount } of dependencies) {
     const [caller, callee] = [serviceOf(parent), serviceOf(child)];
     // Jaeger counts the spans inside one service as calls from that service to itself.
     if (caller === callee) continue;
-    caller.callCounts.set(child, (caller.callCounts.get(child) ?? 0) + callCount);
+    addTo(caller.callCounts, child, callCount);
     callee.incomingCalls += callCount;
     callee.isCalled = true;
   }

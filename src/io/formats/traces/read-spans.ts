@@ -1,4 +1,5 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { asNumber, asRecord, asRecords, asText, indexLines, type JsonRecord } from "#src/io/import/json-source.ts";
@@ -53,8 +54,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
     if (id === undefined || startMs === undefined) continue;
     const traceId = normalizeId(span["traceID"] ?? trace["traceID"]);
     const emitter = asRecord(span["process"] ?? asRecord(trace["processes"])[asText(span["processID"]) ?? ""]);
-    const resource = resources.get(emitter) ?? readAttributes(emitter["tags"]);
-    resources.set(emitter, resource);
+    const resource = getOrCreate(resources, emitter, () => readAttributes(emitter["tags"]));
     const attributes = readAttributes(span["tags"]);
     const references = asRecords(span["references"]).map((reference) => ({
       id: spanKey(normalizeId(reference["traceID"]) || traceId, reference["spanID"]),

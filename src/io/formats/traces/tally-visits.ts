@@ -1,3 +1,4 @@
+import { addTo, appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import { areParallel, peakOverlap } from "./intervals.ts";
@@ -74,7 +75,7 @@ export function tallyVisits(journeys: readonly TracedJourney[]): ReadonlyMap<Tra
         const tally = tallyOf(visit.component);
         if (visit.span.service === visit.component.name && visit.component.peer === null)
           tally.entries.push(visit.span);
-        tally.visits.set(journey, (tally.visits.get(journey) ?? 0) + 1);
+        addTo(tally.visits, journey, 1);
         tallyCalls(visit, journey, tally, tallyOf);
       }
     }
@@ -91,16 +92,12 @@ function tallyCalls(
   const callsByConnection = new Map<ConnectionTally, Call[]>();
   for (const call of visit.calls.toSorted((a, b) => a.startMs - b.startMs)) {
     const { component, span } = call.target;
-    const connection = outgoing.get(component) ?? createConnection(tallyOf(component), span.at);
-    outgoing.set(component, connection);
-    const calls = callsByConnection.get(connection) ?? [];
-    callsByConnection.set(connection, calls);
-    calls.push(call);
+    const connection = getOrCreate(outgoing, component, () => createConnection(tallyOf(component), span.at));
+    appendTo(callsByConnection, connection, call);
   }
   const used = [...callsByConnection];
   for (const [position, [connection, calls]] of used.entries()) {
-    const share = connection.byJourney.get(journey) ?? { calls: 0, times: addTimes(connection.target) };
-    connection.byJourney.set(journey, share);
+    const share = getOrCreate(connection.byJourney, journey, () => ({ calls: 0, times: addTimes(connection.target) }));
     share.calls += calls.length;
     connection.calls += calls.length;
     connection.uses.push({ position, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });

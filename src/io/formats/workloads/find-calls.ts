@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { indexBy, omitUndefined } from "./collections.ts";
 import { findAddresses, isIdentityName, splitConfig } from "./find-addresses.ts";
 import type { ReadBudget } from "./read-budget.ts";
@@ -40,7 +41,7 @@ export function findCalls(
     const connect = (targets: readonly Member[], call: Call): void => {
       if (targets.includes(caller)) return;
       const countOf = (target: Member): number => target.workload.sizes.instances ?? 1;
-      const total = targets.reduce((sum, target) => sum + countOf(target), 0);
+      const total = sumBy(targets, (target) => countOf(target));
       const isSplit = targets.length > 1 && targets.every(isApplication) && caller.tier !== "router";
       const targetGroup = targets[0]?.workload.name.slice(0, 100) ?? "";
       for (const target of targets)

@@ -7,6 +7,7 @@ import { hopMetrics } from "#src/core/metrics/definitions/path-metrics.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { appendTo, descending } from "#src/core/util/collections.ts";
 import { formatBytes, formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { type Blocks, heading, list, strong, table, text } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -112,7 +113,7 @@ export function latencyAppendix({ design, report }: ReportContext): Blocks {
       ["Component", ...[visits, serviceMs, waitMs, networkMs].map(metricHeading), "Total"],
       groupIdenticalNodes(journey.breakdown.map(({ node: id, ...hop }) => ({ ...hop, id, name: nodeName(design, id) })))
         .filter(({ row }) => row.waitMs === null || total(row) > 0)
-        .toSorted((first, second) => second.count * total(second.row) - first.count * total(first.row))
+        .toSorted(descending((item) => item.count * total(item.row)))
         .map(({ name, count, row }) => [
           name,
           formatNumber(count * row.visits),
@@ -132,7 +133,7 @@ export function methodologyAppendix(context: ReportContext): Blocks {
   for (const { id, capacityPerSecond, exactness } of report.nodes) {
     if (capacityPerSecond === null) continue;
     const key = JSON.stringify([exactness.model, exactness.kind]);
-    models.set(key, [...(models.get(key) ?? []), nodeName(design, id)]);
+    appendTo(models, key, nodeName(design, id));
   }
   return [
     ...text("Results are steady-state values from an analytic model at a single load."),

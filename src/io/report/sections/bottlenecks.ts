@@ -3,6 +3,7 @@ import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";
@@ -15,7 +16,7 @@ const maxCandidates = 200;
 
 /** Lists components in the order in which they saturate. Identical components share a row. */
 export function bottleneckSection({ design, catalog, report }: ReportContext, limit: RowLimit): Blocks {
-  const metrics = new Map(report.nodes.map((node) => [node.id, node]));
+  const metrics = indexById(report.nodes);
   const groups = groupIdenticalNodes(
     bottleneckRows(design, report, maxCandidates).map((row) => {
       const [record, node] = [design.nodes.get(ownerId(row.id)), metrics.get(row.id)];

@@ -12,6 +12,7 @@ import {
 import { costOwnerName, journeyCostMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { type Blocks, heading, list, table, text } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -59,7 +60,7 @@ export function costSection({ design, report }: ReportContext): Blocks {
     doubledMonthlyTotal === monthlyTotal
       ? "Doubling the load costs nothing extra, because the instances have enough headroom."
       : `Doubling the load costs ${formatMoney(doubledMonthlyTotal)}/month, including the extra instances.`;
-  const rest = monthlyTotal - shown.reduce((total, { cost }) => total + cost, 0);
+  const rest = monthlyTotal - sumBy(shown, ({ cost }) => cost);
   const row = (name: string, cost: number, mainResource = "") => [
     name,
     formatMoney(cost),
@@ -110,7 +111,7 @@ export function priceAppendix({ design, report }: ReportContext): Blocks {
       ),
     ),
   );
-  const used = [...new Set(report.cost.lines.flatMap(({ resource }) => resource ?? []))];
+  const used = unique(report.cost.lines.flatMap(({ resource }) => resource ?? []));
   return [
     ...table(
       ["Component", "Resource", "Monthly quantity", "Unit price", "Monthly cost"],

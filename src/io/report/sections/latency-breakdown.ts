@@ -1,6 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { type Bar, type Blocks, caption, heading } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -49,12 +50,12 @@ function latencyBar({ design }: ReportContext, journey: JourneyReport, colors: M
     kind: design.nodes.get(ownerId(node))?.kind,
     ms: serviceMs + (waitMs ?? 0),
   }));
-  const network = { name: "Network", ms: breakdown.reduce((sum, { networkMs }) => sum + networkMs, 0) };
+  const network = { name: "Network", ms: sumBy(breakdown, ({ networkMs }) => networkMs) };
   const times = [
     ...groupIdenticalNodes(nodeTimes).map(({ name, count, row }) => ({ name, ms: count * row.ms })),
     network,
   ].sort((a, b) => b.ms - a.ms);
-  const totalMs = times.reduce((sum, { ms }) => sum + ms, 0);
+  const totalMs = sumBy(times, ({ ms }) => ms);
   if (totalMs === 0 || latencyMs.mean === null) return null;
   const named = times.slice(0, maxSegments).filter(({ ms }) => ms / totalMs >= minFraction);
   const other = { name: "Other", ms: named.reduce((remaining, { ms }) => remaining - ms, totalMs) };

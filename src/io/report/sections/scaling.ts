@@ -6,6 +6,7 @@ import {
   type StepText,
 } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizeRange } from "#src/core/planning/scaling/scaling-plan.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -72,7 +73,7 @@ export function scalingSection(context: ReportContext, limit: RowLimit): Blocks 
 /** Only the first few sizes fit, so they start with the components that the step changes. */
 function withChangedSizesFirst(step: ScalingStep): ScalingStep {
   const isChanged = ({ node }: SizeRange) => Number(step.change.moves.some((move) => move.node === node));
-  return { ...step, sizes: step.sizes.toSorted((a, b) => isChanged(b) - isChanged(a)) };
+  return { ...step, sizes: step.sizes.toSorted(descending(isChanged)) };
 }
 
 function stepRow(step: StepText, earlier: readonly StepText[], limit: RowLimit): readonly Cell[] {

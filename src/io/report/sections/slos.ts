@@ -3,6 +3,7 @@ import { journeyName } from "#src/core/design/names.ts";
 import { formatSloValues, sloMetric, sloUsage, sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { appendTo, descending } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
@@ -17,7 +18,7 @@ interface RankedJourney {
 export function rankJourneys({ report }: Pick<ReportContext, "report">): readonly RankedJourney[] {
   const slosByJourney = new Map<string, SloResult[]>();
   for (const slo of sortWorstFirst(report.verdict.slos)) {
-    if (slo.type !== "budget") slosByJourney.set(slo.journey, [...(slosByJourney.get(slo.journey) ?? []), slo]);
+    if (slo.type !== "budget") appendTo(slosByJourney, slo.journey, slo);
   }
   const badness = ({ journey, slos: [worst] }: RankedJourney): number => {
     if (isStalled(journey)) return Number.POSITIVE_INFINITY;
@@ -98,6 +99,6 @@ export function chartedJourneys(context: Pick<ReportContext, "report">): readonl
   const isLimiting = ({ id }: JourneyReport) => Number(id === context.report.loadLimit?.journey);
   return rankJourneys(context)
     .flatMap(({ journey }) => (journey.offeredPerSecond > 0 ? journey : []))
-    .sort((a, b) => isLimiting(b) - isLimiting(a))
+    .sort(descending(isLimiting))
     .slice(0, maxChartedJourneys);
 }

@@ -17,6 +17,7 @@ import {
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import type { Block } from "../document.ts";
@@ -66,8 +67,8 @@ function formatErrorBudget(slo: SloResult): string {
  */
 function formatTraffic({ journeys }: AnalysisReport): string {
   const open = journeys.filter(({ closed }) => closed === null);
-  const rate = open.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
-  const users = journeys.reduce((sum, { closed }) => sum + (closed?.users ?? 0), 0);
+  const rate = sumBy(open, ({ offeredPerSecond }) => offeredPerSecond);
+  const users = sumBy(journeys, ({ closed }) => closed?.users ?? 0);
   const phrases = [
     ...(rate > 0 ? [formatRateOf(rate)] : []),
     ...(users > 0 ? [`${formatNumber(users)} ${users === 1 ? "user" : "users"}`] : []),

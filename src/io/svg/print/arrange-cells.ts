@@ -1,6 +1,7 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { minBy } from "#src/core/util/collections.ts";
 
 /** A card's position in a grid, from 0. */
 export interface Cell {
@@ -62,8 +63,9 @@ export function wrappedCells(
   }));
   const byRows = grid.map(({ column, row }) => ({ column: row % 2 === 0 ? column : columns - 1 - column, row }));
   const byColumns = grid.toSorted((first, second) => first.column - second.column);
-  const [best] = [improve(callOrder(order, edges), byRows, edges), improve(order, byColumns, edges)].sort(
-    (first, second) => first.cost - second.cost,
+  const best = minBy(
+    [improve(callOrder(order, edges), byRows, edges), improve(order, byColumns, edges)],
+    (item) => item.cost,
   );
   return best?.cells ?? new Map();
 }

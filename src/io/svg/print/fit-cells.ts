@@ -1,6 +1,7 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import type { Size } from "#src/core/design/node-sizes.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { Cell, Cells } from "./arrange-cells.ts";
 
 /** A container, with its nesting depth from 0 and all the cards inside it. */
@@ -34,7 +35,7 @@ export function fitCells(
   const rows = tracksOf(cells, groups, "row", groupPadding.top);
   const freeWidth = space.width - columns.padding;
   const roomyGaps = (columns.count - 1) * 1.25 * gaps.column.min;
-  const width = Math.min(cardWidths.max, Math.max(cardWidths.min, (freeWidth - roomyGaps) / columns.count));
+  const width = clamp((freeWidth - roomyGaps) / columns.count, cardWidths.min, cardWidths.max);
   const height = heightAt(width);
   if (height === null) return null;
   const columnGap = gapFor(freeWidth - columns.count * width, columns.count, gaps.column);
@@ -74,7 +75,7 @@ function gapFor(
 
 /** Measures one axis, with padding wherever nested groups begin or end. */
 function tracksOf(cells: Cells, groups: readonly PrintGroup[], axis: keyof Cell, leadingPadding: number) {
-  const used = [...new Set([...cells.values()].map((cell) => cell[axis]))].sort((first, second) => first - second);
+  const used = unique([...cells.values()].map((cell) => cell[axis])).sort((first, second) => first - second);
   const spans = groups.map((group) => {
     const indexes = group.cardIds.map((id) => cells.get(id)?.[axis] ?? 0);
     return { group, first: Math.min(...indexes), last: Math.max(...indexes) };

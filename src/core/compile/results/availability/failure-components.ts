@@ -9,8 +9,8 @@ import {
   inSeries,
   kOfNFailureMetrics,
 } from "#src/core/engine/reliability/repairable-units.ts";
+import { hourMs } from "#src/core/util/time-units.ts";
 
-const millisecondsPerHour = 3_600_000;
 const minutesPerHour = 60;
 
 /** Downtime from a node's own failures: too few instances are up, or a failover is in progress. */
@@ -57,7 +57,7 @@ export function nodeFailures(kind: ComponentKind, rawSettings: unknown, scope: K
   const times = kind.failover(rawSettings);
   const active = reliability.unitsActive ?? reliability.units;
   if (times === null || active >= reliability.units) return { metrics: units, units, failover: null };
-  const hours = (times.detectionMs + times.promotionMs) / millisecondsPerHour;
+  const hours = (times.detectionMs + times.promotionMs) / hourMs;
   const activeUnitFailures = kOfNFailureMetrics({
     ...unit,
     units: active,

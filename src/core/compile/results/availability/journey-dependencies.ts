@@ -9,6 +9,7 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { CallSite, Program, RouteOption, Routine } from "#src/core/engine/model/analysis-model.ts";
 import { type Dependency, DependencyGraph } from "#src/core/engine/reliability/dependency.ts";
 import { RequestFailures } from "#src/core/engine/reliability/request-failures.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { OutageSources } from "./outage-sources.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
@@ -92,9 +93,7 @@ class DependencyBuilder {
   }
 
   private ofNode(index: number): Dependency {
-    const needs = this.byNode.get(index) ?? this.ofInstances(index);
-    this.byNode.set(index, needs);
-    return needs;
+    return getOrCreate(this.byNode, index, () => this.ofInstances(index));
   }
 
   private ofCall(call: number): Dependency {

@@ -10,12 +10,11 @@ import type {
   OutageReport,
 } from "#src/core/results/outage-report.ts";
 import type { Result } from "#src/core/util/result.ts";
+import { hoursPerYear } from "#src/core/util/time-units.ts";
 import { nodeFailures, withExtraUnit } from "./failure-components.ts";
 import type { JourneyDependency } from "./journey-dependencies.ts";
 import type { OutageComponent } from "./replica-failovers.ts";
 
-/** A year of 365.25 days. */
-const hoursPerYear = 8766;
 const minutesPerYear = hoursPerYear * 60;
 /**
  * Max cut sets (combinations of failures that cause an outage) listed in a report. The total count is reported

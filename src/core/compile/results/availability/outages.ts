@@ -3,6 +3,7 @@ import type { ProbabilityRange } from "#src/core/engine/reliability/availability
 import { noImpactStructure } from "#src/core/engine/reliability/dependency.ts";
 import { SystemFailures } from "#src/core/engine/reliability/system-failures.ts";
 import type { DesignOutageReport, JourneyOutageReport } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail } from "#src/core/util/result.ts";
 import { type JourneyDependency, journeyDependencies } from "./journey-dependencies.ts";
@@ -135,7 +136,7 @@ function detailsOf(
 /** Combined unavailability is at least that of the worst journey, and at most the sum over all journeys. */
 function combinedBounds(journeys: readonly ProbabilityRange[]): SystemOutcome {
   const low = journeys.reduce((max, range) => Math.max(max, range.low), 0);
-  const sum = journeys.reduce((all, { high }) => all + high, 0);
+  const sum = sumBy(journeys, ({ high }) => high);
   return fail({ code: "too-large", maxNodes: 0, unavailability: { low, high: Math.min(1, sum) } });
 }
 
@@ -147,7 +148,7 @@ function rangeOf(outcome: SystemOutcome): ProbabilityRange {
 /** Returns the unweighted mean if all weights are 0, and 1 for an empty list. */
 function weightedMean(values: readonly number[], weights: readonly number[]): number {
   if (values.length === 0) return 1;
-  const total = values.reduce((sum, _, index) => sum + (weights[index] ?? 0), 0);
-  const sum = values.reduce((all, value, index) => all + value * (total > 0 ? (weights[index] ?? 0) : 1), 0);
+  const total = sumBy(values, (_, index) => weights[index] ?? 0);
+  const sum = sumBy(values, (value, index) => value * (total > 0 ? (weights[index] ?? 0) : 1));
   return sum / (total > 0 ? total : values.length);
 }

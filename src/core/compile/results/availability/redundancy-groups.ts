@@ -5,6 +5,7 @@ import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { commonFailures, withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import { type FailureMetrics, inSeries } from "#src/core/engine/reliability/repairable-units.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import { failureComponentOf, type KeyScope, nodeFailures, unitReliabilityOf } from "./failure-components.ts";
 import { type OutageComponent, type ReplicaFailover, replicasUnderSla } from "./replica-failovers.ts";
 
@@ -47,7 +48,7 @@ export function findRedundancyGroups(
     const group = new Set([...existingGroups].flatMap((nodes) => [...nodes]));
     for (const node of group) groupOf.set(node, group);
   }
-  const groups = [...new Set(groupOf.values())].map((group) => {
+  const groups = unique(groupOf.values()).map((group) => {
     const nodes = [...group].sort((one, other) => one.index - other.index);
     const commonCause = nodes
       .flatMap((node) => shared.get(node) ?? [])
@@ -74,7 +75,7 @@ function interchangeableTargets(model: AnalysisModel, resolved: ResolvedDesign):
       for (const { fraction, step } of route.options) {
         const site = fraction > 0 ? model.calls[callsOf(step).find(({ isSync }) => isSync)?.call ?? -1] : undefined;
         const target = resolved.edges[site?.edge ?? -1]?.target;
-        if (target !== undefined) byKind.set(target.kind.id, [...(byKind.get(target.kind.id) ?? []), target]);
+        if (target !== undefined) appendTo(byKind, target.kind.id, target);
       }
       found.push(...byKind.values());
     });

@@ -2,9 +2,8 @@ import { distanceOf } from "#src/core/compile/resolve/network-distance.ts";
 import { containersOf, type ResolvedDesign, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { eitherDown, type FailureMetrics, failoverMetrics } from "#src/core/engine/reliability/repairable-units.ts";
+import { hourMs } from "#src/core/util/time-units.ts";
 import { failureComponentOf, type KeyScope, nodeFailures } from "./failure-components.ts";
-
-const millisecondsPerHour = 3_600_000;
 
 /** A node and the separate replica nodes that it can fail over to. */
 export interface ReplicaFailover {
@@ -90,7 +89,7 @@ export function withReplicaFailovers(
     const containerFailures = containersOf(resolved.design.nodes, node.node)
       .flatMap(({ id }) => nodes[resolved.nodeById.get(id)?.index ?? -1] ?? [])
       .reduce(eitherDown, { unavailability: 0, failuresPerHour: 0 });
-    const failoverDowntimeOf = (failures: FailureMetrics) => failoverMetrics(failures, afterMs / millisecondsPerHour);
+    const failoverDowntimeOf = (failures: FailureMetrics) => failoverMetrics(failures, afterMs / hourMs);
     // Failovers to a standby already cover every failure of the primary, and so does the SLA of a cluster.
     const isCounted = failover !== null || replicasUnderSla(resolved, each).length === each.replicas.length;
     const toReplica = failoverDowntimeOf(isCounted ? containerFailures : eitherDown(containerFailures, units));

@@ -2,6 +2,7 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { hasMultiplePartitions, isBackedCache, splitByFailure } from "#src/core/compile/resolve/partitions.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { JourneyDependency } from "./journey-dependencies.ts";
 
 /** A node where the failure of one instance fails requests until it's repaired. */
@@ -30,9 +31,8 @@ export function singlePointsOfFailure(
       const partition = partitions.get(node.index);
       if (errorRate > 0 && partition !== undefined && !multiKeyComponents.has(source)) {
         const keysLost = (["read", "write"] as const).map((operation) =>
-          splitByFailure({ ...partition, failed: 1 }, operation, 1).reduce(
-            (sum, { probability, keys }) => sum + (keys.unavailableAt === null ? 0 : probability),
-            0,
+          sumBy(splitByFailure({ ...partition, failed: 1 }, operation, 1), ({ probability, keys }) =>
+            keys.unavailableAt === null ? 0 : probability,
           ),
         );
         errorRate *= Math.min(1, Math.max(...keysLost));

@@ -4,6 +4,7 @@ import { meanPrice, type Price } from "#src/core/component-api/prices/price.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { defaultPriceList, type PricedResource, type Prices } from "#src/core/design/prices.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
+import { addTo } from "#src/core/util/collections.ts";
 
 /** Returns a node's monthly cost items at the design's prices. A user-entered cost replaces all of them. */
 export function nodeCostItems(
@@ -38,7 +39,7 @@ export function createVolumePricer(
   items: readonly CostLine[],
 ): (item: CostLine) => CostLine {
   const totals = new Map<CostLine["resource"], number>();
-  for (const { resource, quantity } of items) totals.set(resource, (totals.get(resource) ?? 0) + (quantity ?? 0));
+  for (const { resource, quantity } of items) addTo(totals, resource, quantity ?? 0);
   const averagePrices = new Map(
     [...totals].map(([resource, total]) => [
       resource,

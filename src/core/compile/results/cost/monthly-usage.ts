@@ -8,6 +8,7 @@ import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { edgePayloadRate } from "../edge-reports.ts";
 import { instancesInUse } from "../node-reports.ts";
 import { stationResultOf } from "../solved-design.ts";
@@ -119,7 +120,7 @@ export function instancesPaidFor({ serving }: ResolvedNode, busyServers: number)
   if (autoscaling === undefined) return instances;
   const { minInstances, maxInstances, targetUtilization } = autoscaling;
   const needed = Math.ceil(busyServers / (concurrency * targetUtilization) - 1e-9);
-  return Math.min(maxInstances, Math.max(minInstances, needed));
+  return clamp(needed, minInstances, maxInstances);
 }
 
 /**

@@ -13,11 +13,12 @@ import { replicationLagDistribution } from "#src/core/engine/replication/replica
 import { majority } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { FailureOutcomeReport, StoreReport } from "#src/core/results/data-store-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import type { OperationRates } from "../operation-rates.ts";
 import { residenceDistribution } from "../residence-distribution.ts";
 import { stationResultOf } from "../solved-design.ts";
 
-const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 
 /** Reports the failure behavior of each data store and quorum-based node. */
@@ -93,7 +94,7 @@ interface ReplicationSetup {
 function replicationSetupOf({ resolved }: CompiledDesign, node: ResolvedNode): ReplicationSetup {
   const { settings } = node;
   const edges = (resolved.outgoing[node.index] ?? []).filter(({ mode }) => mode === "replication");
-  const followers = edges.reduce((sum, { target }) => sum + instancesPerShardOf(target), 0);
+  const followers = sumBy(edges, ({ target }) => instancesPerShardOf(target));
   const standbys = numberOf(settings["standbys"]);
   const failoverCandidates = standbys + followers;
   const quorum = node.kind.quorum(node.rawSettings);

@@ -9,6 +9,7 @@ import {
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { RecoveryReport, RecoveryStrategy, StoreReport } from "#src/core/results/data-store-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /**
  * Reports the recovery from an outage of each region that serves traffic. A design with no regions counts as one
@@ -88,8 +89,8 @@ function inferStrategy(
     return kind.role === "server" && report !== undefined ? [{ ...report, isElsewhere: !inside(node.id) }] : [];
   });
   const elsewhere = servers.filter(({ isElsewhere }) => isElsewhere);
-  const load = servers.reduce((sum, { arrivalsPerSecond }) => sum + arrivalsPerSecond, 0);
-  const capacity = elsewhere.reduce((sum, { capacityPerSecond }) => sum + (capacityPerSecond ?? 0), 0);
+  const load = sumBy(servers, ({ arrivalsPerSecond }) => arrivalsPerSecond);
+  const capacity = sumBy(elsewhere, ({ capacityPerSecond }) => capacityPerSecond ?? 0);
   if (elsewhere.length === 0) return "pilot-light";
   const isServing = elsewhere.some(({ arrivalsPerSecond }) => arrivalsPerSecond > 0);
   return isServing && capacity >= load ? "active-active" : "warm-standby";

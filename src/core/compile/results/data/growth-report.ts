@@ -10,9 +10,9 @@ import {
 } from "#src/core/engine/sizing/storage-growth.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { type OperationRates, operationRates } from "../operation-rates.ts";
 
-const secondsPerDay = 86_400;
 const daysPerYear = 365;
 /** Usage fraction that triggers a warning. Disk alerts commonly start at 80%. */
 const warnFraction = 0.8;

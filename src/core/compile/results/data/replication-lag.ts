@@ -15,6 +15,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { replicationLagDistribution, staleProbability } from "#src/core/engine/replication/replication-lag.ts";
 import type { Percentiles } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { stationResultOf } from "../solved-design.ts";
 
 /** Times after a write at which staleness is reported. */
@@ -99,7 +100,7 @@ function replicatedWritesOver(
     });
   }
   if (callRates.length === 0) return null;
-  const total = callRates.reduce((sum, { rate }) => sum + rate, 0);
+  const total = sumBy(callRates, ({ rate }) => rate);
   const members: { readonly probability: number; readonly distribution: LatencyDistribution }[] = [];
   for (const { rate, distribution } of callRates) {
     if (distribution !== null)

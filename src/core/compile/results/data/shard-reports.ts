@@ -10,6 +10,7 @@ import { replicationLagDistribution } from "#src/core/engine/replication/replica
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { stationResultOf } from "../solved-design.ts";
 import { applyTimeAtInstance } from "./replication-lag.ts";
 
@@ -24,7 +25,7 @@ export interface ShardContext {
 export function shardReports(context: ShardContext, primary: ResolvedNode, shards: number): readonly ShardReport[] {
   const { compiled, nodes } = context;
   const replicas = replicasOf(compiled.resolved, primary);
-  const replicaCount = replicas.reduce((sum, node) => sum + instancesOf(node) / (isShardReplica(node) ? shards : 1), 0);
+  const replicaCount = sumBy(replicas, (node) => instancesOf(node) / (isShardReplica(node) ? shards : 1));
   const failover = primary.kind.failover(primary.rawSettings, replicas.length);
   const costs = [primary, ...replicas].flatMap(({ index }) => nodes[index]?.monthlyCost ?? []);
   const ofPrimary = shardUtilizations(context, primary, shards);
@@ -55,7 +56,7 @@ export function shardReports(context: ShardContext, primary: ResolvedNode, shard
       replicaUtilization,
       replicationLagMs: knownLags.length === 0 || knownLags.includes(null) ? null : Math.max(...knownLags.map(Number)),
       failoverMs: failover === null ? null : failover.detectionMs + failover.promotionMs,
-      monthlyCost: costs.length === 0 ? null : costs.reduce((sum, cost) => sum + cost, 0) / shards,
+      monthlyCost: costs.length === 0 ? null : sum(costs) / shards,
     });
   }
   return reports;

@@ -7,6 +7,7 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { movedByModulo, movedOnRing } from "#src/core/engine/sizing/key-rebalancing.ts";
 import type { ShardingReport } from "#src/core/results/data-store-report.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import type { OperationRates } from "../operation-rates.ts";
 import { residenceDistribution } from "../residence-distribution.ts";
 import { stationResultOf } from "../solved-design.ts";
@@ -24,7 +25,7 @@ export function shardingReports(context: ShardContext, rates: OperationRates): r
   const behindRouters = nodes.flatMap((node) => {
     const placement = placementOf(node);
     if (placement === null) return [];
-    const targets = [...new Set((outgoing[node.index] ?? []).map(({ primary }) => primary))];
+    const targets = unique((outgoing[node.index] ?? []).map(({ primary }) => primary));
     if (targets.length === 0 || !targets.every(({ kind }) => dataRoles.has(kind.role))) return [];
     for (const target of targets) routed.add(target.index);
     return reportShardSet(context, rates, { node, targets, placement });
@@ -64,14 +65,14 @@ function reportShardSet(context: ShardContext, rates: OperationRates, shardSet: 
         ? (target.serving?.instances ?? 1)
         : 1;
   };
-  const shards = targets.reduce((sum, target) => sum + shardsIn(target), 0);
+  const shards = sumBy(targets, (target) => shardsIn(target));
   if (shards < 2) return [];
   const perShard = targets.flatMap((target) => shardReports(context, target, shardsIn(target)));
   // A shard's load is that of its busiest instance, which can be a replica.
   const loads = perShard.map(({ utilization, replicaUtilization }) =>
     Math.max(utilization ?? 0, replicaUtilization ?? 0),
   );
-  const meanUtilization = perShard.reduce((sum, { count }, index) => sum + count * (loads[index] ?? 0), 0) / shards;
+  const meanUtilization = sumBy(perShard, ({ count }, index) => count * (loads[index] ?? 0)) / shards;
   const hottestUtilization = loads.reduce((max, load) => Math.max(max, load), 0);
   const key = targets
     .map(({ settings }) => settings["shardKey"])

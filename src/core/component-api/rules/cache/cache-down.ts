@@ -1,3 +1,4 @@
+import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import {
@@ -107,7 +108,7 @@ function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load
         ? [{ node, without: { ...without, arrivalsPerSecond } }]
         : [];
     })
-    .sort((first, second) => second.without.demandUtilization - first.without.demandUtilization);
+    .sort(descending((item) => item.without.demandUtilization));
 }
 
 /**

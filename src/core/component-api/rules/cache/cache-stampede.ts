@@ -1,4 +1,6 @@
+import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { ContentSettings } from "../../cached-content.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -35,7 +37,7 @@ export const cacheStampedeRule: FailureRule<ContentSettings> = {
         hottestKeyPerSecond: perSecond,
         fetchMs,
         timeToLiveMs: settings.ttlMs,
-        freeServersBehind: Number.isFinite(free) ? free : null,
+        freeServersBehind: finiteOrNull(free),
       },
       impact: `The key gets ${formatRateOf(perSecond)} and takes ${formatDurationMs(fetchMs)} to fetch. It expires every ${formatDurationMs(settings.ttlMs)}, which triggers ${formatCount(Math.ceil(concurrent))} identical fetches.${concurrent > free ? ` The origin can serve only ${formatCount(Math.floor(free))} concurrently.` : ""}`,
       detection: `More than ${formatCount(Math.ceil(concurrent / 2))} identical concurrent queries to the origin of ${node.name}.`,
@@ -53,5 +55,5 @@ function freeOriginSlots(cache: NodeFacts): number {
     const servers = Number(settings["concurrency"]) * (metrics.instances ?? 1);
     return servers * (1 - metrics.utilization);
   });
-  return free.length === 0 ? Number.POSITIVE_INFINITY : free.reduce((sum, slots) => sum + slots, 0);
+  return free.length === 0 ? Number.POSITIVE_INFINITY : sum(free);
 }

@@ -1,3 +1,4 @@
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { failureMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
@@ -62,15 +63,16 @@ function missedSloFinding(
   minutesPerYear: number,
 ): Finding | null {
   const blockedMs = timeoutMs * (retries + 1);
-  const [worst] = node.visits
-    .flatMap(({ journey }) =>
+  const worst = maxBy(
+    node.visits.flatMap(({ journey }) =>
       journey.targets.flatMap(({ ms, actualMs, percentile }) =>
         actualMs !== null && actualMs <= ms && actualMs + blockedMs > ms
           ? [{ journey, ms, percentile, thenMs: actualMs + blockedMs }]
           : [],
       ),
-    )
-    .sort((first, second) => second.thenMs / second.ms - first.thenMs / first.ms);
+    ),
+    (item) => item.thenMs / item.ms,
+  );
   if (worst === undefined) return null;
   const { journey, ms, percentile, thenMs: degradedMs } = worst;
   return {

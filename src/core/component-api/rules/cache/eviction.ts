@@ -1,3 +1,4 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatBytes, formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { type ContentSettings, hitRatioOf } from "../../cached-content.ts";
 import { storedBytes } from "../../memory-layout.ts";
@@ -63,9 +64,7 @@ export const evictionRule: FailureRule<SizedCache> = {
 const hitRatioCache = new WeakMap<SizedCache, number>();
 
 function achievableHitRatio(settings: SizedCache, replicas: number): number {
-  const cached = hitRatioCache.get(settings);
-  if (cached !== undefined) return cached;
-  const achievable = hitRatioOf({ ...settings, hitRatio: null, memoryBytes: settings.memoryBytes / replicas });
-  hitRatioCache.set(settings, achievable);
-  return achievable;
+  return getOrCreate(hitRatioCache, settings, () =>
+    hitRatioOf({ ...settings, hitRatio: null, memoryBytes: settings.memoryBytes / replicas }),
+  );
 }

@@ -1,3 +1,4 @@
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { hangMinutesPerYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
@@ -15,10 +16,12 @@ export const thirdPartyHangRule: FailureRule<object> = {
   source: "Nygard 2018, Release It!, ch. 5: timeouts; Little 1961: calls in flight = rate × time.",
   supersedes: ["gateway.cascade"],
   check({ node }) {
-    const [worst] = callPathsTo(node)
-      .map((path) => analyzeHang(path))
-      .filter(({ hasNoTimeout, exhaustsThreads }) => hasNoTimeout || exhaustsThreads)
-      .sort((first, second) => second.callsWaiting - first.callsWaiting);
+    const worst = maxBy(
+      callPathsTo(node)
+        .map((path) => analyzeHang(path))
+        .filter(({ hasNoTimeout, exhaustsThreads }) => hasNoTimeout || exhaustsThreads),
+      (item) => item.callsWaiting,
+    );
     return worst === undefined ? null : findingOf(node, worst);
   },
 };
@@ -59,7 +62,7 @@ function analyzeHang(path: CallPath): HangAnalysis {
 function findingOf(node: NodeFacts, hang: HangAnalysis): Finding {
   const { path, waitMs, hasNoTimeout, callsWaiting, spareWorkers } = hang;
   const { from, call, calls } = path;
-  const normalP99Ms = (node.metrics.residenceMs.p99 ?? 0) + calls.reduce((sum, { networkMs }) => sum + networkMs, 0);
+  const normalP99Ms = (node.metrics.residenceMs.p99 ?? 0) + sumBy(calls, ({ networkMs }) => networkMs);
   const timeoutMs = roundUpToNice(2 * normalP99Ms);
   const isBlocking = spareWorkers !== null;
   // A queue consumer's messages are delayed, not lost.

@@ -1,6 +1,7 @@
 import { detectionMsOf } from "#src/core/component-api/health-checks.ts";
 import { checksDependencies, type ProxySettings, upstreamHint } from "#src/core/component-api/upstream-settings.ts";
 import { maxEjected } from "#src/core/engine/model/upstream.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -28,18 +29,18 @@ const ejectionCascadeRule: FailureRule<ProxySettings> = {
     const ejection = upstreamHint(settings).upstream?.ejection ?? null;
     if (ejection === null) return null;
     const targets = targetsOf(node);
-    const [main] = targets.toSorted((first, second) => second.callsPerSecond - first.callsPerSecond);
+    const main = maxBy(targets, (item) => item.callsPerSecond);
     const instances = countTargetInstances(node, main?.copyGroup);
     if (main === undefined || maxEjected(ejection, instances) === 0) return null;
     const edit = { nodeSettings: { [node.id]: { ejectAfterFailures: 0 } } };
     const journeys = node.visits.map(({ journey }) => journey);
     const isFailing = journeys.some(({ errorRate }) => errorRate >= minLostFraction);
     const without = isFailing ? yield* solveWhatIf({ edit }) : null;
-    const offered = journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
-    const lost = journeys.reduce(
-      (sum, { id, completedPerSecond }) =>
-        sum + ((without?.journey(id)?.completedPerSecond ?? completedPerSecond) - completedPerSecond) / offered,
-      0,
+    const offered = sumBy(journeys, ({ offeredPerSecond }) => offeredPerSecond);
+    const lost = sumBy(
+      journeys,
+      ({ id, completedPerSecond }) =>
+        ((without?.journey(id)?.completedPerSecond ?? completedPerSecond) - completedPerSecond) / offered,
     );
     const utilizationAfter = (main.to.metrics.offeredUtilization * instances) / (instances - 1);
     const isActive = lost >= minLostFraction;
@@ -84,9 +85,12 @@ const deepHealthCheckRule: FailureRule<ProxySettings> = {
         .filter(({ mode, optional, callsPerSecond }) => mode === "synchronous" && !optional && callsPerSecond > 0)
         .map(({ to }) => to),
     );
-    const [busiestDependency] = (dependenciesByTarget[0] ?? [])
-      .filter((callee) => dependenciesByTarget.every((callees) => callees.includes(callee)))
-      .sort((first, second) => second.metrics.offeredUtilization - first.metrics.offeredUtilization);
+    const busiestDependency = maxBy(
+      (dependenciesByTarget[0] ?? []).filter((callee) =>
+        dependenciesByTarget.every((callees) => callees.includes(callee)),
+      ),
+      (item) => item.metrics.offeredUtilization,
+    );
     if (busiestDependency === undefined) return null;
     const [instances, ejectionMs] = [countTargetInstances(node), detectionMsOf(settings)];
     const { arrivalsPerSecond } = node.metrics;

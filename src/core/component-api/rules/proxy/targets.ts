@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
 
 /** Returns the outgoing calls that currently carry traffic, excluding replication. */
@@ -7,9 +8,10 @@ export function targetsOf(node: NodeFacts): readonly CallFacts[] {
 
 /** Counts the instances of all targets, or of one group of copies. */
 export function countTargetInstances(node: NodeFacts, copyGroup?: number): number {
-  return targetsOf(node)
-    .filter((call) => copyGroup === undefined || call.copyGroup === copyGroup)
-    .reduce((sum, { to }) => sum + (to.metrics.instances ?? 1), 0);
+  return sumBy(
+    targetsOf(node).filter((call) => copyGroup === undefined || call.copyGroup === copyGroup),
+    ({ to }) => to.metrics.instances ?? 1,
+  );
 }
 
 /** Returns the caller's calls to copies of this call's target, including the call itself. */

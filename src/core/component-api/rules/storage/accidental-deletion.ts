@@ -1,4 +1,5 @@
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
+import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { FailureRule } from "../failure-rule.ts";
 
 export interface DataLifecycleSettings {
@@ -10,8 +11,6 @@ export interface DataLifecycleSettings {
 
 /** Estimate: one incident every ten years, with one day to recover. */
 const deletionMinutesPerYear = 144;
-
-const secondsPerDay = 86_400;
 
 export const accidentalDeletionRule: FailureRule<DataLifecycleSettings> = {
   id: "storage.accidental-deletion",

@@ -1,3 +1,4 @@
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatBytes, formatDurationMs } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -17,14 +18,16 @@ export const largeObjectTimeoutRule: FailureRule<ObjectStore> = {
   source: "AWS, Amazon S3 user guide: multipart upload.",
   check({ node, settings, design }) {
     if (settings.transfers === "in-parts") return null;
-    const [slowest] = node.callers
-      .filter(({ timeoutMs, callsPerSecond }) => timeoutMs !== null && callsPerSecond > 0)
-      .map((call) => {
-        const bytes = call.payloadBytes || (settings.recordBytes ?? design.requirements.recordBytes ?? 0);
-        return { call, bytes, transferMs: (bytes / settings.transferBytesPerSecond) * 1000 };
-      })
-      .filter(({ call, transferMs }) => transferMs > timeoutOf(call))
-      .sort((first, second) => second.transferMs - first.transferMs);
+    const slowest = maxBy(
+      node.callers
+        .filter(({ timeoutMs, callsPerSecond }) => timeoutMs !== null && callsPerSecond > 0)
+        .map((call) => {
+          const bytes = call.payloadBytes || (settings.recordBytes ?? design.requirements.recordBytes ?? 0);
+          return { call, bytes, transferMs: (bytes / settings.transferBytesPerSecond) * 1000 };
+        })
+        .filter(({ call, transferMs }) => transferMs > timeoutOf(call)),
+      (item) => item.transferMs,
+    );
     if (slowest === undefined) return null;
     if (settings.transfers === "not-stated") return { needs: ["transfers"] };
     const { call, bytes, transferMs } = slowest;

@@ -1,4 +1,5 @@
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -21,7 +22,7 @@ export const regionOutageRule: FailureRule<object> = {
       const isMissed = journey.availability < target && 1 - errorRate * (1 - availability) < target;
       return isMissed ? [{ journey, target, errorRate }] : [];
     });
-    const [highest] = [...targets].sort((first, second) => second.target - first.target);
+    const highest = maxBy(targets, (item) => item.target);
     if (isReplicated || highest === undefined) return null;
     const minutesPerYear = (1 - availability) * minutesPerAverageYear;
     const regionName = region === null ? "one region" : region.name;

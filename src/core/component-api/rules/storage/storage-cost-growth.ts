@@ -1,11 +1,10 @@
 import { formatBytes, formatDurationMs, formatMoney } from "#src/core/util/format.ts";
+import { dayMs } from "#src/core/util/time-units.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import type { DataLifecycleSettings } from "./accidental-deletion.ts";
 
 /** By convention, cost growth below this fraction of the total monthly cost isn't reported. */
 const minCostFraction = 0.1;
-
-const dayMs = 86_400_000;
 
 export const storageCostGrowthRule: FailureRule<DataLifecycleSettings> = {
   id: "storage.cost-explosion",

@@ -1,4 +1,5 @@
 import { logGamma, upperIncompleteGammaRatio } from "#src/core/engine/latency/incomplete-gamma.ts";
+import { bisect } from "#src/core/util/numbers.ts";
 
 /** Random load imbalance among the n targets of a consistent hash ring. Loads are multiples of the mean load. */
 export interface HashRingImbalance {
@@ -46,14 +47,7 @@ function largestGamma(count: number, shape: number): number {
 }
 
 function betaQuantile(a: number, b: number, probability: number): number {
-  let low = 0;
-  let high = 1;
-  for (let step = 0; step < 60; step += 1) {
-    const middle = (low + high) / 2;
-    if (betaCdf(a, b, middle) < probability) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
+  return bisect(0, 1, 60, (middle) => betaCdf(a, b, middle) < probability).middle;
 }
 
 /** CDF of the beta distribution, by its continued fraction (Abramowitz and Stegun 26.5.8) and Lentz's method. */

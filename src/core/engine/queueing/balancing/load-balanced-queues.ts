@@ -1,5 +1,6 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { Scalability } from "#src/core/engine/model/analysis-model.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import type { WaitStats } from "../erlang-a.ts";
 import { meanWaitMMc } from "../erlang-formulas.ts";
 import { conditionalWaitScv } from "../mg1.ts";
@@ -268,7 +269,7 @@ function positionTwoChoices(queues: number, servers: number, utilization: number
   const logRange = Math.log(random / shortest);
   if (!(logRange > 0)) return 0;
   const single = Math.log(meanWaitTwoChoices(queues, utilization) / shortest) / logRange;
-  return Math.min(1, Math.max(0, single)) * servers ** (-0.9 / Math.min(queues, MAX_FITTED_QUEUES));
+  return clamp(single, 0, 1) * servers ** (-0.9 / Math.min(queues, MAX_FITTED_QUEUES));
 }
 
 function waitShortest(queues: number, servers: number, utilization: number): number {

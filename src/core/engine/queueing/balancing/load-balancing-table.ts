@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /** A lookup table for a load balancing policy, indexed by queue count and utilization. */
 export interface PolicyTable {
   /** The utilization of each column, ascending from 0 to 1. */
@@ -15,7 +17,7 @@ export function interpolateTable(table: PolicyTable, queues: number, utilization
   if (above === undefined || below === undefined)
     throw new RangeError("interpolateTable: the policy table has no rows");
   const logRange = Math.log(above.queues / below.queues);
-  const fraction = logRange === 0 ? 0 : Math.min(1, Math.max(0, Math.log(queues / below.queues) / logRange));
+  const fraction = logRange === 0 ? 0 : clamp(Math.log(queues / below.queues) / logRange, 0, 1);
   return (
     (1 - fraction) * interpolateRow(utilizations, below.values, utilization) +
     fraction * interpolateRow(utilizations, above.values, utilization)
@@ -27,6 +29,6 @@ function interpolateRow(utilizations: readonly number[], values: readonly number
   while (k < utilizations.length - 1 && (utilizations[k] ?? 1) < utilization) k += 1;
   const from = utilizations[k - 1] ?? 0;
   const to = utilizations[k] ?? 1;
-  const fraction = Math.min(1, Math.max(0, (utilization - from) / (to - from)));
+  const fraction = clamp((utilization - from) / (to - from), 0, 1);
   return (1 - fraction) * (values[k - 1] ?? 0) + fraction * (values[k] ?? 0);
 }

@@ -1,3 +1,5 @@
+import { clamp } from "#src/core/util/numbers.ts";
+
 /**
  * Exact solution for c servers with constant service times (M/D/c) at utilization ρ, in service times. Uses Wiener–Hopf
  * factorization.
@@ -189,7 +191,7 @@ function tailOfQueue(ascending: Float64Array, utilization: number, decay: number
   let geometric = 0;
   for (let n = 0; n <= last; n += 1) {
     geometric = (geometric + (extra[n] ?? 0)) / (1 + decay);
-    queueTail[n] = Math.min(1, Math.max(0, (queueTail[n] ?? 0) + geometric));
+    queueTail[n] = clamp((queueTail[n] ?? 0) + geometric, 0, 1);
   }
   return queueTail;
 }

@@ -1,3 +1,4 @@
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { type Estimate, meanInterval, PooledSample, ratioInterval } from "../confidence-interval.ts";
 import { quantileRelativeError } from "../kernel/quantile-sketch.ts";
 import type {
@@ -101,7 +102,7 @@ export class PooledRecords {
 
   /** Returns the sample size summed over all replications. */
   observations(sample: RecordSelector<SketchData>): number {
-    return this.records.reduce((sum, record) => sum + sample(record).total, 0);
+    return sumBy(this.records, (record) => sample(record).total);
   }
 }
 
@@ -119,7 +120,7 @@ function requireEntry<Entry>(entry: Entry | undefined, table: string, index: num
 }
 
 function meanOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
+  return sum(values) / values.length;
 }
 
 function halfWidthOf(estimate: Estimate): number | null {

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { createKernelRunFactory } from "../compiled-kernel.ts";
 import type { SimulationPlan } from "../plan.ts";
 import { Replication } from "../replication.ts";
@@ -52,11 +53,11 @@ export class Replications {
   }
 
   get events(): number {
-    return this.replications.reduce((sum, { events }) => sum + events, 0);
+    return sumBy(this.replications, ({ events }) => events);
   }
 
   get simulatedMs(): number {
-    return this.replications.reduce((sum, { timeMs }) => sum + timeMs, 0);
+    return sumBy(this.replications, ({ timeMs }) => timeMs);
   }
 
   /** Each replication's number of calls in progress, sampled every `observeEveryMs` since the start. Empty after a collapse. */
@@ -92,8 +93,7 @@ export class Replications {
       const remaining = end - this.events;
       if (remaining <= 0) return false;
       next.isDone = this.advanceOne(next, phase, remaining);
-      if (this.replications.reduce((sum, { peakVisits }) => sum + peakVisits, 0) > MAX_VISITS)
-        throw new TooManyVisits();
+      if (sumBy(this.replications, ({ peakVisits }) => peakVisits) > MAX_VISITS) throw new TooManyVisits();
     }
   }
 

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { JourneyRecord, ReplicationRecord, StationRecord } from "../replication-record.ts";
 import type { RunPhases, WarmUpOutcome } from "./run-phases.ts";
 
@@ -70,7 +71,7 @@ function findJourneyViolations(journey: JourneyRecord, index: number): readonly 
       `journey ${index}: ${inFlightAtStart} were in flight and ${offered} arrived, but ${completed} completed, ${failed} failed, and ${inFlightAtEnd} remain`,
     );
   }
-  const failedWithCause = failedByCause.reduce((sum, count) => sum + count, 0);
+  const failedWithCause = sumBy(failedByCause, (count) => count);
   if (failedWithCause !== failed)
     violations.push(`journey ${index}: ${failed} failed, but ${failedWithCause} have a failure cause`);
   if (latencyMs.total !== completed) {

@@ -1,3 +1,4 @@
+import { maxBy, sum } from "#src/core/util/collections.ts";
 import type { ReplicationRecord } from "../replication-record.ts";
 
 /** If every run collapses, and sooner than this on average, the design has no steady state worth reporting. */
@@ -19,10 +20,10 @@ export interface CollapseSummary {
 export function summarizeCollapses(records: readonly ReplicationRecord[]): CollapseSummary | null {
   const nodes = records.flatMap(({ collapse }) => collapse?.node ?? []);
   const countAt = (node: number): number => nodes.filter((other) => other === node).length;
-  const [node] = nodes.toSorted((a, b) => countAt(b) - countAt(a));
+  const node = maxBy(nodes, countAt);
   if (node === undefined) return null;
   const lifetimes = records.map(({ collapse, warmUpMs, measuredMs }) => collapse?.atMs ?? warmUpMs + measuredMs);
-  const meanMs = lifetimes.reduce((sum, ms) => sum + ms, 0) / nodes.length;
+  const meanMs = sum(lifetimes) / nodes.length;
   const isImmediate = nodes.length === records.length && meanMs < MIN_STEADY_MS;
   const isMeasured = records.every(({ collapse, beforeCollapse }) => !collapse || beforeCollapse !== undefined);
   const steady = records.flatMap((record) => (record.collapse ? (record.beforeCollapse ?? []) : record));

@@ -1,6 +1,7 @@
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
+import { addTo, appendTo } from "#src/core/util/collections.ts";
 import { layeredAccuracy } from "../pools/pool-limited-delays.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
@@ -97,9 +98,7 @@ export class JourneyAccuracy {
     this.featuresByJourney = prepared.model.journeys.map((_, journey) => collectFeatures(prepared, flows, journey));
     for (const [journey, features] of this.featuresByJourney.entries()) {
       for (const station of features.stations.keys()) {
-        const list = this.journeysAt.get(station);
-        if (list === undefined) this.journeysAt.set(station, [journey]);
-        else list.push(journey);
+        appendTo(this.journeysAt, station, journey);
       }
     }
   }
@@ -189,7 +188,7 @@ function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: n
     const program = model.routines[routine]?.program;
     if (program === undefined || (flows.traffic.visits[routine] ?? 0) === 0) continue;
     forEachStep(program, (step) => {
-      if (step.op === "work" || step.op === "hold") stations.set(step.station, (stations.get(step.station) ?? 0) + 1);
+      if (step.op === "work" || step.op === "hold") addTo(stations, step.station, 1);
       if (step.op === "parallel" && step.branches.length > 1) {
         if (step.needed === null || step.needed >= step.branches.length) joins = true;
         else quorums = true;
@@ -201,7 +200,7 @@ function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: n
       for (const { call } of callsOf(step)) {
         const site = model.calls[call];
         if (site === undefined) continue;
-        callers.set(site.routine, (callers.get(site.routine) ?? 0) + 1);
+        addTo(callers, site.routine, 1);
         const admitted = flows.conditions.admitted[call] ?? 1;
         if (admitted < 1) breakers = true;
         if ((flows.evaluation.calls[call]?.attempts ?? 1) > admitted * (1 + 1e-9)) attempts = true;

@@ -8,6 +8,7 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { JourneyPath } from "#src/core/engine/model/solution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { BranchCorrelation } from "../branch-correlation.ts";
 import { MIN_TIMEOUT_PROBABILITY } from "../call-outcome.ts";
@@ -93,7 +94,7 @@ export class JourneyPaths {
 
   private joinNodes(own: readonly number[], inner: readonly number[]): readonly number[] {
     const nodes = own.concat(inner);
-    return nodes.length > Math.max(MAX_LISTED_VISITS, this.prepared.model.nodeIds.length) ? [...new Set(nodes)] : nodes;
+    return nodes.length > Math.max(MAX_LISTED_VISITS, this.prepared.model.nodeIds.length) ? unique(nodes) : nodes;
   }
 
   /** Evaluates lazy distributions before their nesting can overflow the stack. */
@@ -257,7 +258,7 @@ export class JourneyPaths {
       };
       return normalizeVariants([...scaleVariants(inner, callProbability), none], MAX_PATHS);
     }
-    const nodes = [...new Set(inner.flatMap((variant) => variant.nodes))];
+    const nodes = unique(inner.flatMap((variant) => variant.nodes));
     return [this.single(nodes, program, routine)];
   }
 
@@ -274,7 +275,7 @@ export class JourneyPaths {
     }
     const combinations = branches.reduce((product, variants) => product * variants.length, 1);
     if (combinations > MAX_COMBINATIONS || branches.some((variants) => variants.some(({ isRest }) => isRest))) {
-      const nodes = [...new Set(branches.flatMap((variants) => variants.flatMap((variant) => variant.nodes)))];
+      const nodes = unique(branches.flatMap((variants) => variants.flatMap((variant) => variant.nodes)));
       return [this.single(nodes, program, routine)];
     }
     let paths: readonly (readonly PathVariant[])[] = [[]];

@@ -4,6 +4,8 @@ import { type Multiplicity, solveLoop } from "#src/core/engine/flow/visit-ratios
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { addTo } from "#src/core/util/collections.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 import { servedWaitMs } from "../station-state.ts";
@@ -72,8 +74,7 @@ export function computeLatencyBreakdown(
       const own = times[index];
       if (weight === 0 || own === undefined) return;
       add(weight, own, member);
-      for (const [to, mean] of own.calls)
-        if (!memberSet.has(to)) weights.set(to, (weights.get(to) ?? 0) + weight * mean);
+      for (const [to, mean] of own.calls) if (!memberSet.has(to)) addTo(weights, to, weight * mean);
     });
   }
   return [...rows].map(([node, row]) => ({
@@ -81,7 +82,7 @@ export function computeLatencyBreakdown(
     visits: row.visits,
     serviceMs: row.serviceMs,
     delayMs: row.delayMs,
-    waitMs: Number.isFinite(row.waitMs) ? row.waitMs : null,
+    waitMs: finiteOrNull(row.waitMs),
     networkMs: row.networkMs,
   }));
 }
@@ -253,7 +254,7 @@ class TimeCollector {
 
   private addNetworkTime(routine: number, ms: number): void {
     const { networkMs } = this.times;
-    networkMs.set(routine, (networkMs.get(routine) ?? 0) + ms);
+    addTo(networkMs, routine, ms);
   }
 
   private successRatio(call: number): number {
@@ -264,10 +265,9 @@ class TimeCollector {
     const site = this.prepared.model.calls[call];
     if (site === undefined || weight === 0) return;
     const { calls, failedAttemptMs } = this.times;
-    calls.set(site.routine, (calls.get(site.routine) ?? 0) + weight);
+    addTo(calls, site.routine, weight);
     this.addNetworkTime(site.routine, weight * site.networkMs);
     const failedAttempt = this.flows.evaluation.calls[call]?.retryDelayDistribution?.meanMs ?? 0;
-    if (failedAttempt > 0)
-      failedAttemptMs.set(site.routine, (failedAttemptMs.get(site.routine) ?? 0) + weight * failedAttempt);
+    if (failedAttempt > 0) addTo(failedAttemptMs, site.routine, weight * failedAttempt);
   }
 }

@@ -2,6 +2,7 @@ import { composeDistribution } from "#src/core/engine/latency/distribution-cache
 import { distributionFromPieces } from "#src/core/engine/latency/distribution-pieces.ts";
 import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { mixWeighted } from "../outcome.ts";
@@ -50,9 +51,7 @@ export function normalizeVariants(variants: readonly PathVariant[], maxCount: nu
       continue;
     }
     const key = keyOf(variant.nodes);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [variant]);
-    else group.push(variant);
+    appendTo(groups, key, variant);
   }
   const merged = [...groups.values()].map((group) => mergeVariants(group, group[0]?.nodes ?? []));
   merged.sort((a, b) => b.fraction - a.fraction);

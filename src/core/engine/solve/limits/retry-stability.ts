@@ -2,6 +2,7 @@ import { copyOutcomes, type OutcomeProbabilities } from "#src/core/engine/flow/o
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { CallSite } from "#src/core/engine/model/analysis-model.ts";
 import { canEjectAll } from "#src/core/engine/model/upstream.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { solveClosedAtLoad } from "../closed-journeys.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveFlows } from "../solve-flows.ts";
@@ -120,7 +121,7 @@ export function* searchRetryStability(prepared: PreparedModel): Generator<undefi
       const isSaturated = solution === null || solution?.saturated === true;
       return isSaturated && isAmplified(prepared, worst, station) ? [node] : [];
     });
-    if (nodes.length > 0) return { nodes: [...new Set(nodes)] };
+    if (nodes.length > 0) return { nodes: unique(nodes) };
     const ejection = flows.ejections?.find(({ failedFraction }) => failedFraction >= MAX_EJECTION_LOSS);
     if (ejection !== undefined) return { nodes: [], ejectedNode: ejection.node };
     return flows.converged || flows.residual < NEAR_CONVERGENCE ? null : { nodes: [] };

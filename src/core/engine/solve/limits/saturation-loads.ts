@@ -1,5 +1,6 @@
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Evaluation } from "../evaluation.ts";
 import { findMinInstances } from "../pools/autoscaled-pools.ts";
 import { outermostPools, stationsIn } from "../pools/worker-pools.ts";
@@ -77,7 +78,7 @@ export function computeSaturationLoads(prepared: PreparedModel): readonly Satura
  * first.
  */
 function roundForTies(load: number): number {
-  return Number(load.toPrecision(9));
+  return roundToDigits(load, 9);
 }
 
 /** Returns the lowest saturation load, or null if the load is unlimited. */

@@ -2,6 +2,7 @@ import { meanAttempts } from "#src/core/engine/flow/outcome-probabilities.ts";
 import { serviceTimeDistribution } from "#src/core/engine/latency/service-time-distribution.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import { erlangC } from "#src/core/engine/queueing/erlang-formulas.ts";
+import { bisect } from "#src/core/util/numbers.ts";
 
 /** Calls that are retried if they queue for too long. */
 export interface RetriedTraffic {
@@ -115,13 +116,12 @@ function tailDecayRate(utilization: number, scv: number): number {
     if (scv > 1) return (2 * slow ** 2) / (2 * slow - theta) + (2 * (1 - slow) ** 2) / (2 * (1 - slow) - theta);
     return scv < 1e-6 ? Math.exp(theta) : (1 - theta * scv) ** (-1 / scv);
   };
-  let [low, high] = [0, scv > 1 ? 2 * slow : Math.min(50, 1 / scv)];
-  for (let round = 0; round < 30; round++) {
-    const middle = (low + high) / 2;
-    if (utilization * (generating(middle) - 1) < middle) low = middle;
-    else high = middle;
-  }
-  return high;
+  return bisect(
+    0,
+    scv > 1 ? 2 * slow : Math.min(50, 1 / scv),
+    30,
+    (middle) => utilization * (generating(middle) - 1) < middle,
+  ).high;
 }
 
 /** Divides the latency without queueing into steps, each with the queueing delay that then causes a timeout. */

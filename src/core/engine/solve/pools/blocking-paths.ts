@@ -1,7 +1,8 @@
 import { callsOf, childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
-import { programSum, sumValues } from "../program-sum.ts";
+import { programSum } from "../program-sum.ts";
 
 /**
  * The nested worker or connection pools that a request occupies at once, outermost first. A journey with a fixed number
@@ -81,7 +82,7 @@ export function createStaysBlockedCheck(
     const distribution = step.op === "work" ? step.demand : step.op === "delay" ? step.time : null;
     return distribution === null ? 0 : distribution.meanMs * Math.max(1, distribution.variability ** 2);
   };
-  const unloadedMs = programSum(model, { step: timeOf, networkMs: 1, join: sumValues, isWorstCase: true });
+  const unloadedMs = programSum(model, { step: timeOf, networkMs: 1, join: sum, isWorstCase: true });
   const delayPerRequest = (step: Program): number => {
     if (step.op !== "work" && step.op !== "hold") return 0;
     const { servers = 1, queues = 1 } = model.stations[step.station] ?? {};
@@ -90,7 +91,7 @@ export function createStaysBlockedCheck(
   const queueingPerRequestMs = programSum(model, {
     step: delayPerRequest,
     networkMs: 0,
-    join: sumValues,
+    join: sum,
     isWorstCase: true,
   });
   return (call, maxConcurrent) => {

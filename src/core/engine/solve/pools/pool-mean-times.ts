@@ -1,6 +1,7 @@
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
-import { programSum, sumValues } from "../program-sum.ts";
+import { sum } from "#src/core/util/collections.ts";
+import { programSum } from "../program-sum.ts";
 import { bodiesOf, type PoolContext } from "./worker-pools.ts";
 
 /** Averages `measure` over the steps that run while a pool's server is blocked, weighted by arrival rate. */
@@ -11,9 +12,7 @@ export function meanOverBodies(
   measure: (body: Program) => number,
 ): number {
   const rates = context.stations[pool]?.holds.map(({ step }) => traffic.arrivalsByStep.get(step) ?? 0) ?? [1];
-  return (
-    sumValues(bodiesOf(context, pool).map((body, index) => (rates[index] ?? 0) * measure(body))) / sumValues(rates) || 0
-  );
+  return sum(bodiesOf(context, pool).map((body, index) => (rates[index] ?? 0) * measure(body))) / sum(rates) || 0;
 }
 
 /**
@@ -24,7 +23,7 @@ export function meanTimeEstimator(
   model: AnalysisModel,
   waitMs: (station: number) => number,
 ): (program: Program) => number {
-  const join = (branches: readonly number[]): number => Math.cbrt(sumValues(branches.map((ms) => ms ** 3)));
+  const join = (branches: readonly number[]): number => Math.cbrt(sum(branches.map((ms) => ms ** 3)));
   const step = (program: Program): number => {
     if (program.op !== "work" && program.op !== "hold") return program.op === "delay" ? program.time.meanMs : 0;
     const isServed = program.op === "work" && model.stations[program.station]?.isPacer !== true;

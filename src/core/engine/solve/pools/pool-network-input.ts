@@ -2,6 +2,7 @@ import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { LayeredStation, Pool } from "#src/core/engine/layered/layered-station.ts";
 import type { ParallelWaitFn } from "#src/core/engine/layered/pool-network.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { visitCounter } from "../program-sum.ts";
 import { arrivalScvOf, queueGroupsOf } from "../queue-groups.ts";
@@ -114,7 +115,7 @@ function callsPoolFirst(
 
 /** Rounds off floating-point noise so that different loads produce the same cache key. */
 function rounded(value: number): number {
-  return Number(value.toPrecision(13));
+  return roundToDigits(value, 13);
 }
 
 function createParallelWaitFn(prepared: PreparedModel, stations: readonly number[], traffic: Traffic): ParallelWaitFn {

@@ -4,8 +4,9 @@ import { addMetrics, type PopulationMetrics } from "#src/core/engine/layered/flo
 import type { LayeredStation } from "#src/core/engine/layered/layered-station.ts";
 import { SharedQueue } from "#src/core/engine/layered/shared-queue.ts";
 import { MIN_VARIABILITY_FACTOR } from "#src/core/engine/layered/variability-factors.ts";
+import { sum, unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { PreparedModel } from "../prepared-model.ts";
-import { sumValues } from "../program-sum.ts";
 import { arrivalScvOf, queueGroupsOf } from "../queue-groups.ts";
 import type { StationState } from "../station-types.ts";
 import {
@@ -60,7 +61,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
   if (!solution.saturated && solution.waitProbability < MIN_SATURATED_FRACTION) return null;
   const allPerMs = open.arrivalsPerSecond / 1000;
   const callerFlows = flowsOf(prepared, shared, flows).filter(({ perMs }) => perMs > ROUNDING * allPerMs);
-  const openPerMs = Math.max(0, allPerMs - sumValues(callerFlows.map(({ perMs }) => perMs)));
+  const openPerMs = Math.max(0, allPerMs - sum(callerFlows.map(({ perMs }) => perMs)));
   const lines = queueGroupsOf(spec);
   const layeredStation: LayeredStation = {
     ...standalone,
@@ -112,7 +113,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
       scv: scvFor(caller, scv),
       visits: meanOverBodies(prepared, pool, flows.traffic, caller.visits),
       queueGroups: lines.map((queue, group) => ({ ...queue, busy: available[group]?.busy ?? [] })),
-      inelasticLoadRatio: sumValues(lines.map(({ fraction, count }, group) => fraction * count * (ratios[group] ?? 0))),
+      inelasticLoadRatio: sum(lines.map(({ fraction, count }, group) => fraction * count * (ratios[group] ?? 0))),
     };
   };
   const state = stateForRates([...callerFlows.map(({ perMs }) => perMs), openPerMs]);
@@ -142,7 +143,7 @@ function isBounded(
   openPerMs: number,
   queueLimit: number | null,
 ) {
-  const total = sumValues(shared.callers.map(({ size }) => size));
+  const total = sum(shared.callers.map(({ size }) => size));
   return queueGroups.every(({ fraction, servers }) => {
     const busy = (fraction * openPerMs * serviceMs) / servers;
     const maxLength = (total + DEVIATIONS * Math.sqrt(total * busy)) / (1 - busy);
@@ -171,7 +172,7 @@ function exponentialSize(
     MIN_VARIABILITY_FACTOR,
     (layeredStation.arrivalScv + scvFor(caller, layeredStation.scv)) / 2,
   );
-  return Number((busy + (size - busy) / variabilityFactor).toPrecision(12));
+  return roundToDigits(busy + (size - busy) / variabilityFactor, 12);
 }
 
 /**
@@ -203,16 +204,16 @@ function ratesByJourney(
 ): readonly (readonly [number, readonly number[]])[] {
   const journeyOf = (routine: number): number => model.routines[routine]?.journey ?? -1;
   const journeyFraction = (journey: number, rates: readonly (readonly [routine: number, rate: number])[]): number =>
-    sumValues(rates.map(([routine, rate]) => (journeyOf(routine) === journey ? rate : 0))) /
-    sumValues(rates.map(([, rate]) => rate));
+    sum(rates.map(([routine, rate]) => (journeyOf(routine) === journey ? rate : 0))) /
+    sum(rates.map(([, rate]) => rate));
   const visitRates = routines.map((routine) => [routine, visits[routine] ?? 0] as const).filter(([, rate]) => rate > 0);
   const sent = callerFlows.map(({ caller }) =>
     (stations[caller.pool]?.holds ?? []).map(
       ({ step, routine }) => [routine, (arrivalsByStep.get(step) ?? 0) * caller.visits(step.body)] as const,
     ),
   );
-  return [...new Set(visitRates.map(([routine]) => journeyOf(routine)))].map((journey) => {
+  return unique(visitRates.map(([routine]) => journeyOf(routine))).map((journey) => {
     const rates = callerFlows.map(({ perMs }, index) => perMs * journeyFraction(journey, sent[index] ?? []));
-    return [journey, [...rates, Math.max(0, allPerMs * journeyFraction(journey, visitRates) - sumValues(rates))]];
+    return [journey, [...rates, Math.max(0, allPerMs * journeyFraction(journey, visitRates) - sum(rates))]];
   });
 }

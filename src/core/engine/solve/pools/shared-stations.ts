@@ -1,7 +1,8 @@
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import { sumValues, visitCounter } from "../program-sum.ts";
+import { sum, unique } from "#src/core/util/collections.ts";
+import { visitCounter } from "../program-sum.ts";
 import { type BlockingPath, createStaysBlockedCheck, findBlockingPaths } from "./blocking-paths.ts";
 import { meanOverBodies, meanTimeEstimator } from "./pool-mean-times.ts";
 import {
@@ -71,7 +72,7 @@ export function findPoolsAndSharedStations(context: FlowContext): {
   const withShared = found.map((pool) => addSharedStations(context, pool, paths, candidates, staysBlocked));
   const outer = outermostPools(withShared);
   const shared = new Map(
-    [...new Set(outer.flatMap((pool) => pool.shared.map(({ station }) => station)))].flatMap((station) => {
+    unique(outer.flatMap((pool) => pool.shared.map(({ station }) => station))).flatMap((station) => {
       const sharedStation = describeSharedStation(context, station, outer);
       return sharedStation === null ? [] : [[station, sharedStation] as const];
     }),
@@ -131,7 +132,7 @@ function membersAt(
   const paths = all
     .filter((path) => path.includes(pool.station) && !path.includes(station))
     .map((path) => path.slice(path.indexOf(pool.station)).filter((one) => !pool.uncontended.includes(one)));
-  const parentPools = [...new Set(paths.map((path) => path.at(-1) ?? -1))];
+  const parentPools = unique(paths.map((path) => path.at(-1) ?? -1));
   const isMember = (one: number): boolean => one === pool.station || pool.members.some((own) => own.station === one);
   if (!paths.flat().every(isMember) || paths.some((path) => path.slice(0, -1).some((one) => parentPools.includes(one))))
     return [];
@@ -203,7 +204,7 @@ function workAt({ model, stations, unthrottled }: FlowContext, station: number):
   const { works = [], holds = [] } = stations[station] ?? {};
   const timeMs = meanTimeEstimator(model, () => 0);
   const steps = [...works, ...holds.map(({ step }) => step)];
-  return sumValues(steps.map((step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * timeMs(step)));
+  return sum(steps.map((step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * timeMs(step)));
 }
 
 function sizeOf({ model }: PoolContext, pool: number): number {

@@ -1,6 +1,8 @@
 import { callsOf, childSteps, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { MAX_SHARING_POOL_SIZE } from "#src/core/engine/layered/shared-flow-equivalent.ts";
 import type { Program, Station } from "#src/core/engine/model/analysis-model.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { PreparedModel, SolveStep } from "../prepared-model.ts";
 import { visitCounter } from "../program-sum.ts";
@@ -174,7 +176,7 @@ function toPoolMember(
   paths: readonly BlockingPath[],
   members: readonly PoolMember[],
 ): PoolMember | null {
-  const parentPools = [...new Set(paths.map((path) => path.at(-1) ?? -1))];
+  const parentPools = unique(paths.map((path) => path.at(-1) ?? -1));
   const [first = -1, second] = parentPools;
   if (second === undefined) return { station, parentPool: first, viaPool: null };
   const inner = members.find(
@@ -203,10 +205,10 @@ export function stepsBetween(
       for (const { call, isSync } of callsOf(step)) if (isSync) syncCalls.add(call);
     });
   }
-  const needed = new Set(
+  const needed = reachableFrom(
     steps.find(({ blockingStations }) => blockingStations.includes(root))?.dependencies ?? steps.keys(),
+    (index) => steps[index]?.dependencies,
   );
-  for (const index of needed) for (const dependency of steps[index]?.dependencies ?? []) needed.add(dependency);
   const found = new Map<number, SolveStep>();
   for (const index of [...needed].sort((first, second) => first - second)) {
     const step = steps[index];

@@ -9,6 +9,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { type BlueprintNode, type OptionBlueprint, optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 
@@ -45,8 +46,8 @@ export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, 
   }));
   const draft: Design = {
     ...emptyDesign(""),
-    nodes: new Map(nodes.map((node) => [node.id, node])),
-    edges: new Map(edges.map((edge) => [edge.id, edge])),
+    nodes: indexById(nodes),
+    edges: indexById(edges),
   };
   const { design } = sceneOf(draft, kindDirectory.isContainer);
   return { nodes: [...design.nodes.values()], edges, annotations: [] };

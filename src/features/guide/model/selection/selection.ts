@@ -1,3 +1,5 @@
+import { sumBy } from "#src/core/util/collections.ts";
+
 /**
  * A questionnaire for choosing a technology. Each `Verdict` scores one option for one answer and cites a source.
  * Options are ranked only by their total score.
@@ -75,7 +77,7 @@ export function rankOptions(selection: Selection, answers: Answers): readonly Ra
     const isPositive = ({ weight }: Verdict) => weight !== "excludes" && weight > 0;
     return {
       option,
-      score: optionVerdicts.reduce((sum, { weight }) => sum + (weight === "excludes" ? 0 : weight), 0),
+      score: sumBy(optionVerdicts, ({ weight }) => (weight === "excludes" ? 0 : weight)),
       isExcluded: optionVerdicts.some(({ weight }) => weight === "excludes"),
       reasonsFor: optionVerdicts.filter(isPositive),
       reasonsAgainst: optionVerdicts.filter((verdict) => !isPositive(verdict)),

@@ -1,5 +1,6 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { minBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { type AnalyzedDesign, resolveEffect, slowestDependency } from "../evaluation/analyzed-design.ts";
 import type { Curveball, Test } from "../questions/question.ts";
@@ -41,9 +42,10 @@ export function genericCurveballs(analyzed: AnalyzedDesign): readonly TargetedCu
 }
 
 function halvedLatencySloCurveball({ design, requiredJourneys }: AnalyzedDesign): TargetedCurveball[] {
-  const [strictest] = requiredJourneys
-    .flatMap((id) => (design.journeys.get(id)?.latencyTargets ?? []).map((target) => ({ id, target })))
-    .toSorted((one, other) => one.target.ms - other.target.ms);
+  const strictest = minBy(
+    requiredJourneys.flatMap((id) => (design.journeys.get(id)?.latencyTargets ?? []).map((target) => ({ id, target }))),
+    (item) => item.target.ms,
+  );
   const metric = new Map([
     [50, "p50Ms"],
     [95, "p95Ms"],

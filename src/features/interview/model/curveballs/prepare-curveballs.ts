@@ -1,7 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { maxBy, minBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatUtilization } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import {
   type AnalyzedDesign,
@@ -102,15 +104,16 @@ function predictImpact(
 ): Pick<FollowUpQuestion, "answer" | "worked" | "shows"> {
   const { design } = before;
   const changes = connectedJourneys(before).flatMap((was) => {
-    const now = after.report.journeys.find(({ id }) => id === was.id);
+    const now = itemById(after.report.journeys, was.id);
     return now === undefined ? [] : [{ was, now, slower: (now.latencyMs.p99 ?? Infinity) / (was.latencyMs.p99 ?? 1) }];
   });
-  const [failing] = changes
-    .filter(
+  const failing = minBy(
+    changes.filter(
       ({ was, now }) => now.latencyMs.p99 === null || successRateOf(now) < Math.min(0.99, successRateOf(was) - 0.001),
-    )
-    .toSorted((a, b) => successRateOf(a.now) - successRateOf(b.now));
-  const worst = failing ?? changes.toSorted((a, b) => b.slower - a.slower)[0];
+    ),
+    (item) => successRateOf(item.now),
+  );
+  const worst = failing ?? maxBy(changes, (item) => item.slower);
   const saturatedNodes = after.report.nodes.filter(({ saturated }) => saturated);
   const bottleneck = failing && findOverloadedNode(after, failing.now);
   const buildPrediction = (right: readonly UserImpact[], text: string) => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Design, DesignNode, Endpoint, Entity } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
-import { byId } from "../questions/spec-to-design.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
@@ -29,10 +29,10 @@ describe("assessEntities", () => {
     { id: "lb", kind: "load-balancer" },
     { id: "api", kind: "service" },
   ];
-  const listed = (...entities: readonly Entity[]): Design => ({ ...start, entities: byId(entities) });
+  const listed = (...entities: readonly Entity[]): Design => ({ ...start, entities: indexById(entities) });
   const drawn = (...entities: readonly Entity[]): Design => ({
     ...listed(...entities),
-    nodes: byId([...start.nodes.values(), ...nodes]),
+    nodes: indexById([...start.nodes.values(), ...nodes]),
   });
 
   test("doesn't assess a skipped step, and fails an empty locked answer", () => {
@@ -71,7 +71,7 @@ describe("assessApi", () => {
     path: "/links",
     journey: journeyId("write"),
   });
-  const defined = (...endpoints: readonly Endpoint[]): Design => ({ ...start, endpoints: byId(endpoints) });
+  const defined = (...endpoints: readonly Endpoint[]): Design => ({ ...start, endpoints: indexById(endpoints) });
 
   test("doesn't assess a skipped step, and fails an empty locked answer once", () => {
     expect(outcomes(assessApi)).toEqual([null, null]);

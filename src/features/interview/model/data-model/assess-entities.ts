@@ -2,6 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Entity } from "#src/core/design/document.ts";
 import { entityName, nodeName } from "#src/core/design/names.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Recording } from "../recording/recording.ts";
 import { lastDesign } from "../recording/replay.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";
@@ -66,7 +67,7 @@ function checkStores(design: Design, start: Design): Check {
     return store === undefined || storeFit(store) === "impossible";
   });
   if (unstored.length === 0) {
-    const stores = [...new Set(entities.flatMap(({ store }) => store ?? []))];
+    const stores = unique(entities.flatMap(({ store }) => store ?? []));
     const names = formatNameList(stores.map((id) => nodeName(design, id)));
     return { isMet: true, evidence: `Your data is in ${names}.`, advice, at: stores };
   }

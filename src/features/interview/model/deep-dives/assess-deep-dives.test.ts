@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { hintEvent } from "../hints/hints.ts";
 import { loadModelAnswer } from "../questions/load-model-answer.ts";
@@ -6,7 +7,6 @@ import type { DeepDive } from "../questions/model-answer.ts";
 import type { Curveball } from "../questions/question.ts";
 import type { InterviewEventData } from "../round/events.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { minuteMs } from "../round/phases.ts";
 import { findActiveCurveball } from "../round/prompt-state.ts";
 import { checklistItemId, deepDiveStep } from "../round/step-state.ts";
 import { assessDeepDives } from "./assess-deep-dives.ts";

@@ -1,6 +1,7 @@
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { withoutImages } from "#src/core/design/images.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { createReplay, lastDesign } from "../recording/replay.ts";
 import { eventsOf, type InterviewEvent } from "../round/events.ts";
@@ -53,7 +54,7 @@ export function analyzeRecording(
 ): RecordingAnalysis {
   const spec = specOf(recording);
   const designAt = createReplay(recording);
-  const snapshotTimes = [...new Set([0, ...stableSnapshotTimes(recording.events)])].toReversed();
+  const snapshotTimes = unique([0, ...stableSnapshotTimes(recording.events)]).toReversed();
   const { question } = recording;
   // Earlier versions use the final confirmations, because the candidate confirms a path after drawing it.
   const confirmations = confirmationsOf(recording, lastDesign(recording));

@@ -6,6 +6,8 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -100,7 +102,7 @@ export function resolveEffect(
   if (parts === undefined) return [{ type, ...amountField }];
   const matches = matchNodes(analyzed, parts);
   const utilizations = new Map(matches.map(({ id }) => [id, utilizationOf(analyzed, id)]));
-  const [busiest] = matches.toSorted((a, b) => (utilizations.get(b.id) ?? 0) - (utilizations.get(a.id) ?? 0));
+  const busiest = maxBy(matches, (item) => utilizations.get(item.id) ?? 0);
   const targets = take === "all" ? matches : busiest === undefined ? [] : [busiest];
   return targets.map(({ id, isPerShard }) => {
     // Only an outage can target a database's replicas. Other effects apply to the database.
@@ -113,17 +115,19 @@ export function resolveEffect(
 /** Returns a node's utilization. For a group, returns the sum over its contents. */
 function utilizationOf(analyzed: AnalyzedDesign, id: string): number {
   const { design, report } = analyzed;
-  const own = report.nodes.find((node) => node.id === id)?.offeredUtilization ?? 0;
+  const own = itemById(report.nodes, id)?.offeredUtilization ?? 0;
   const inside = [...design.nodes.values()].filter(({ parent }) => parent === id);
   return inside.reduce((sum, node) => sum + utilizationOf(analyzed, node.id), own);
 }
 
 /** Returns the ID of the data store or third-party service with the longest service time on a sync path. */
 export function slowestDependency(analyzed: AnalyzedDesign): string | null {
-  const [slowest] = analyzed.report.journeys
-    .flatMap(({ breakdown }) => breakdown)
-    .filter(({ node }) => roleOf(analyzed, node) === "store" || roleOf(analyzed, node) === "external")
-    .toSorted((a, b) => b.serviceMs - a.serviceMs);
+  const slowest = maxBy(
+    analyzed.report.journeys
+      .flatMap(({ breakdown }) => breakdown)
+      .filter(({ node }) => roleOf(analyzed, node) === "store" || roleOf(analyzed, node) === "external"),
+    (item) => item.serviceMs,
+  );
   return slowest?.node ?? null;
 }
 

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 
 /**
  * Overrides the rates, SLOs, and consistency of matching journeys with the question's values, and leaves the rest of
@@ -13,6 +14,6 @@ export function applySpec(design: Design, spec: Design): Design {
   return {
     ...design,
     requirements: { ...design.requirements, ...spec.requirements },
-    journeys: new Map(journeys.map((journey) => [journey.id, journey])),
+    journeys: indexById(journeys),
   };
 }

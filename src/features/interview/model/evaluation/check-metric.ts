@@ -1,6 +1,8 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { QuestionMetricName, TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -48,16 +50,14 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
     return { ...base, found, ...(overload !== null && (value ?? 0) > 1 && overloadFailure(analyzed)) };
   }
   const journeyReport =
-    holds || !overloadSensitiveMetrics.has(figure)
-      ? undefined
-      : scenario.report.journeys.find(({ id }) => id === journey);
+    holds || !overloadSensitiveMetrics.has(figure) ? undefined : itemById(scenario.report.journeys, journey);
   const overloaded = journeyReport && findOverloadedNode(scenario, journeyReport);
   if (overloaded === undefined)
     return holds || !figure.endsWith("Ms") || journey === undefined ? base : { ...base, cause: `latency ${journey}` };
   const cause = `${nodeName(analyzed.design, overloaded.id)} is overloaded`;
   return {
     ...base,
-    at: [...new Set([...sourceIds, overloaded.id])],
+    at: unique([...sourceIds, overloaded.id]),
     found: value === null ? `${name}${cause}, so latency grows without bound` : `${base.found} because ${cause}`,
     ...(overload !== null && overloadFailure(analyzed, overloaded.id)),
   };
@@ -66,7 +66,7 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
 function checkVisits(test: TestOfType<"figure">, analyzed: AnalyzedDesign, base: CheckResult): CheckResult {
   const { journey = "", parts = ["any"], atMost } = test;
   const name = journeyName(analyzed.design, journey);
-  const visited = summarizeNames([...new Set(base.at.slice(1).map((id) => nodeName(analyzed.design, id)))]);
+  const visited = summarizeNames(unique(base.at.slice(1).map((id) => nodeName(analyzed.design, id))));
   if (visited === "") return { ...base, found: `${name}: requests reach no ${formatPatterns(analyzed, parts)}` };
   // A default hit rate must not decide the result, so the limit only has to be reachable.
   const cached = base.holds === false && atMost !== undefined && atMost > 0 ? analyzed.withBestHitRates() : null;

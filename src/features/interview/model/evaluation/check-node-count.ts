@@ -1,7 +1,9 @@
 import { catalog } from "#library/catalog.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -19,7 +21,7 @@ export function checkNodeCount(
   const matches = matchNodes(analyzed, parts).filter(
     ({ id }) => reachedIds?.has(sketch === null ? id : ownerId(id)) ?? true,
   );
-  const count = matches.reduce((sum, match) => sum + match.count, 0);
+  const count = sumBy(matches, (match) => match.count);
   const minCount = atLeast ?? (atMost === undefined ? 1 : 0);
   const subject =
     scope === null ? "The design" : `${pathLabels[scope.reached]} of "${journeyName(design, scope.journey)}"`;
@@ -49,7 +51,7 @@ function findReachedNodes(
   const path = sketch?.reading.paths.find((candidate) => candidate.journey === journey);
   if (path !== undefined)
     return new Set([...(reached === "later" ? [] : path.nodes), ...(reached === "waited-for" ? [] : path.laterNodes)]);
-  const breakdown = report.journeys.find(({ id }) => id === journey)?.breakdown ?? [];
+  const breakdown = itemById(report.journeys, journey)?.breakdown ?? [];
   const syncIds = new Set(breakdown.filter(({ visits }) => visits > 0).map(({ node }) => node));
   if (reached === "waited-for") return syncIds;
   const modes = new Map(report.edges.map(({ id, mode }) => [id, mode]));

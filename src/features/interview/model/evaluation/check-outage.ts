@@ -1,5 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { indexById, maxBy } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { TestOfType } from "../questions/question.ts";
@@ -18,7 +20,7 @@ export function checkOutage(
 ): CheckResult {
   const { design, sketch, report } = analyzed;
   const name = `"${journeyName(design, journey)}"`;
-  const matches = new Map(matchNodes(analyzed, parts).map((match) => [match.id, match]));
+  const matches = indexById(matchNodes(analyzed, parts));
   const isTested = ({ target, scope, isLeast }: Outage): boolean => {
     const match = matches.get(target);
     if (match === undefined || scope === "connection" || scope === "scenario") return false;
@@ -28,7 +30,7 @@ export function checkOutage(
     return extent === "one" || match.isPerShard === true ? isLeast : scope !== "instance";
   };
   const { consequences, lostBefore } = analyzed.outages(isTested);
-  const journeyReport = report.journeys.find(({ id }) => id === journey);
+  const journeyReport = itemById(report.journeys, journey);
   const overloaded =
     sketch === null || journeyReport === undefined ? undefined : findOverloadedNode(analyzed, journeyReport);
   // Fail explicitly if the journey is down even without an outage. Otherwise, it would pass because no outage makes it
@@ -43,10 +45,12 @@ export function checkOutage(
       ...overloadFailure(analyzed, overloaded?.id),
     };
   }
-  const [worst] = consequences
-    .filter(({ loss }) => isTested(loss))
-    .map((consequence) => ({ loss: consequence.loss, verdict: sizedVerdict(analyzed, consequence, journey) }))
-    .toSorted((a, b) => severityRank[b.verdict] - severityRank[a.verdict]);
+  const worst = maxBy(
+    consequences
+      .filter(({ loss }) => isTested(loss))
+      .map((consequence) => ({ loss: consequence.loss, verdict: sizedVerdict(analyzed, consequence, journey) })),
+    (item) => severityRank[item.verdict],
+  );
   if (sketch !== null && matches.size > 0 && (worst === undefined || (extent === "one" && worst.verdict === "fine"))) {
     const found =
       extent === "one"

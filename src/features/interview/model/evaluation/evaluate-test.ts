@@ -4,6 +4,7 @@ import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
 import { openHints, openRisks } from "#src/core/risks/open-risks.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { checkMetric } from "./check-metric.ts";
@@ -79,7 +80,7 @@ const inconclusive = (detail: string): CheckResult => ({ holds: null, at: [], fo
  */
 export function findUnconnectedJourney({ design, report, requiredJourneys }: AnalyzedDesign): string | null {
   for (const id of requiredJourneys) {
-    const journey = report.journeys.find((candidate) => candidate.id === id);
+    const journey = itemById(report.journeys, id);
     if (journey === undefined) return `The design has no "${journeyName(design, id)}" journey`;
     const isServed = journey.breakdown.some(({ node }) => !isClient(design.nodes.get(node)?.kind ?? ""));
     if (!isServed) return `"${journeyName(design, id)}" isn't connected to any component yet`;

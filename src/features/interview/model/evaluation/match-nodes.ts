@@ -3,6 +3,7 @@ import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { fillsAny, isSharedRole, sharedRoles } from "./roles/shared-roles.ts";
@@ -85,5 +86,5 @@ export function formatPatterns(subject: Subject, patterns: readonly string[]): s
     if (isRolePattern(pattern)) return declared?.name ?? (isSharedRole(id) ? sharedRoles[id].name : id);
     return patternLabels.get(pattern) ?? inSentence(catalog.get(pattern)?.title ?? id);
   };
-  return [...new Set(patterns.map(labelOf))].join(" or ");
+  return unique(patterns.map(labelOf)).join(" or ");
 }

@@ -3,6 +3,8 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatRateAndLoad } from "#src/core/metrics/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { QuestionMetricName } from "../questions/question.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import { declaredRolesIn, matchNodes } from "./match-nodes.ts";
@@ -34,7 +36,7 @@ function journeyMetric(
     describe,
     unit,
     read: ({ report }, id) => {
-      const journey = report.journeys.find((candidate) => candidate.id === id);
+      const journey = itemById(report.journeys, id);
       return journey === undefined ? { value: null, sourceIds: [] } : { value: read(journey), sourceIds: [journey.id] };
     },
   };
@@ -121,7 +123,7 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
     describe: (visits) => `a request calls it ${visits === "1" ? "once" : `${visits} times`} on average`,
     unit: "number",
     read: (analyzed, id, patterns) => {
-      const journey = analyzed.report.journeys.find((candidate) => candidate.id === id);
+      const journey = itemById(analyzed.report.journeys, id);
       const matchingIds = new Set(matchNodes(analyzed, patterns).map((node) => node.id));
       // In a sketch, a database's replicas belong to it, and async work counts for the question's own roles.
       const isMatch = (node: string): boolean =>
@@ -132,7 +134,7 @@ export const metricReaders: Readonly<Record<QuestionMetricName, MetricReader>> =
         .filter((node) => path?.laterNodes.includes(node) === true && !path.nodes.includes(node))
         .map((node) => ({ node, visits: 1 }));
       const visited = [...(journey?.breakdown.filter(({ node }) => isMatch(node)) ?? []), ...later];
-      const value = visited.reduce((sum, { visits }) => sum + visits, 0);
+      const value = sumBy(visited, ({ visits }) => visits);
       return { value, sourceIds: journey === undefined ? [] : [journey.id, ...visited.map(({ node }) => node)] };
     },
   },

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import type { Recording } from "../recording/recording.ts";
 import type { Assessment } from "../round/assessment.ts";
@@ -26,7 +27,7 @@ export function assessFollowUps({ events }: Pick<Recording, "events">): readonly
       id: questionItemId(asked),
       title: asked.text,
       dimension: asked.dimension,
-      at: [...new Set([...asked.about, ...asked.shows])],
+      at: unique([...asked.about, ...asked.shows]),
       supposed: asked.supposed,
       atMs,
     };

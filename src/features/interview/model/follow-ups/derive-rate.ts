@@ -2,7 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import { errorFactor } from "../round/estimates.ts";
@@ -32,14 +34,14 @@ export function deriveRate({ design, report }: AnalyzedDesign, id: string, rateP
     const source = `from "${journeyName(design, journeyId)}"`;
     const call = report.edges.find((edge) => flow.edges.includes(edge.id) && design.edges.get(edge.id)?.target === id);
     const [condition, cache = ""] = (call?.conditionByJourney?.[journeyId] ?? call?.condition ?? "").split(" of ");
-    const hitRatio = report.nodes.find((node) => node.id === cache)?.cache?.hitRatio;
+    const hitRatio = itemById(report.nodes, cache)?.cache?.hitRatio;
     if (condition !== "miss" || hitRatio === undefined || journey.operation === "write")
       return [{ rate, text: `${formatRateOf(rate)} ${source}` }];
     caches.set(cache, hitRatio);
     const text = `${formatRateOf(rate * (1 - hitRatio))} ${source} (the ${formatPercent(1 - hitRatio)} that miss the cache)`;
     return [{ rate: rate * (1 - hitRatio), text }];
   });
-  const total = terms.reduce((sum, { rate }) => sum + rate, 0);
+  const total = sumBy(terms, ({ rate }) => rate);
   if (errorFactor(total, ratePerSecond) > maxError) return null;
   const ratios = [...caches].map(([cache, ratio]) => `${formatPercent(ratio)} for ${nodeName(design, cache)}`);
   return {

@@ -1,8 +1,9 @@
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { isPrediction } from "../curveballs/throw-curveball.ts";
 import { countLockedDeepDives, findCurrentDeepDive, requiredDeepDives } from "../deep-dives/deep-dive-state.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type Round, timeInPhase } from "../round/interview-round.ts";
-import { hasStep, minuteMs } from "../round/phases.ts";
+import { hasStep } from "../round/phases.ts";
 import { findActiveCurveball, findOpenQuestion, isSettled } from "../round/prompt-state.ts";
 import { deepDiveStep } from "../round/step-state.ts";
 

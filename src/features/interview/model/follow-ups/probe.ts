@@ -2,6 +2,8 @@ import { catalog } from "#library/catalog.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { type AnalyzedDesign, connectedJourneys } from "../evaluation/analyzed-design.ts";
 import { findOverloadedNode } from "../evaluation/overloaded-nodes.ts";
 import type { Dimension, Level, Phase } from "../questions/question.ts";
@@ -36,7 +38,7 @@ export function runProbe({ id, dimension, generate }: Probe, analyzed: AnalyzedD
       ...result,
       id: of === undefined ? id : `${id} ${of}`,
       dimension,
-      weight: Math.min(1, Math.max(0, weight)),
+      weight: clamp(weight, 0, 1),
       about,
       shows,
       supposed,
@@ -83,7 +85,7 @@ export function buildNodeChoice(
   right: readonly string[],
   { many = false, none }: { readonly many?: boolean; readonly none?: string } = {},
 ): ExpectedAnswer | null {
-  const names = (ids: readonly string[]) => [...new Set(ids.map((id) => nodeName(design, id)))];
+  const names = (ids: readonly string[]) => unique(ids.map((id) => nodeName(design, id)));
   const correctNames = names(right);
   const wrong = names(ranked).filter((name) => !correctNames.includes(name));
   const selected = [...correctNames.slice(0, maxOptions - Math.min(wrong.length, 2)), ...wrong].slice(0, maxOptions);

@@ -1,4 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { EvaluatedCondition } from "../evaluation/conditions.ts";
 import type { PathState } from "../evaluation/confirmations.ts";
 import type { Evaluation } from "../evaluation/evaluate-design.ts";
@@ -53,7 +54,7 @@ function listProblems(context: HintContext): readonly Problem[] {
   if (unconnected.length > 0) return unconnected.map(({ journey }) => describeUnconnected(context, journey));
   return evaluation.conditions
     .filter(({ from, result }) => result.holds === false && appliesAtLevel(from, recording.level))
-    .toSorted((one, other) => levels.indexOf(one.from) - levels.indexOf(other.from))
+    .toSorted(ascending((item) => levels.indexOf(item.from)))
     .map((condition) => describeUnmet(context, condition));
 }
 

@@ -7,6 +7,7 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { TimedEffect } from "#src/core/engine/simulation/plan.ts";
 import type { NodeRecord, ReplicationRecord } from "#src/core/engine/simulation/replication-record.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { maxExerciseMs, type NodeSample, type Sample, tickMs } from "./on-call-types.ts";
 
 /** A simulation that advances in fixed time steps (ticks) and supports injecting and clearing faults. */
@@ -72,7 +73,7 @@ export class IncidentSimulation {
           );
         const failed = Math.max(
           timeouts,
-          delta(({ failedByCause }) => failedByCause.reduce((sum, count) => sum + count, 0)),
+          delta(({ failedByCause }) => sum(failedByCause)),
         );
         const visits = delta(({ residenceMs }) => residenceMs.total);
         return [

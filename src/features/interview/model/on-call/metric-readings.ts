@@ -1,3 +1,4 @@
+import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { NodeSample, OnCallMetric, OnCallReading, Sample } from "./on-call-types.ts";
 
@@ -27,7 +28,7 @@ export const onCallMetricDisplays: Readonly<Record<OnCallMetric, MetricDisplay>>
 
 export function meanOf(samples: readonly Sample[], nodeId: string, field: keyof NodeSample): number | null {
   const values = samples.flatMap(({ nodes }) => nodes.get(nodeId)?.[field] ?? []);
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
+  return values.length === 0 ? null : sum(values) / values.length;
 }
 
 /** Returns the value above which a metric is anomalous compared with its baseline. */

@@ -1,5 +1,5 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { minuteMs } from "../round/phases.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 
 /** All on-call durations are in simulated time, which advances in ticks. */
 export const tickMs = 5000;

@@ -4,6 +4,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { IncidentSimulation } from "./incident-simulation.ts";
@@ -36,7 +37,7 @@ export function pickIncident(design: Design, seed: number): Result<Incident, str
   if (prepared.value.compiled.unboundedLoops.length > 0)
     return fail("This design has an infinite call loop, so it can't be simulated. Apply the fix for its first risk.");
   const peak = reportAt(prepared.value, 1, { mayBePending: true });
-  const rate = peak.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
+  const rate = sumBy(peak.journeys, ({ offeredPerSecond }) => offeredPerSecond);
   const load = Math.min(1, maxRatePerSecond / rate, 0.7 * (peak.maxLoad ?? Number.POSITIVE_INFINITY));
   const baseline = reportAt(prepared.value, load, { mayBePending: true });
   const limits = new Map(

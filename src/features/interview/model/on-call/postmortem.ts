@@ -1,6 +1,7 @@
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
@@ -122,7 +123,7 @@ export function buildPostmortem(ending: ExerciseEnding, history: IncidentHistory
             : usefulReadings[0] === undefined
               ? `You checked ${checkCount} without finding the fault.`
               : `You checked ${checkCount}. The first to show the fault was ${metricName(usefulReadings[0])}, at ${formatClockTime(usefulReadings[0].atMs)}.`,
-          unneededRepairs.length === 0 ? "" : ` ${joinWithAnd([...new Set(unneededRepairs)])} didn't need a repair.`,
+          unneededRepairs.length === 0 ? "" : ` ${joinWithAnd(unique(unneededRepairs))} didn't need a repair.`,
         ].join(""),
       },
     ],

@@ -1,4 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Question, SharedRoleId, Test } from "./question.ts";
 
 /** The component types that only some journeys use. Any journey can use a database or a service. */
@@ -53,7 +54,7 @@ function keywordsOf(question: Question, { id: journey, operation }: Journey): re
   const words = [...hints, ...roles.flatMap((role) => role.hints ?? [])].filter(
     (word) => word !== "cache" && word !== "cdn",
   );
-  return [...new Set([...words, ...kinds, ...(isPublic ? ["cdn"] : [])])];
+  return unique([...words, ...kinds, ...(isPublic ? ["cdn"] : [])]);
 }
 
 /** Adds what the question knows about each journey as keywords, which path inference matches to the diagram. */

@@ -1,10 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { withJourneyKeywords } from "./journey-keywords.ts";
 import type { Question, TemplateSubset } from "./question.ts";
-import { byId, specToDesign } from "./spec-to-design.ts";
+import { specToDesign } from "./spec-to-design.ts";
 
 /**
  * Loads the design that defines a question: its clients and journeys with their actual rates and SLOs, or the design to
@@ -23,12 +24,18 @@ export async function loadInitialDesign(question: Question): Promise<Design> {
   const nodes = [...spec.nodes.values()];
   const journeys = [...spec.journeys.values()];
   if ("template" in question.board)
-    return { ...spec, nodes: byId(nodes.map(stripVariantLetter)), journeys: byId(journeys.map(stripVariantLetter)) };
+    return {
+      ...spec,
+      nodes: indexById(nodes.map(stripVariantLetter)),
+      journeys: indexById(journeys.map(stripVariantLetter)),
+    };
   const initial = {
     ...spec,
     requirements: {},
-    nodes: byId(nodes.map((node, index) => ({ position: { x: 0, y: index * clientSpacing }, ...node }))),
-    journeys: byId(journeys.map(({ id, name = id, source, operation = "read" }) => ({ id, name, source, operation }))),
+    nodes: indexById(nodes.map((node, index) => ({ position: { x: 0, y: index * clientSpacing }, ...node }))),
+    journeys: indexById(
+      journeys.map(({ id, name = id, source, operation = "read" }) => ({ id, name, source, operation })),
+    ),
   };
   return withJourneyKeywords(initial, question);
 }
@@ -57,8 +64,8 @@ export async function loadReferenceDesign({ id, reference }: Question): Promise<
   });
   return {
     ...design,
-    journeys: new Map(journeys.map((journey) => [journey.id, journey])),
-    nodes: new Map(nodes.map((node) => [node.id, node])),
+    journeys: indexById(journeys),
+    nodes: indexById(nodes),
   };
 }
 

@@ -4,6 +4,7 @@ import { checkReferences } from "#src/core/design/file/check-references.ts";
 import { checkShape } from "#src/core/design/file/check-shape.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { quote, toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Question } from "./question.ts";
 import { questionSchema } from "./question-schema.ts";
@@ -43,7 +44,7 @@ function validateModelAnswer({ answer, board, curveBalls }: Question): readonly 
     report([], "A question that starts from a template can't have a model answer.", 'no "answer" key');
     return errors;
   }
-  const journeys = new Map(board.journeys.map((journey) => [journey.id, journey]));
+  const journeys = indexById(board.journeys);
   for (const key of ["functional", "api"] as const) {
     const covered = answer[key].map(({ journey }) => journey);
     for (const [index, id] of covered.entries())

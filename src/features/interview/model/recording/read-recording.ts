@@ -7,6 +7,7 @@ import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { checkValueLimits, readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { quote, toProblem, type ValidationError, ValidationErrorList } from "#src/core/design/file/validation-error.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { validateQuestionSpec } from "../questions/read-question.ts";
 import type { InterviewEvent } from "../round/events.ts";
@@ -76,7 +77,7 @@ export function validateEventLog(start: Design, events: readonly InterviewEvent[
       );
     design = applyChange(design, event.change);
     const rows = Object.fromEntries(tables.map((name) => [name, [...design[name].values()]]));
-    records += tables.reduce((sum, name) => sum + design[name].size, 0);
+    records += sumBy(tables, (name) => design[name].size);
     if (records > maxRecords)
       return error("exceeds the edit limit for a design of this size.", "fewer edits", "too-large");
     const errors = new ValidationErrorList();

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
-import { byId } from "../questions/spec-to-design.ts";
 import { buildTimelineEntries, effectsAt } from "../report/timeline-entries.ts";
 import { roundOf } from "../round/interview-round.ts";
-import { minuteMs } from "../round/phases.ts";
 import { openInterviewFile } from "./open-interview-file.ts";
 import { readRecording } from "./read-recording.ts";
 import { canMergeRecordings, mergeEventLogs, printRecording, removePrivateEvents } from "./recording.ts";
@@ -28,7 +28,7 @@ const designSequences = fc
     all.map(
       ([ids, name]): Design => ({
         ...empty.start,
-        nodes: byId([...empty.start.nodes.values(), ...ids.map((id) => ({ id, kind: "service", name }))]),
+        nodes: indexById([...empty.start.nodes.values(), ...ids.map((id) => ({ id, kind: "service", name }))]),
       }),
     ),
   );

@@ -6,6 +6,7 @@ import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { assignLayers } from "#src/core/design/layout/assign-layers.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import { endpointsInLayoutOrder } from "#src/core/design/queries.ts";
+import { ascending, sumBy } from "#src/core/util/collections.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
@@ -67,7 +68,7 @@ function placeInRows(design: Design): ReadonlyMap<string, Position> {
   const positions = new Map<string, Position>();
   const callerX = (id: string): number => {
     const xs = [...design.edges.values()].flatMap((edge) => (edge.target === id && positions.get(edge.source)) || []);
-    return xs.reduce((sum, { x }) => sum + x, 0) / Math.max(1, xs.length);
+    return sumBy(xs, ({ x }) => x) / Math.max(1, xs.length);
   };
   const setPosition = (id: string, column: number, row: number) =>
     positions.set(id, { x: column * (nodeSize.width + grid.columnGap), y: row });
@@ -79,7 +80,7 @@ function placeInRows(design: Design): ReadonlyMap<string, Position> {
   for (const [index, id] of chain.entries()) setPosition(id, center + 1.25 * (index - (chain.length - 1) / 2), 0);
   let row = Math.min(1, chain.length);
   for (const layer of ordered) {
-    const waiting = layer.toSorted((a, b) => callerX(a) - callerX(b));
+    const waiting = layer.toSorted(ascending(callerX));
     for (; waiting.length > 0; row += 1) {
       const ids = waiting.splice(0, grid.columns);
       for (const [index, id] of ids.entries()) setPosition(id, center + index - (ids.length - 1) / 2, row);

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { appendTo, ascending, unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { applySpec } from "../evaluation/apply-spec.ts";
@@ -83,7 +84,7 @@ export function compareWithReference({ recording, analysis, reference }: Compari
   const lacking = analysis.conditions.flatMap(({ test, result }) =>
     result.holds === true ? [] : requiredSelectors(test),
   );
-  const others = [...new Set([...referenceGroups.keys(), ...ownGroups.keys()])].map((name): RoleComparison => {
+  const others = unique([...referenceGroups.keys(), ...ownGroups.keys()]).map((name): RoleComparison => {
     const ids = { own: ownGroups.get(name) ?? [], reference: referenceGroups.get(name) ?? [] };
     if (ids.own.length > 0) return { name, ...ids, status: ids.reference.length > 0 ? "matched" : "optional" };
     const role = listedRoles.find((id) => roleName(id) === name);
@@ -97,7 +98,7 @@ export function compareWithReference({ recording, analysis, reference }: Compari
       : [{ name: roleOf(own, node), own: [id], reference: [], status: "unneeded", reason }];
   });
   const roles = [...named, ...others, ...extra];
-  return { own, reference, roles: roles.sort((a, b) => statusOrder.indexOf(a.status) - statusOrder.indexOf(b.status)) };
+  return { own, reference, roles: roles.sort(ascending((item) => statusOrder.indexOf(item.status))) };
 }
 
 const hasRole = (design: Design, role: SharedRoleId): boolean =>
@@ -111,12 +112,12 @@ function roleOf(design: Design, node: DesignNode): string {
 }
 
 function groupByRole(design: Design, excludedIds: readonly string[]): ReadonlyMap<string, readonly string[]> {
-  const groups = new Map<string, readonly string[]>();
+  const groups = new Map<string, string[]>();
   for (const node of design.nodes.values()) {
     const kind = catalog.get(node.kind);
     if (kind === undefined || kind.isContainer || kind.role === "source" || excludedIds.includes(node.id)) continue;
     const name = roleOf(design, node);
-    groups.set(name, [...(groups.get(name) ?? []), node.id]);
+    appendTo(groups, name, node.id);
   }
   return groups;
 }

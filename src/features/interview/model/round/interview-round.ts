@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Phase, Topic } from "../questions/question.ts";
 import type { EventOf, InterviewEvent } from "./events.ts";
 import { closingQuestions } from "./phases.ts";
@@ -105,10 +106,7 @@ export function phaseSpansUntil({ phaseSpans }: Round, nowMs: number) {
 
 /** Returns the total time spent in a phase, in ms. */
 export function timeInPhase(round: Round, phase: Phase, nowMs: number): number {
-  return phaseSpansUntil(round, nowMs).reduce(
-    (sum, span) => sum + (span.phase === phase ? span.toMs - span.fromMs : 0),
-    0,
-  );
+  return sumBy(phaseSpansUntil(round, nowMs), (span) => (span.phase === phase ? span.toMs - span.fromMs : 0));
 }
 
 /**

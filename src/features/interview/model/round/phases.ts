@@ -1,10 +1,9 @@
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { type Phase, phases, type Question } from "../questions/question.ts";
 
 export const interviewLengths = [30, 45, 60] as const;
 /** The total duration of an interview, in minutes. */
 export type InterviewLength = (typeof interviewLengths)[number];
-
-export const minuteMs = 60_000;
 
 interface PhasePlan {
   /** Short enough for the step bar. */

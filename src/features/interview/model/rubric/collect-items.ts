@@ -1,3 +1,4 @@
+import { ascending } from "#src/core/util/collections.ts";
 import { assessApi } from "../data-model/assess-api.ts";
 import { assessEntities } from "../data-model/assess-entities.ts";
 import { assessDeepDives } from "../deep-dives/assess-deep-dives.ts";
@@ -55,7 +56,7 @@ export function collectItems(recording: Recording, analysis: RecordingAnalysis):
   return drafts
     .map((draft) => ((authors.get(draft.id) ?? candidate) === candidate ? draft : creditInterviewer(draft)))
     .map((draft) => completeItem(draft.isForfeited === true ? forfeit(draft) : draft, recording, round))
-    .sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase));
+    .sort(ascending((item) => phases.indexOf(item.phase)));
 }
 
 function creditInterviewer(draft: DraftItem): DraftItem {

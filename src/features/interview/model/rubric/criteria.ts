@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { conditionItem } from "../hints/hints.ts";
 import { appliesAtLevel, type Level, levels, type Question } from "../questions/question.ts";
 import type { ReviewArea } from "../round/assessment.ts";
@@ -147,7 +148,7 @@ function hasDepth(items: readonly ReviewItem[], isRepair: boolean): boolean | nu
     const isMet = meets(items);
     return isMet === true && items.filter((item) => item.isMet).length < 2 ? null : isMet;
   }
-  const topics = [...new Set(items.flatMap(({ cause }) => cause ?? []))];
+  const topics = unique(items.flatMap(({ cause }) => cause ?? []));
   return allOf([
     items.find(({ id }) => id === completionItem)?.isMet ?? null,
     ...topics.map((topic) => meetsTwoThirds(items.filter(({ cause }) => cause === topic))),

@@ -1,6 +1,7 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels } from "../questions/question.ts";
 import { phasePlans } from "../round/phases.ts";
 import { areaTitles } from "./area-levels.ts";
@@ -80,7 +81,7 @@ function describeStep(item: ReviewItem, design: Design): Omit<NextStep, "purpose
     item.kind === "question" ? [item.advice] : item.advice.split(/(?<=[.?])\s+(?=[A-Z“"])/);
   const isChecklistItem = item.source !== "computed" && item.kind !== "question" && item.isForfeited !== true;
   const finding = isChecklistItem ? `${item.evidence.replace(/\.$/, "")} to “${item.title}”` : item.evidence;
-  const at = [...new Set(item.at)].filter((id) => design.nodes.has(id));
+  const at = unique(item.at).filter((id) => design.nodes.has(id));
   const step = item.area === "communication" ? "Communication" : `${phasePlans[item.phase].heading} step`;
   return {
     change,

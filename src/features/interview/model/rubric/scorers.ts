@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import type { Dimension } from "../questions/question.ts";
 import { candidate, type Recording } from "../recording/recording.ts";
 import { type EventOf, eventsOf, type InterviewEvent, isPrivate } from "../round/events.ts";
@@ -14,7 +15,7 @@ export interface Scorer {
 /** Returns the candidate, followed by everyone else who wrote a note or gave a score. */
 export function scorersOf({ people, events }: Pick<Recording, "people" | "events">): readonly Scorer[] {
   const assessmentEvents = events.filter(({ type }) => type === "mark" || type === "note" || type === "hand-in");
-  return [...new Set([candidate, ...assessmentEvents.map(({ by }) => by)])].map((id, index) => {
+  return unique([candidate, ...assessmentEvents.map(({ by }) => by)]).map((id, index) => {
     const own = assessmentEvents.filter(({ by }) => by === id);
     const submission = eventsOf(own, "hand-in").at(-1) ?? null;
     const name = submission?.name || people.find((person) => person.id === id)?.name;

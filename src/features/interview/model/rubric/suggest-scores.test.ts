@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { writeMarkdown } from "#src/io/report/write-markdown.ts";
 import { completeInterview, referenceDesignFor } from "#tests/support/interview/interview.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { analyzeRecording, stableSnapshotTimes } from "../evaluation/analyze-recording.ts";
 import { type Dimension, topics } from "../questions/question.ts";
-import { byId } from "../questions/spec-to-design.ts";
 import { type Recording, removePrivateEvents } from "../recording/recording.ts";
 import { compareRecordings, compareScorers } from "../report/compare-recordings.ts";
 import { buildInterviewReport } from "../report/interview-report.ts";
@@ -35,8 +35,8 @@ function withNodes(
 ): Design {
   return {
     ...design,
-    nodes: byId([...design.nodes.values(), ...kinds.map((kind, at) => ({ id: `${kind}${at}`, kind }))]),
-    edges: byId([
+    nodes: indexById([...design.nodes.values(), ...kinds.map((kind, at) => ({ id: `${kind}${at}`, kind }))]),
+    edges: indexById([
       ...design.edges.values(),
       ...calls.map(([source, target]) => ({ id: `to-${target}`, source, target })),
     ]),

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { completeInterview } from "#tests/support/interview/interview.ts";
 import { buildMinimalDesign } from "#tests/support/interview/questions.ts";
 import { appendSteps, startRecording } from "#tests/support/interview/recording.ts";
 import { topics } from "../questions/question.ts";
-import { byId } from "../questions/spec-to-design.ts";
 import { deferredId, pendingDisclosures } from "../recording/disclosures.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { buildTimelineEntries } from "../report/timeline-entries.ts";
@@ -155,7 +155,7 @@ test("the named bottleneck is compared with the computed one, unless a path is u
   const balanced: Design = {
     ...design,
     nodes: new Map([...design.nodes, [balancer.id, balancer]]),
-    edges: byId(edges.map(([source, target]) => ({ id: `to-${target}`, source, target }))),
+    edges: indexById(edges.map(([source, target]) => ({ id: `to-${target}`, source, target }))),
   };
   const request = { design: balanced, spec, question: started.question };
   const computed = { type: "bottleneck", ...findBottleneck(request) } as const;
@@ -177,7 +177,7 @@ test("if every component scales out, only the busiest data store is scored as th
   ];
   const ids = ["browsers", ...nodes.map(({ id }) => id)];
   const edges = nodes.map(({ id }, index) => ({ id: `to-${id}`, source: ids[index] ?? "", target: id }));
-  const design = { ...spec, nodes: byId([...spec.nodes.values(), ...nodes]), edges: byId(edges) };
+  const design = { ...spec, nodes: indexById([...spec.nodes.values(), ...nodes]), edges: indexById(edges) };
   const computed = { type: "bottleneck", ...findBottleneck({ design, spec, question: started.question }) } as const;
   const isMet = (named: string) => assess("bottleneck", design, entry("close", bottleneckId, named), computed).isMet;
   expect([computed.isCertain, isMet("links"), isMet("api")]).toEqual([false, true, null]);

@@ -2,13 +2,13 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { indexById, maxBy, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import type { EvaluationRequest } from "../evaluation/evaluate-design.ts";
 import { findUnconnectedJourney } from "../evaluation/evaluate-test.ts";
-import { byId } from "../questions/spec-to-design.ts";
 import type { Bottleneck } from "../round/events.ts";
 
 export const growthFactor = 10;
@@ -31,7 +31,7 @@ export function findBottleneck(request: EvaluationRequest): Bottleneck {
   if (first === undefined) return findBusiest(analyzed, design, isSketch);
   // In a sketch, every component that can't scale out is a fair answer.
   const tied = saturated.filter(({ load }) => isSketch || load <= first.load * tieFactor);
-  const nodes = [...new Set(tied.map(({ node }) => ownerId(node)))];
+  const nodes = unique(tied.map(({ node }) => ownerId(node)));
   const names = formatShortList(nodes.map((id) => nodeName(design, id)));
   const text = isSketch
     ? `After the rest of the design scales out for 10× the load, ${names} ${nodes.length === 1 ? "is" : "are"} still overloaded.`
@@ -56,15 +56,16 @@ function withGrowth(spec: Design): Design {
     ...(journey.ratePerSecond !== undefined && { ratePerSecond: journey.ratePerSecond * growthFactor }),
     ...(journey.users !== undefined && { users: journey.users * growthFactor }),
   }));
-  return { ...spec, journeys: byId(journeys) };
+  return { ...spec, journeys: indexById(journeys) };
 }
 
 /** If nothing saturates, the busiest data store is the hardest component to grow, but other answers are defensible. */
 function findBusiest({ report }: AnalyzedDesign, design: Design, isSketch: boolean): Bottleneck {
   const isStore = (id: string) => catalog.get(design.nodes.get(ownerId(id))?.kind ?? "")?.role === "store";
-  const [busiest] = report.nodes
-    .filter(({ id }) => isStore(id))
-    .toSorted((one, other) => other.arrivalsPerSecond - one.arrivalsPerSecond);
+  const busiest = maxBy(
+    report.nodes.filter(({ id }) => isStore(id)),
+    (item) => item.arrivalsPerSecond,
+  );
   const summary = isSketch
     ? "Every component can handle 10× the load with more instances, so there's no single right answer."
     : "No component saturates at 10× the load, so there's no single right answer.";

@@ -1,5 +1,6 @@
 import { normalizeNumberText } from "#src/core/util/amounts/normalize-number-text.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { type EstimateUnit, estimateUnitFormats } from "../round/estimates.ts";
 
@@ -21,7 +22,7 @@ export function parseEstimate(text: string, unit: EstimateUnit): Result<number |
   const result = calculate(tokens, unit);
   if (!result.ok) return result;
   if (!Number.isFinite(result.value)) return fail("The result is too large, or it divides by zero.");
-  return result.value < 0 ? fail("The result is negative.") : succeed(Number(result.value.toPrecision(14)));
+  return result.value < 0 ? fail("The result is negative.") : succeed(roundToDigits(result.value, 14));
 }
 
 const isOperator = (token: string): boolean => /^[-+*/^()]$/.test(token);

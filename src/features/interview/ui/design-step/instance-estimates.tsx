@@ -1,6 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import {
@@ -31,7 +32,7 @@ export function InstanceEstimates({ candidateSession }: StepProps): ReactElement
   if (!isComplete || evaluation === null || round.isLed || evaluation.roles.some(({ isUnclear }) => isUnclear))
     return null;
   const promptedNodes = promptedInstanceQuestions(round).flatMap(({ asked }) => asked.about);
-  const nodes = [...new Set([...promptedNodes, ...sizesToEstimate(evaluation.sizes).map(({ node }) => node)])]
+  const nodes = unique([...promptedNodes, ...sizesToEstimate(evaluation.sizes).map(({ node }) => node)])
     .slice(0, maxInstanceQuestions)
     .filter((node) => design.nodes.has(node));
   if (nodes.length === 0) return null;

@@ -1,6 +1,7 @@
 import { ListChecks, MapPin, X } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { descending } from "#src/core/util/collections.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
@@ -33,7 +34,7 @@ function listSelections({ criteria, areas, nextSteps, items }: InterviewSummary)
   const ofItems = (id: string, title: string, some: readonly ReviewItem[]): Selection => ({
     id,
     title,
-    itemIds: some.toSorted((a, b) => urgency(b) - urgency(a)).map((item) => item.id),
+    itemIds: some.toSorted(descending(urgency)).map((item) => item.id),
     at: [],
   });
   const inSameSteps = (some: readonly ReviewItem[]) =>

@@ -2,6 +2,7 @@ import { ChevronLeft, ChevronRight, Eye, MessageSquareText, Pause, Play, Spline,
 import { memo, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useActions, useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
@@ -71,7 +72,7 @@ const [minLog, maxLog] = [-2.2, 1];
 
 /** Returns the distance from the top of the chart, as a percentage. */
 function toY(load: number): number {
-  const logLoad = Math.min(maxLog, Math.max(minLog + 0.2, Math.log10(load)));
+  const logLoad = clamp(Math.log10(load), minLog + 0.2, maxLog);
   return (100 * (maxLog - logLoad)) / (maxLog - minLog);
 }
 

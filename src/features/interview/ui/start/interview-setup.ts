@@ -1,3 +1,4 @@
+import { minBy } from "#src/core/util/collections.ts";
 import { type Level, levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { type InterviewLength, interviewLengths } from "#src/features/interview/model/round/phases.ts";
 
@@ -40,5 +41,5 @@ export function persistPreferences({ level, minutes }: SetupPreferences): void {
 /** Returns the question's supported level that's closest to the requested level. */
 export function nearestLevel(requested: Level, supported: readonly Level[]): Level {
   const distance = (level: Level) => Math.abs(levels.indexOf(level) - levels.indexOf(requested));
-  return supported.toSorted((a, b) => distance(a) - distance(b))[0] ?? requested;
+  return minBy(supported, distance) ?? requested;
 }

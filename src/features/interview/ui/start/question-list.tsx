@@ -1,5 +1,6 @@
 import { FolderOpen } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
+import { unique } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
@@ -71,7 +72,7 @@ export function QuestionList({ selectedId, attemptedIds, imported, onSelect, onO
       <div ref={list} className={styles["list"]} role="radiogroup" aria-label="Question">
         {imported !== null && renderRow(importedQuestionId, imported.title, "Imported")}
         {!isSearching && renderRow("", "Random question", "A question that you haven't attempted")}
-        {[...new Set(matches.map(headingOf))].map((heading) => (
+        {unique(matches.map(headingOf)).map((heading) => (
           <div key={heading}>
             <h3>{heading}</h3>
             {matches

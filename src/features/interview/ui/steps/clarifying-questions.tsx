@@ -1,6 +1,7 @@
 import { type ReactElement, type SubmitEvent, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { limits } from "#src/core/design/limits.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -192,9 +193,7 @@ function FactList({ log, first }: FactListProps): ReactElement {
   const asked = useStore(log.store, ({ round }) => round.topics);
   const { question } = recording;
   const spec = specOf(recording);
-  const facts = [...asked.values()]
-    .toReversed()
-    .toSorted((one, other) => Number(other.topic === first) - Number(one.topic === first));
+  const facts = [...asked.values()].toReversed().toSorted(descending((item) => Number(item.topic === first)));
   return (
     <ul className={styles["facts"]} aria-label="Answers" aria-live="polite">
       {facts.map(({ topic, taken }) => {

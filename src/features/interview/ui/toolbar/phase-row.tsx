@@ -1,19 +1,13 @@
 import { Check, Pause, Play } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import type { Phase } from "#src/features/interview/model/questions/question.ts";
 import { timeInPhase } from "#src/features/interview/model/round/interview-round.ts";
-import {
-  minuteMs,
-  minuteOf,
-  phaseAfter,
-  phasePlans,
-  stepHeading,
-  stepsOf,
-} from "#src/features/interview/model/round/phases.ts";
+import { minuteOf, phaseAfter, phasePlans, stepHeading, stepsOf } from "#src/features/interview/model/round/phases.ts";
 import type { InterviewLog } from "#src/features/interview/state/interview-log.ts";
 import type { ChecksProps } from "../design-step/design-checks.tsx";
 import { FinishButton } from "./finish-interview.tsx";

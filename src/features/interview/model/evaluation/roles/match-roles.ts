@@ -2,6 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { baseName, stemsOf, type Tokens, tokenize } from "#src/core/inference/tokens.ts";
+import { unique } from "#src/core/util/collections.ts";
 import type { Role, SharedRoleId } from "../../questions/question.ts";
 import type { Confirmations, JourneyPath, RoleMatch } from "../sketch-reading.ts";
 import { hasPurposeInName, isLabeled, isNamed, technicalTerms } from "./node-names.ts";
@@ -38,7 +39,7 @@ export function matchRoles(context: RoleContext): readonly RoleMatch[] {
     return {
       id: role.id,
       name: role.name,
-      nodes: [...new Set([...nodes, ...nodes.flatMap((id) => replicasOf(context.design, id))])],
+      nodes: unique([...nodes, ...nodes.flatMap((id) => replicasOf(context.design, id))]),
       candidates: [...likeliest, ...others],
       isUnclear: isUnclear && confirmed === undefined,
     };

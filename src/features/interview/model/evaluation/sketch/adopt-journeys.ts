@@ -7,6 +7,7 @@ import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { hasAny, stemsOf } from "#src/core/inference/tokens.ts";
+import { indexById, unique } from "#src/core/util/collections.ts";
 import { categoryOf } from "../roles/shared-roles.ts";
 
 /**
@@ -29,7 +30,7 @@ export function adoptJourneys(design: Design, spec: Design): Design {
   const sources = new Set(clients.values());
   const kept = [...design.journeys.values()].filter(({ id, source }) => spec.journeys.has(id) || !sources.has(source));
   const adopted = missing.map((journey) => ({ ...journey, source: clients.get(journey.source) ?? journey.source }));
-  const journeys = new Map([...kept, ...adopted].map((journey) => [journey.id, journey]));
+  const journeys = indexById([...kept, ...adopted]);
   const edges = new Map([...design.edges].map(([id, edge]) => [id, openToGuesses(edge, journeys)]));
   return inferTraffic(clearBrokenLinks({ ...design, nodes, edges, journeys }));
 }
@@ -46,7 +47,7 @@ function openToGuesses(edge: DesignEdge, journeys: Design["journeys"]): DesignEd
 
 /** Maps the question's clients to the design's: by journey or ID, by name, by a shared word, and then in order. */
 function matchClients(design: Design, spec: Design): Map<string, string> {
-  const required = [...new Set([...spec.journeys.values()].map(({ source }) => source))];
+  const required = unique([...spec.journeys.values()].map(({ source }) => source));
   const roots = [...design.nodes.values()].filter(
     (node) =>
       categoryOf(node) === "source" ||

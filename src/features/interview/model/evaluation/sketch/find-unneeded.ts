@@ -1,6 +1,7 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
 import type { Question, SharedRoleId } from "../../questions/question.ts";
 import { namedForRole } from "../roles/match-roles.ts";
@@ -71,7 +72,7 @@ export function findUnneeded(
   const databases = unexplained.filter(
     (node) => categoryOf(node) === "store" && node.kind !== "shard" && fillsAny(design, node, ["database"]),
   );
-  const kinds = [...new Set(databases.map(({ kind }) => kind))].slice(0, maxUnexplainedDatabases);
+  const kinds = unique(databases.map(({ kind }) => kind)).slice(0, maxUnexplainedDatabases);
   for (const { id, kind } of databases)
     if (!kinds.includes(kind)) reasons.set(id, "the design has other databases, and nothing says what this one stores");
 

@@ -3,6 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { categoryOf, fillsAny } from "../roles/shared-roles.ts";
 import type { Confirmations, JourneyPath } from "../sketch-reading.ts";
 
@@ -18,7 +19,7 @@ export function tracePaths(
     const flow = routing.value.journeys.find(({ id }) => id === journey)?.flow;
     if (flow === undefined) return [];
     const steps = flow.steps.toSorted((a, b) => a.position - b.position);
-    const nodes = [...new Set(steps.map(({ node }) => ownerId(node)))];
+    const nodes = unique(steps.map(({ node }) => ownerId(node)));
     const edges = flow.edges.flatMap((id) => design.edges.get(id) ?? []);
     const later = new Set(flow.nodes.map(ownerId).filter((id) => !nodes.includes(id)));
     // A component can do both kinds of work, like a chat server that also receives messages from a topic.

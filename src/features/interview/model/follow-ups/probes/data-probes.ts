@@ -1,5 +1,6 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -8,6 +9,7 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { type AnalyzedDesign, connectedJourneys, roleOf } from "../../evaluation/analyzed-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
 import { deriveRate } from "../derive-rate.ts";
@@ -18,7 +20,7 @@ function originsOf(analyzed: AnalyzedDesign, cache: string): readonly string[] {
   const targets = analyzed.report.edges
     .filter(({ condition }) => condition === `miss of ${cache}`)
     .flatMap(({ id }) => analyzed.design.edges.get(id)?.target ?? []);
-  return [...new Set(targets)].filter((id) => ["store", "replica"].includes(roleOf(analyzed, id) ?? ""));
+  return unique(targets).filter((id) => ["store", "replica"].includes(roleOf(analyzed, id) ?? ""));
 }
 
 export const hitRatioProbe: Probe = {
@@ -59,7 +61,7 @@ export const missLoadProbe: Probe = {
     analyzed.report.nodes.flatMap(({ id, cache }): ProbeResult[] => {
       const { design, report } = analyzed;
       const [origin, ...others] = originsOf(analyzed, id);
-      const before = report.nodes.find((node) => node.id === origin)?.arrivalsPerSecond;
+      const before = itemById(report.nodes, origin)?.arrivalsPerSecond;
       if (cache === undefined || origin === undefined || others.length > 0 || !before) return [];
       const derived = deriveRate(analyzed, origin, before);
       const hits = cache.readsPerSecond * cache.hitRatio;

@@ -1,4 +1,5 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import {
@@ -32,7 +33,7 @@ export const latencyBreakdownProbe: Probe = {
       const times = spent
         .slice(0, 3)
         .map(({ node, ms }) => `${formatDurationMs(ms)} in ${nodeName(analyzed.design, node)}`);
-      const networkMs = breakdown.reduce((sum, hop) => sum + hop.networkMs, 0);
+      const networkMs = sumBy(breakdown, (hop) => hop.networkMs);
       return [
         {
           of: id,

@@ -1,5 +1,7 @@
 import { nodeName } from "#src/core/design/names.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMoney, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { type AnalyzedDesign, roleOf } from "../../evaluation/analyzed-design.ts";
 import { formatPeakMultiple } from "../../evaluation/evaluate-design.ts";
@@ -30,10 +32,10 @@ export const bottleneckProbe: Probe = {
     const answer = buildNodeChoice(analyzed, nodesBySaturationLoad(analyzed), right);
     if (answer === null) return [];
     const next = report.breakingLoads.find(({ node }) => !right.includes(node));
-    const names = formatShortList([...new Set(right.map((id) => nodeName(design, id)))]);
+    const names = formatShortList(unique(right.map((id) => nodeName(design, id))));
     const nextNote =
       next === undefined ? "" : ` ${nodeName(design, next.node)} is next, at ${formatPeakMultiple(next.load)}.`;
-    const idle = report.nodes.find(({ id }) => id === first.node)?.backlog?.idleInstances ?? 0;
+    const idle = itemById(report.nodes, first.node)?.backlog?.idleInstances ?? 0;
     const explanation =
       idle === 0 ? "" : ` It has more instances than partitions, which leaves ${formatCount(idle)} idle.`;
     const shortfallNote = first.load < 1 ? ", so the design can't handle the peak yet" : "";
@@ -67,9 +69,9 @@ export const growthProbe: Probe = {
       none: "None of them",
     });
     if (!handlesPeakLoad(analyzed) || answer === null) return [];
-    const rate = report.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
+    const rate = sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond);
     const [first, ...others] = overloaded;
-    const later = [...new Set(others.map(({ node }) => nodeName(design, node)))];
+    const later = unique(others.map(({ node }) => nodeName(design, node)));
     return [
       {
         text: `Your design receives ${formatRateOf(rate)} at peak. Which of these components are overloaded at 10× that load?`,

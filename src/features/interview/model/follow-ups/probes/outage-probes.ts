@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { buildDrill, stepTitles } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
 import {
@@ -115,7 +116,7 @@ export const cacheOutageProbe: Probe = {
   generate: (analyzed) =>
     rankedOutagesOf(analyzed).flatMap((consequence): ProbeResult[] => {
       const { target, scope, isLeast } = consequence.loss;
-      const hitRatio = analyzed.report.nodes.find(({ id }) => id === target)?.cache?.hitRatio;
+      const hitRatio = itemById(analyzed.report.nodes, target)?.cache?.hitRatio;
       if (scope !== "part" || roleOf(analyzed, target) !== "cache" || !hitRatio) return [];
       const name = nodeName(analyzed.design, target);
       const fields = outageQuestionFields(analyzed, consequence);
@@ -200,7 +201,7 @@ export const downtimeProbe: Probe = {
     const answer = buildNodeChoice(analyzed, ranked, right);
     if (answer === null) return [];
     const minutes = formatNumber(worst.shareOfDowntime * downtimeMinutesPerYear, { digits: 2 });
-    const node = analyzed.report.nodes.find(({ id }) => id === worst.nodes[0]);
+    const node = itemById(analyzed.report.nodes, worst.nodes[0]);
     const failsOver = worst.awaitingCopy.length > 0 || node?.failsOver === true;
     const redundancyReason =
       (node?.units ?? 1) > 1 ? "several of its instances can fail at the same time" : "it has no redundancy";
