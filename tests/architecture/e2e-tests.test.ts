@@ -7,7 +7,13 @@ test("every e2e file has a test that runs in CI", () => {
   expect(e2eFiles.filter((file) => findE2eTests(file).every(({ isExcludedFromCi }) => isExcludedFromCi))).toEqual([]);
 });
 
-test("@prove is only used directly on a test, where the list in the docs finds it", () => {
+test("every accessibility scan runs in CI", () => {
+  const scans = e2eFiles.flatMap((file) => findE2eTests(file)).filter(({ scansAccessibility }) => scansAccessibility);
+  expect(scans.length).toBeGreaterThan(20);
+  expect(scans.filter(({ isExcludedFromCi }) => isExcludedFromCi)).toEqual([]);
+});
+
+test("@prove is only used directly on a test, where these checks find it", () => {
   for (const file of e2eFiles) {
     const listed = findE2eTests(file).filter(({ isExcludedFromCi }) => isExcludedFromCi);
     expect(readProjectFile(file).match(/@prove/g) ?? [], file).toHaveLength(listed.length);
@@ -16,8 +22,8 @@ test("@prove is only used directly on a test, where the list in the docs finds i
 
 test("finds titles and tags, including those of nested tests", () => {
   const text = `test("plain", () => {});\ntest.describe(() => { test("tagged", { tag: "@prove" }, () => {}); });`;
-  expect(findE2eTests("a.spec.ts", text)).toEqual([
-    { file: "a.spec.ts", title: "plain", isExcludedFromCi: false },
-    { file: "a.spec.ts", title: "tagged", isExcludedFromCi: true },
+  expect(findE2eTests("a.spec.ts", text)).toMatchObject([
+    { title: "plain", isExcludedFromCi: false },
+    { title: "tagged", isExcludedFromCi: true },
   ]);
 });

@@ -3,10 +3,10 @@ import { projectFiles, readProjectFile } from "./project-files.ts";
 import { dottedName, nodeAt, nodesAt, parse, walk } from "./syntax.ts";
 
 export interface E2eTest {
-  readonly file: string;
   readonly title: string;
   /** True if the test is tagged `@prove`. */
   readonly isExcludedFromCi: boolean;
+  readonly scansAccessibility: boolean;
 }
 
 export const e2eFiles: readonly string[] = projectFiles.filter(isE2eTest).sort();
@@ -19,9 +19,9 @@ export function findE2eTests(file: string, text: string = readProjectFile(file))
     if (node.type !== "CallExpression" || !testNames.has(dottedName(nodeAt(node, "callee")))) return;
     const [title = "", options = "", body] = nodesAt(node, "arguments").map(({ start, end }) => text.slice(start, end));
     tests.push({
-      file,
       title: title.slice(1, -1),
       isExcludedFromCi: body !== undefined && options.includes('"@prove"'),
+      scansAccessibility: /expect(?:Accessible|NoViolations)\(/.test(body ?? options),
     });
   });
   return tests;

@@ -12,7 +12,6 @@ import { inputs } from "#src/mcp/inputs.ts";
 import { loadDesignArgument } from "#src/mcp/load-design.ts";
 import { tools } from "#src/mcp/tools.ts";
 import { securityHeadersFor } from "#src/server/security-headers.mjs";
-import { e2eFiles, findE2eTests } from "../architecture/e2e-tests.ts";
 import { formatKeyTable, listKeys } from "./design-file-keys.ts";
 import { codeBlock, formatTable, inlineCode, readCodeBlocks, readText } from "./pages.ts";
 
@@ -139,12 +138,4 @@ export const generatedSections: Readonly<Record<string, () => string>> = {
     return codeBlock("text", formatAnalysisResponse(design, {}, false).lines.join("\n"));
   },
   headers: formatServerConfigs,
-  "prove-only-tests": () =>
-    formatTable(
-      ["File", "Test"],
-      e2eFiles
-        .flatMap((file) => findE2eTests(file))
-        .filter(({ isExcludedFromCi }) => isExcludedFromCi)
-        .map(({ file, title }) => [inlineCode(file.replace("tests/e2e/", "")), title]),
-    ),
 };

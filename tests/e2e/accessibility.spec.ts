@@ -16,7 +16,7 @@ async function expandSections(page: Page, within: string): Promise<void> {
   });
 }
 
-test("the home page and the trash have no accessibility violations", { tag: "@prove" }, async ({ page }) => {
+test("the home page and the trash have no accessibility violations", async ({ page }) => {
   await page.goto("/");
   await expect(
     page
@@ -38,7 +38,7 @@ test("the home page and the trash have no accessibility violations", { tag: "@pr
   await expectNoViolations(page, "the trash, with a message");
 });
 
-test("the model accuracy page has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
+test("the model accuracy page has no accessibility violations", async ({ page }) => {
   await page.goto("/#/fidelity");
   await expect(page.getByRole("heading", { name: "Model accuracy" })).toBeVisible();
   await expectNoViolations(page, "model accuracy");
@@ -64,9 +64,7 @@ test("the editor has no accessibility violations on any tab, at normal load or o
   await expectNoViolations(page, "overloaded");
 });
 
-test("the empty canvas, inspectors, shards, guesses, and player have no accessibility violations", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the empty canvas, inspectors, shards, guesses, and player have no accessibility violations", async ({ page }) => {
   test.slow();
   await page.setViewportSize({ width: 1440, height: 900 });
   await openEmptyDesign(page);
@@ -113,7 +111,7 @@ test("the empty canvas, inspectors, shards, guesses, and player have no accessib
   await expectNoViolations(page, "the tiles and the failure list, during an outage");
 });
 
-test("the version history has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
+test("the version history has no accessibility violations", async ({ page }) => {
   await openTemplate(page);
   await componentNode(page, "Link cache").click();
   await page.keyboard.press("Delete");
@@ -127,7 +125,7 @@ test("the version history has no accessibility violations", { tag: "@prove" }, a
   await expectNoViolations(page, "a component of an earlier version");
 });
 
-test("dialogs, menus, and the recovery page have no accessibility violations", { tag: "@prove" }, async ({ page }) => {
+test("dialogs, menus, and the recovery page have no accessibility violations", async ({ page }) => {
   await openTemplate(page);
 
   await test.step("menus and dialogs", async () => {

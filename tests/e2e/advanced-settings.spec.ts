@@ -95,7 +95,7 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
   });
 });
 
-test("the inspector sets a service time distribution", { tag: "@prove" }, async ({ page }) => {
+test("the inspector sets a service time distribution", async ({ page }) => {
   const timing = { concurrency: 4, capacityPerSecond: 400, latencyMs: 10 };
   const nodes = shop.nodes.map((node) => (node.id === "api" ? { ...node, settings: timing } : node));
   await openHome(page);

@@ -190,9 +190,7 @@ test("the analysis pane links to the canvas, and validates settings and requirem
   });
 });
 
-test("a risk's fix can be undone, and an accepted risk stays accepted after a reload", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a risk's fix can be undone, and an accepted risk stays accepted after a reload", async ({ page }) => {
   test.slow();
   await openTemplate(page);
   const badge = componentNode(page, "Link cache").getByTitle(/^Show risks/);

@@ -42,9 +42,7 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await expect(componentNode(page, "Create API")).toHaveAccessibleName(/service, 2 instances/);
 });
 
-test("the load slider previews the scaling plan, which applies in one undo step", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the load slider previews the scaling plan, which applies in one undo step", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users 100/s -> app -> postgres");
   await page.keyboard.press("Enter");

@@ -43,9 +43,9 @@ test("the guide evaluates a cache for the design, previews its position, and add
   await expect(componentNode(page, "Redirect API")).toBeVisible();
 });
 
-test("the guide opens from the command palette and from a component's documentation, and closing it restores the analysis pane", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("the guide opens from the command palette and from a component's documentation, and closing it restores the analysis pane", async ({
+  page,
+}) => {
   const guide = guidePane(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("celeb");

@@ -90,7 +90,7 @@ test("traces update the open design in one undo step", async ({ page }) => {
   await expect.poll(() => onlyDesign(page)).toEqual(before);
 });
 
-test("importing a changed file again keeps the user's edits", { tag: "@prove" }, async ({ page }) => {
+test("importing a changed file again keeps the user's edits", async ({ page }) => {
   await importCompose(page);
   await drag(page, componentNode(page, "db"), { by: { x: 0, y: 40 } });
   await page.keyboard.press("F2");
@@ -116,7 +116,7 @@ test("importing a changed file again keeps the user's edits", { tag: "@prove" },
   expect(await findOrders()).toEqual(edited);
 });
 
-test("pasted Compose text can be reviewed with only the keyboard", { tag: "@prove" }, async ({ page }) => {
+test("pasted Compose text can be reviewed with only the keyboard", async ({ page }) => {
   const tabTo = async (target: Locator, key = "Tab") => {
     for (let presses = 0; presses < 40 && !(await target.evaluate((element) => element.matches(":focus"))); presses++)
       await page.keyboard.press(key);
@@ -230,7 +230,7 @@ test("a folder, added files, and pages change the preview", { tag: "@prove" }, a
   });
 });
 
-test("a load test result calibrates a design in one undo step", { tag: "@prove" }, async ({ page }) => {
+test("a load test result calibrates a design in one undo step", async ({ page }) => {
   const dialog = page.getByRole("dialog", { name: "Calibrate from measurements" });
   const inspector = page.getByRole("complementary", { name: "Inspector" });
   const label = inspector.getByText("Calibrated", { exact: true });

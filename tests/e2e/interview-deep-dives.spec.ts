@@ -22,9 +22,7 @@ test("a deep dive keeps its draft on a reload, and shows the model answer only a
   await expect(page.getByRole("textbox", { name: "Choice" })).toBeEmpty();
 });
 
-test("a candidate takes hints, and fixes the design until it passes a deep dive's test", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a candidate takes hints, and fixes the design until it passes a deep dive's test", async ({ page }) => {
   const hints = region(page, "Hints");
   await startInterview(page, "URL shortener", "Senior");
   await goToPhase(page, "Design");

@@ -23,9 +23,7 @@ test.use({
 /** The most presses of Tab that any step may need. F6 covers longer distances. */
 const maxTabStops = 20;
 
-test("a user can open a template, scale its bottleneck, and export it with only the keyboard", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("a user can open a template, scale its bottleneck, and export it with only the keyboard", async ({ page }) => {
   await page.goto("/");
   await expect(page.getByRole("button", { name: /^URL shortener/ })).toBeVisible();
   await tabTo(page, page.getByRole("button", { name: /^Blank canvas/ }));

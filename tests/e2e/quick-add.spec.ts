@@ -28,9 +28,7 @@ test("a three-tier design takes 13 keystrokes and no clicks", { tag: "@quick" },
   await expect(page.getByRole("group", { name: /^PostgreSQL to Replica/ })).toHaveCount(1);
 });
 
-test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and is one undo step", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("an 11-component ticket shop takes 93 keystrokes, matches its preview, and is one undo step", async ({ page }) => {
   await openEmptyDesign(page);
   const input = new InputCounter(page);
   await input.type("fans->cdn,gw;gw->search api->elastic;gw->booking api->redis,pg,kafka;kafka->mail worker->ses");
@@ -169,9 +167,7 @@ test("a three-tier design takes one click, two drags, and three keystrokes with 
   await expect(page.getByRole("group", { name: /^Service to Relational database/ })).toHaveCount(1);
 });
 
-test("the empty canvas, quick add, and its suggestions have no accessibility violations", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("the empty canvas, quick add, and its suggestions have no accessibility violations", async ({ page }) => {
   await openEmptyDesign(page);
   await expectAccessible(page, "the empty canvas", "main");
   await page.keyboard.type("api x4 -> (postgrse), red");

@@ -176,7 +176,7 @@ test("the screen reader list names and navigates to every item, including offscr
   }
 });
 
-test("the canvas has no accessibility violations, with and without metrics", { tag: "@prove" }, async ({ page }) => {
+test("the canvas has no accessibility violations, with and without metrics", async ({ page }) => {
   test.slow();
   await openEmptyDesign(page);
   await draw(page, ...shop);

@@ -140,52 +140,47 @@ test("the print view matches the HTML report and prints as text", { tag: "@prove
   await expect(page.getByRole("heading", { name: "Top actions" })).toBeVisible({ timeout: 40_000 });
 });
 
-test(
-  "the HTML report opens from disk, makes no network requests, and works by keyboard",
-  { tag: "@prove" },
-  async ({ page, browser }, info) => {
-    await openShareTab(page, "Report");
-    await page.getByRole("switch", { name: "Full report" }).check();
-    await expect(page.getByText("All fields are optional and are saved with the design.")).toBeVisible({
-      timeout: 40_000,
-    });
-    const { bytes } = await captureDownload(page, () => press(page, "Download HTML"));
-    expect(bytes.length).toBeLessThan(300_000);
-    const path = info.outputPath("report.html");
-    writeFileSync(path, bytes);
-    const context = await browser.newContext({ offline: true });
-    const file = await context.newPage();
-    const faults: string[] = [];
-    file.on(
-      "request",
-      (request) => request.isNavigationRequest() || /^data:/.test(request.url()) || faults.push(request.url()),
-    );
-    file.on("console", (message) => faults.push(message.text()));
-    await file.goto(pathToFileURL(path).href);
-
-    await expect(file.getByRole("figure").first()).toHaveAccessibleName(/Bottleneck/);
-    await expect(file.getByRole("figure").last()).toHaveAccessibleName(
-      /^At max throughput.* Limited by the latency SLO/,
-    );
-    await file.getByRole("radio", { checked: true }).press("ArrowRight");
-    await expect(file.getByRole("figure").last()).toHaveAccessibleName(/^Failure of /);
-    await file
-      .getByRole("link", { name: /^Read balancer/ })
-      .first()
-      .press("Enter");
-    await expect(file.locator("tr:has(:target)")).toContainText("Read balancer");
-    await expect(file.locator("tr:has(:target)")).toBeInViewport();
-    await file.getByText("A. Assumption details").press("Enter");
-    await expect(file.getByRole("columnheader", { name: "Defaults" })).toBeVisible();
-    expect(faults).toEqual([]);
-    await expectAccessible(file, "the HTML report");
-    await context.close();
-  },
-);
-
-test("the shortcuts dialog links to the manual, and manual pages link to each other", { tag: "@prove" }, async ({
+test("the HTML report opens from disk, makes no network requests, and works by keyboard", async ({
   page,
-}) => {
+  browser,
+}, info) => {
+  await openShareTab(page, "Report");
+  await page.getByRole("switch", { name: "Full report" }).check();
+  await expect(page.getByText("All fields are optional and are saved with the design.")).toBeVisible({
+    timeout: 40_000,
+  });
+  const { bytes } = await captureDownload(page, () => press(page, "Download HTML"));
+  expect(bytes.length).toBeLessThan(300_000);
+  const path = info.outputPath("report.html");
+  writeFileSync(path, bytes);
+  const context = await browser.newContext({ offline: true });
+  const file = await context.newPage();
+  const faults: string[] = [];
+  file.on(
+    "request",
+    (request) => request.isNavigationRequest() || /^data:/.test(request.url()) || faults.push(request.url()),
+  );
+  file.on("console", (message) => faults.push(message.text()));
+  await file.goto(pathToFileURL(path).href);
+
+  await expect(file.getByRole("figure").first()).toHaveAccessibleName(/Bottleneck/);
+  await expect(file.getByRole("figure").last()).toHaveAccessibleName(/^At max throughput.* Limited by the latency SLO/);
+  await file.getByRole("radio", { checked: true }).press("ArrowRight");
+  await expect(file.getByRole("figure").last()).toHaveAccessibleName(/^Failure of /);
+  await file
+    .getByRole("link", { name: /^Read balancer/ })
+    .first()
+    .press("Enter");
+  await expect(file.locator("tr:has(:target)")).toContainText("Read balancer");
+  await expect(file.locator("tr:has(:target)")).toBeInViewport();
+  await file.getByText("A. Assumption details").press("Enter");
+  await expect(file.getByRole("columnheader", { name: "Defaults" })).toBeVisible();
+  expect(faults).toEqual([]);
+  await expectAccessible(file, "the HTML report");
+  await context.close();
+});
+
+test("the shortcuts dialog links to the manual, and manual pages link to each other", async ({ page }) => {
   await openTemplate(page, title);
   await runCommand(page, "Keyboard shortcuts");
   await page.goto(

@@ -140,9 +140,7 @@ test("the browser and the CLI produce identical simulation results", async ({ pa
   expect(actual).toEqual(expected);
 });
 
-test("failing a component during a simulation raises the error rate until it recovers", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("failing a component during a simulation raises the error rate until it recovers", async ({ page }) => {
   await openTemplate(page, template);
   await simulate(page);
   const database = componentNode(page, "Database");
@@ -319,7 +317,7 @@ test.describe("with reduced motion", () => {
   });
 });
 
-test("the simulation has no accessibility violations", { tag: "@prove" }, async ({ page }) => {
+test("the simulation has no accessibility violations", async ({ page }) => {
   // This test runs three scans and two simulations, possibly on a busy machine.
   test.slow();
   await openSimulation(page);

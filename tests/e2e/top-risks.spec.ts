@@ -39,9 +39,7 @@ test("the Risks tab lists the problems that Hachyderm's operators reported, and 
   await expect(others).toHaveText([/Client pools exceed the connection limit of Postgres on Alice/]);
 });
 
-test("a cache that shields its database can be simulated, fixed, and accepted as a risk", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("a cache that shields its database can be simulated, fixed, and accepted as a risk", async ({ page }) => {
   await page.goto("/");
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users 40k/s -> api -> redis, postgres");
   await page.keyboard.press("Enter");

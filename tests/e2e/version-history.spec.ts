@@ -53,9 +53,7 @@ test("an emptied design can be restored from version history after a reload, wit
   await expect(componentNode(page, "Link cache")).toBeVisible();
 });
 
-test("versions can be opened, browsed, compared, named, and restored by keyboard", { tag: "@prove" }, async ({
-  page,
-}) => {
+test("versions can be opened, browsed, compared, named, and restored by keyboard", async ({ page }) => {
   await openTemplate(page);
   await deleteEverything(page);
   await page.keyboard.press("Shift+H");

@@ -1,4 +1,3 @@
-import { gzipSync } from "node:zlib";
 import type { APIRequestContext } from "@playwright/test";
 
 /** A script or style sheet of the built application. */
@@ -6,8 +5,6 @@ export interface Chunk {
   /** For example, "/assets/canvas-DiAZl4E4.js". */
   readonly path: string;
   readonly text: string;
-  readonly bytes: number;
-  readonly gzippedBytes: number;
   /** Static imports, which must load before this chunk runs. */
   readonly imports: readonly string[];
   readonly lazyImports: readonly string[];
@@ -63,8 +60,6 @@ function readChunk(path: string, text: string): Chunk {
   return {
     path,
     text,
-    bytes: Buffer.byteLength(text),
-    gzippedBytes: gzipSync(text).length,
     imports,
     lazyImports: lazyImports.filter((lazyPath) => !imports.includes(lazyPath)),
   };
