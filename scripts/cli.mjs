@@ -5,8 +5,6 @@ import "./lib/node-version.mjs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { exitWithParent } from "#src/server/startup.mjs";
-import { ensureInstalled } from "./install.mjs";
-import { buildInto } from "./lib/build-into.mjs";
 import { bundleForNode } from "./lib/bundle.mjs";
 import { root } from "./lib/processes.mjs";
 
@@ -21,14 +19,20 @@ if (process.env.npm_lifecycle_event === "plimsoll" && process.env.INIT_CWD) proc
 process.argv.splice(1, 1, bundle);
 await import(pathToFileURL(bundle).href);
 
+async function install() {
+  const { ensureInstalled } = await import("./install.mjs");
+  await ensureInstalled({ quiet: true });
+}
+
 async function prepare() {
   try {
-    await ensureInstalled({ quiet: true });
     if (process.argv[2] === "open" && !process.argv.includes("--help")) {
+      await install();
+      const { buildInto } = await import("./lib/build-into.mjs");
       if ((await buildInto(join(root, "dist"))) !== 0) throw new Error("The editor build failed.");
       process.env.PLIMSOLL_CHECKOUT = root;
     }
-    return await bundleForNode("src/cli/main.ts");
+    return await bundleForNode("src/cli/main.ts", install);
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     return process.exit(EXIT_SETUP_FAILED);

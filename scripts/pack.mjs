@@ -14,15 +14,12 @@ if (["install", "ci"].includes(command) && relative(root, from) === "" && isGlob
 await ensureInstalled({ quiet: true });
 const folder = join(root, "dist/node");
 const licenses = "third-party-licences.md";
-/** @type {import("./lib/shared-code.mjs").EntryPoints} */
-const entryPoints = new Map();
-// These modules need the installed packages.
+// Vite can load only after the install.
 const { build } = await import("vite");
-const { exportSharedCode, omitSharedCode } = await import("./lib/shared-code.mjs");
 
 rmSync(folder, { recursive: true, force: true });
 const entries = { plimsoll: "src/cli/main.ts", api: "src/api/api.ts" };
-await buildForNode(entries, folder, licenses, [omitSharedCode(entryPoints, "../editor")]);
+await buildForNode(entries, folder, licenses);
 const declarations = ["types", "result-types"].map((name) => readFileSync(join(root, `src/api/${name}.ts`), "utf8"));
 writeFileSync(join(folder, "api.d.ts"), declarations.join("\n").replace(/^(?:import|export) type [{*][^;]*;\n/gm, ""));
 
@@ -30,6 +27,5 @@ await build({
   configFile: join(root, "vite.config.ts"),
   root: join(root, "src"),
   logLevel: "warn",
-  plugins: [exportSharedCode(entryPoints)],
   build: { outDir: join(root, "dist/editor") },
 });

@@ -1,9 +1,6 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { kernelBinary } from "../vite-plugins/kernel.mjs";
-import { logoArtwork } from "../vite-plugins/logos.mjs";
-import { unpackedFonts } from "../vite-plugins/unpacked-fonts.mjs";
 import { root } from "./processes.mjs";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -24,18 +21,23 @@ const peers = ["redis"];
 /** These packages are large and rarely needed, so they're bundled only in the npm package. */
 const bundledOnlyInPackage = ["@modelcontextprotocol/server"];
 
+/** The CLI can't import these layers, so a change in them needs no new bundle. */
+const browserLayers = ["src/app", "src/editor"];
+
 /**
  * Bundles a TypeScript entry point for Node, or reuses the cached bundle if the sources are unchanged.
  * @param {string} entry path relative to the repository root, such as "src/cli/main.ts"
+ * @param {() => Promise<void>} [beforeBuild]
  * @returns {Promise<string>} the bundle's path
  */
-export async function bundleForNode(entry) {
+export async function bundleForNode(entry, beforeBuild) {
   const cache = join(root, "node_modules", ".cache", "plimsoll");
   const name = basename(entry, ".ts");
   const folder = join(cache, `${name}-${fingerprint(entry)}`);
   const bundle = join(folder, `${name}.mjs`);
   if (existsSync(bundle)) return bundle;
 
+  await beforeBuild?.();
   mkdirSync(cache, { recursive: true });
   const staging = mkdtempSync(join(cache, "bundling-"));
   try {
@@ -54,16 +56,19 @@ export async function bundleForNode(entry) {
  * @param {Readonly<Record<string, string>>} entries paths relative to the repository root, keyed by output name
  * @param {string} outDir
  * @param {string} [licenses] name of the third-party license file, set only when building the npm package
- * @param {import("vite").Plugin[]} [plugins]
  */
-export async function buildForNode(entries, outDir, licenses, plugins = []) {
+export async function buildForNode(entries, outDir, licenses) {
+  // A cached bundle starts faster without these modules.
   const vite = await import("vite");
+  const { kernelBinary } = await import("../vite-plugins/kernel.mjs");
+  const { logoArtwork } = await import("../vite-plugins/logos.mjs");
+  const { unpackedFonts } = await import("../vite-plugins/unpacked-fonts.mjs");
   await vite.build({
     configFile: false,
     root,
     publicDir: false,
     logLevel: "error",
-    plugins: [...plugins, kernelBinary(), logoArtwork(), unpackedFonts(licenses === undefined ? 9 : 11)],
+    plugins: [kernelBinary(), logoArtwork(), unpackedFonts()],
     ssr: {
       noExternal: true,
       external: [...external, ...peers, ...(licenses === undefined ? bundledOnlyInPackage : [])],
@@ -99,34 +104,27 @@ export async function buildForNode(entries, outDir, licenses, plugins = []) {
  * @param {string} entry
  */
 function fingerprint(entry) {
-  const hash = createHash("sha256");
-  const add = (/** @type {string} */ path) => {
-    const { mtimeMs, size } = statSync(join(root, path));
-    hash.update(`${path}\0${mtimeMs}\0${size}\n`);
-  };
-  const tools = [
-    "lib/bundle",
-    "lib/compile-kernel",
-    "lib/strip-font-hints",
-    "vite-plugins/unpacked-fonts",
-    "vite-plugins/kernel",
-    "vite-plugins/logos",
-  ].map((name) => `scripts/${name}.mjs`);
-  for (const path of [entry, "package.json", "package-lock.json", ...tools]) add(path);
-  for (const folder of new Set(["src", "component-library", dirname(entry)]))
-    for (const path of listFiles(folder)) add(path);
-  return hash.digest("hex").slice(0, 16);
+  const folders = new Set(["src", "component-library", "scripts/lib", "scripts/vite-plugins", dirname(entry)]);
+  const skipped = entry.startsWith("src/cli/") ? browserLayers : [];
+  const sources = [...folders].flatMap((folder) => listSources(folder, skipped));
+  const versions = [entry, "package.json", "package-lock.json", ...sources].map((path) => {
+    const { mtimeMs, size } = statSync(root + path);
+    return `${path} ${mtimeMs} ${size}`;
+  });
+  return createHash("sha256").update(versions.join()).digest("hex").slice(0, 16);
 }
 
 /**
  * @param {string} folder
- * @returns {string[]} sorted paths relative to the repository root
+ * @param {readonly string[]} skipped
+ * @returns {string[]} paths relative to the repository root
  */
-function listFiles(folder) {
-  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && !/\.test\.tsx?$/.test(entry.name))
-    .map((entry) => join(entry.parentPath, entry.name).slice(root.length))
-    .sort();
+function listSources(folder, skipped) {
+  return readdirSync(root + folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (skipped.includes(path) || /\.test\.tsx?$/.test(path)) return [];
+    return entry.isDirectory() ? listSources(path, skipped) : [path];
+  });
 }
 
 /**

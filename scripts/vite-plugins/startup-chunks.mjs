@@ -48,15 +48,9 @@ export function startupChunks() {
       const home = closureOf([application], staticImports);
       const editor = closureOf([findModule("app/editor-screen.tsx")], staticImports);
       const entries = ids.filter((id) => modules.get(id)?.isEntry && id !== page);
-      // Virtual entry points export code to the npm package's CLI. Counting them separately would double the chunks.
-      const cliEntries = entries.filter((id) => id.startsWith("\0"));
-      const otherRoots = [
-        ...entries.filter((id) => !cliEntries.includes(id)),
-        ...allImports(findModule("app/main.ts")).filter((id) => id !== application),
-      ];
+      const otherRoots = [...entries, ...allImports(findModule("app/main.ts")).filter((id) => id !== application)];
       const otherClosures = [
         closureOf([page], staticImports),
-        closureOf(cliEntries, allImports),
         ...otherRoots.flatMap((id) => [closureOf([id], staticImports), closureOf([id], allImports)]),
       ];
       // Merging modules with styles would reorder CSS rules. Radix has one index module, which hides the widgets that

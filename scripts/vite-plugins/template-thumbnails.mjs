@@ -2,8 +2,8 @@ import { pathToFileURL } from "node:url";
 import { bundleForNode } from "../lib/bundle.mjs";
 
 /**
- * Renders the first template thumbnails as SVG files and lists them in `thumbnail-urls.ts`. The home page then shows
- * them without laying out the designs or downloading all logos.
+ * Renders the template thumbnails as SVG files and lists them in `thumbnail-urls.ts`. The home page then shows them
+ * without laying out the designs or downloading all logos.
  * @returns {import("vite").Plugin}
  */
 export function templateThumbnails() {

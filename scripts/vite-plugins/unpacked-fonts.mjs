@@ -1,24 +1,22 @@
 import { readFileSync } from "node:fs";
-import { brotliCompressSync, constants } from "node:zlib";
-import { stripFontHints } from "../lib/strip-font-hints.mjs";
 
 /**
- * Decodes the Inter fonts at build time, because they ship as WOFF2, which the PDF compiler can't read. To keep the npm
- * package small, strips the hinting from DejaVu Sans, and compresses all CLI fonts with Brotli.
- * @param {number} [quality] The Brotli quality. 11 is smallest, but takes seconds.
+ * Decodes the Inter fonts at build time, because they ship as WOFF2, which the PDF compiler can't read.
  * @returns {import("vite").Plugin}
  */
-export function unpackedFonts(quality = 9) {
+export function unpackedFonts() {
   return {
     name: "plimsoll-unpacked-fonts",
     enforce: "pre",
     load: {
-      filter: { id: /\/(?:inter-ui\/.*\.woff2|dejavu-fonts-ttf\/.*\.ttf)\?inline$/ },
+      filter: { id: /\/inter-ui\/.*\.woff2\?inline$/ },
       async handler(id) {
-        const file = readFileSync(id.replace("?inline", ""));
-        const font = id.endsWith(".ttf?inline") ? stripFontHints(file) : await decodeWoff2(file);
-        const compressed = brotliCompressSync(font, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
-        return { code: `export default "${compressed.toString("base64")}";`, map: null, moduleType: "js" };
+        const font = await decodeWoff2(readFileSync(id.replace("?inline", "")));
+        return {
+          code: `export default "data:font/ttf;base64,${font.toString("base64")}";`,
+          map: null,
+          moduleType: "js",
+        };
       },
     },
   };

@@ -8,7 +8,7 @@ test("templates can be filtered by text, tag, and group, and opened by keyboard"
   await expect(cards).toHaveCount(70);
   await expect(cards.first()).toContainText("Blank canvas");
 
-  await test.step("the first thumbnails are prebuilt with logos, and the rest render when they come into view", async () => {
+  await test.step("thumbnails are prebuilt with logos, and load when they come into view", async () => {
     const first = cards.nth(1).locator("img");
     await expect(first).toHaveAttribute("src", /\/url-shortener-light-[\w-]{8}\.svg$/);
     const response = await page.request.get((await first.getAttribute("src")) ?? "");

@@ -99,7 +99,7 @@ describe("installed from a tarball", () => {
   }, 600_000);
 
   test("the package is small, has no dependencies, and includes third-party licenses", () => {
-    expect(packed.size).toBeLessThan(5 * 2 ** 20);
+    expect(packed.size).toBeLessThan(10_000_000);
     expect(
       packed.files
         .map(({ path }) => path)

@@ -1,6 +1,3 @@
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { Resvg } from "@resvg/resvg-wasm";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { reportContextOf } from "#src/api/results.ts";
@@ -20,7 +17,6 @@ import { svgText } from "#src/io/svg/svg-text.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { contextOf, contextWithOutages } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
-import { stripFontHints } from "../../scripts/lib/strip-font-hints.mjs";
 import { bySize, range, sampleOf } from "../support/sample-size.ts";
 import { readPdf, stripWhitespace } from "./read-pdf.ts";
 
@@ -252,18 +248,4 @@ test("missing glyphs come from a system font or cause a warning, and an invalid 
     fromSystem === 1 ? [] : [["No font supports 注. Add a font with --font.\n"]],
   );
   await expect(loadFontsFor("a", ["package.json"])).rejects.toThrow("unsupported font file");
-});
-
-test("a font without hints is smaller, and renders simple, composite, kerned, and joined glyphs identically", async () => {
-  const text = "AVATAR Ångström ǖ שרת مرحبا Ωμέγα … → ⚡";
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="700" height="40" viewBox="0 0 700 40"><text y="30" font-size="24" font-family="DejaVu Sans">${text}</text></svg>`;
-  // Initializes the renderer.
-  await writePng(svg, 1);
-  const render = (font: Uint8Array) => Buffer.from(new Resvg(svg, { font: { fontBuffers: [font] } }).render().pixels);
-  const original = readFileSync(createRequire(import.meta.url).resolve("dejavu-fonts-ttf/ttf/DejaVuSans.ttf"));
-  const stripped = stripFontHints(original);
-
-  expect(stripped.length).toBeLessThan(0.85 * original.length);
-  expect(render(original).some((byte) => byte > 0)).toBe(true);
-  expect(render(stripped).equals(render(original))).toBe(true);
 });

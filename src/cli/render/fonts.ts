@@ -1,4 +1,3 @@
-import { brotliDecompressSync } from "node:zlib";
 import { unique } from "#src/core/util/collections.ts";
 import { InvalidInputError } from "../cli-errors.ts";
 import { readBytes } from "../read-design.ts";
@@ -7,7 +6,7 @@ import { findSupportedChars } from "./font-coverage.ts";
 import { findSupportedCharsInFile, listSystemFonts } from "./system-fonts.ts";
 
 /**
- * Bundled static fonts, not subsetted. The build inlines them as Base64-encoded Brotli. DejaVu Sans covers Arabic,
+ * Bundled static fonts, not subsetted. The build inlines them as TrueType data URLs. DejaVu Sans covers Arabic,
  * Hebrew, and "…", which matters because each line of diagram text uses a single font.
  */
 const loadBundledFonts = () =>
@@ -35,8 +34,8 @@ export async function loadFontsFor(text: string, fontFiles: readonly string[] = 
     missing = missing.filter((char) => !supported.includes(char));
     fonts.push(font);
   };
-  for (const bundled of await loadBundledFonts())
-    add("bundled font", brotliDecompressSync(Buffer.from(bundled.default, "base64")));
+  for (const { default: url } of await loadBundledFonts())
+    add("bundled font", Buffer.from(url.slice(url.indexOf(",") + 1), "base64"));
   for (const file of fontFiles) add(file, Buffer.from(readBytes(file, maxFontBytes)));
   for (const file of missing.length === 0 ? [] : listSystemFonts()) {
     if (missing.length > 0 && findSupportedCharsInFile(file, missing).length > 0)

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { featuredTemplates, templates } from "#src/io/templates/templates.ts";
+import { templates } from "#src/io/templates/templates.ts";
 import { FailureDrillSection } from "./failure-drill-section.tsx";
 import styles from "./new-design-panel.module.css";
 import { QuickAddField } from "./quick-add-field.tsx";
@@ -16,6 +16,11 @@ interface NewDesignPanelProps {
   readonly onProblem: (message: string) => void;
   readonly onShowTemplates: () => void;
 }
+
+/** One template from each of the first four groups, to show the variety. */
+const featuredTemplates = [...new Map(templates.toReversed().map((template) => [template.group, template])).values()]
+  .toReversed()
+  .slice(0, 4);
 
 /** Offers quick add, templates, and file import next to the design list. */
 export function NewDesignPanel({ onAdd, onStartDrill, onOpenFile, onProblem, onShowTemplates }: NewDesignPanelProps) {

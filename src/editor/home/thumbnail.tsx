@@ -18,7 +18,7 @@ interface ThumbnailProps {
   readonly report?: AnalysisReport | null;
   /** Called when the thumbnail scrolls into view. */
   readonly onVisible?: () => void;
-  /** Selects the template's prebuilt thumbnail, if it has one. */
+  /** Selects a template's prebuilt thumbnail, which has logos. */
   readonly templateId?: string;
 }
 

@@ -89,13 +89,6 @@ export const templates: readonly Template[] = [
   })),
 );
 
-/** One template from each of the first four groups, to show the variety. */
-export const featuredTemplates: readonly Template[] = [
-  ...new Map(templates.toReversed().map((template) => [template.group, template])).values(),
-]
-  .toReversed()
-  .slice(0, 4);
-
 /**
  * Returns the templates whose title, group, tags, or summary contain every query term. Title matches sort first, and
  * ties stay in gallery order. An empty query matches all templates.
