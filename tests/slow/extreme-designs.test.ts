@@ -5,6 +5,7 @@ import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/comp
 import { ReportBudget } from "#src/core/compile/results/report-budget.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { quickLayout } from "#src/core/design/quick-layout.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
@@ -14,7 +15,8 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { chain, gateway, ladder, loop, mesh, nesting } from "../support/extreme-designs.ts";
-import { bySize } from "../support/sample-size.ts";
+import { runCli } from "../support/run-cli.ts";
+import { bySize, isFullSize } from "../support/sample-size.ts";
 
 /**
  * Every service is one server with exponential service times, so fixed-rate designs have exact solutions (Jackson
@@ -157,3 +159,21 @@ test("stops a simulation whose calls in progress would exhaust the memory", () =
     while (!run.advance(100_000));
   }).toThrow(TooManyVisits);
 });
+
+if (isFullSize) {
+  describe.each([
+    ["a chain", chain(limits.nodes - 1)],
+    ["nested boundaries", nesting(limits.nodes - 2)],
+  ])("%s at the component limit", (_, input) => {
+    const formats = ["svg", "html", "line.txt", "mmd", "drawio", "excalidraw", "dsl", "compose.yaml"];
+    test.each([
+      "analyze - --json",
+      "simulate - --seconds 1 --replications 2",
+      ...formats.map((format) => `convert - - --to ${format}`),
+    ])("%s doesn't overflow the stack", (line) => {
+      const { status, stderr } = runCli(line.split(" "), { input });
+      // The simulator and the Mermaid export have their own size limits.
+      expect(/simulate|mmd/.test(line) ? [0, 2] : [0], stderr).toContain(status);
+    });
+  });
+}
