@@ -132,7 +132,12 @@ export const layers: readonly Layer[] = [
     name: "feature-model",
     files: /^src\/features\/([^/]+)\/model\//,
     mayImport: coreAndIo,
-    modulePackages: { backup: ["fflate", "valibot"], collaboration: ["valibot"], interview: ["valibot"] },
+    modulePackages: {
+      backup: ["fflate", "valibot"],
+      collaboration: ["valibot"],
+      guide: ["valibot"],
+      interview: ["valibot"],
+    },
     isPure: true,
   },
   {

@@ -2,8 +2,10 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { findPagesForKind, guidePages } from "#src/features/guide/model/contents.ts";
+import { optimizations } from "#src/features/guide/model/experiments/optimizations.ts";
 import { sourcesOf } from "#src/features/guide/model/page.ts";
 import { sources } from "#src/features/guide/model/sources.ts";
+import { workedExamples } from "#src/features/guide/model/worked-examples.ts";
 import { templates } from "#src/io/templates/templates.ts";
 
 const ids = guidePages.map(({ id }) => id);
@@ -15,7 +17,9 @@ test.each(guidePages)("$id references only component types, settings, templates,
   for (const kind of [...(page.kinds ?? []), ...(page.relatedKinds ?? [])]) expect(catalog.has(kind), kind).toBe(true);
   for (const id of page.templates ?? []) expect(templates.map((template) => template.id)).toContain(id);
   for (const [, title] of page.modelingTips?.matchAll(/“(.*?)”/g) ?? []) expect(settings).toContain(title);
+  if (page.experiment !== undefined) expect(["all", ...Object.keys(optimizations)]).toContain(page.experiment);
   for (const block of page.blocks) {
+    if (block.type === "sum") expect(workedExamples).toHaveProperty(block.id);
     if (block.type === "links") for (const [, id] of block.needs) expect(ids).toContain(id);
     if (block.type === "table") for (const [cells] of block.rows) expect(cells).toHaveLength(block.head.length);
   }

@@ -27,7 +27,7 @@ export interface Action {
   readonly browserShortcuts?: readonly string[];
   /** If true, another action with the same shortcut takes priority when it's enabled for the selection. */
   readonly isLowPriority?: boolean;
-  /** Related words for the command palette. Terms that must rank first go in `shell/standard-terms.ts`. */
+  /** Related words for the command palette. Terms that must rank first go in `shell/standard-terms.json`. */
   readonly keywords?: readonly string[];
   /**
    * If true, the action is irreversible, so its single-letter shortcut is delayed in case the user is typing a word.

@@ -1,4 +1,5 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { calleesFirst } from "../flow/callees-first.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
@@ -16,10 +17,6 @@ export interface SumRules {
   readonly isWorstCase: boolean;
 }
 
-export function sumValues(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0);
-}
-
 /**
  * Returns a function that sums a quantity over a request handler's steps and synchronous callees. A call loop counts
  * once.
@@ -30,7 +27,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
   const oneOf = (options: readonly (readonly [number, number])[]): number =>
     isWorstCase
       ? Math.max(0, ...options.map(([, value]) => value))
-      : sumValues(options.map(([probability, value]) => probability * value));
+      : sum(options.map(([probability, value]) => probability * value));
   // Process callees first to avoid stack overflow on long call chains.
   const sumCallees = (start: number): void => {
     const routines = calleesFirst(model, start, totals);
@@ -38,7 +35,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
     for (const routine of routines) totals.set(routine, 0);
     for (const routine of routines) {
       const program = model.routines[routine]?.program;
-      if (program !== undefined) totals.set(routine, sum(program));
+      if (program !== undefined) totals.set(routine, totalOf(program));
     }
   };
   const sumCall = (call: number): number => {
@@ -46,29 +43,29 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
     if (!totals.has(routine)) sumCallees(routine);
     return rules.networkMs * networkMs + (totals.get(routine) ?? 0);
   };
-  const sum = (program: Program): number => {
+  const totalOf = (program: Program): number => {
     switch (program.op) {
       case "sequence":
-        return sumValues(program.steps.map(sum));
+        return sum(program.steps.map(totalOf));
       case "hold":
-        return rules.step(program) + sum(program.body);
+        return rules.step(program) + totalOf(program.body);
       case "call":
         return sumCall(program.call);
       case "parallel":
-        return rules.join(program.branches.map(sum));
+        return rules.join(program.branches.map(totalOf));
       case "choice":
-        return oneOf(program.options.map(({ probability, step }) => [probability, sum(step)]));
+        return oneOf(program.options.map(({ probability, step }) => [probability, totalOf(step)]));
       case "route":
-        return oneOf(program.options.map(({ fraction, step }) => [fraction, sum(step)]));
+        return oneOf(program.options.map(({ fraction, step }) => [fraction, totalOf(step)]));
       case "repeat":
-        return (isWorstCase ? Math.ceil(program.meanCalls) : program.meanCalls) * sum(program.step);
+        return (isWorstCase ? Math.ceil(program.meanCalls) : program.meanCalls) * totalOf(program.step);
       case "lookup":
         return oneOf([
-          [program.hitRatio, sumCall(program.callOnHit) + sum(program.hit)],
-          [1 - program.hitRatio, sumCall(program.callOnMiss) + sum(program.miss)],
+          [program.hitRatio, sumCall(program.callOnHit) + totalOf(program.hit)],
+          [1 - program.hitRatio, sumCall(program.callOnMiss) + totalOf(program.miss)],
         ]);
       case "fallback":
-        return sum(program.attempt) + (isWorstCase ? sum(program.otherwise) : 0);
+        return totalOf(program.attempt) + (isWorstCase ? totalOf(program.otherwise) : 0);
       case "work":
       case "delay":
       case "send":
@@ -90,5 +87,5 @@ export function visitCounter(
 ): (program: Program) => number {
   const step = (program: Program): number =>
     Number((program.op === "work" || program.op === "hold") && program.station === station);
-  return programSum(model, { step, networkMs: 0, join: sumValues, isWorstCase });
+  return programSum(model, { step, networkMs: 0, join: sum, isWorstCase });
 }

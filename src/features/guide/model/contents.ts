@@ -1,22 +1,23 @@
-import { caching } from "./chapters/caching.ts";
-import { consistency } from "./chapters/consistency.ts";
-import { coordination } from "./chapters/coordination.ts";
-import { dataScaling } from "./chapters/data-scaling.ts";
-import { databases } from "./chapters/databases.ts";
-import { designReview } from "./chapters/design-review.ts";
-import { gettingStarted } from "./chapters/getting-started.ts";
-import { infrastructureStores } from "./chapters/infrastructure-stores.ts";
-import { messaging } from "./chapters/messaging.ts";
-import { network } from "./chapters/network.ts";
-import { resilience } from "./chapters/resilience.ts";
-import { security } from "./chapters/security.ts";
-import { services } from "./chapters/services.ts";
-import { storageAndBackups } from "./chapters/storage-and-backups.ts";
-import { traffic } from "./chapters/traffic.ts";
-import type { Chapter, GuidePage } from "./page.ts";
+import * as v from "valibot";
+import caching from "./chapters/caching.json" with { type: "json" };
+import consistency from "./chapters/consistency.json" with { type: "json" };
+import coordination from "./chapters/coordination.json" with { type: "json" };
+import dataScaling from "./chapters/data-scaling.json" with { type: "json" };
+import databases from "./chapters/databases.json" with { type: "json" };
+import designReview from "./chapters/design-review.json" with { type: "json" };
+import gettingStarted from "./chapters/getting-started.json" with { type: "json" };
+import infrastructureStores from "./chapters/infrastructure-stores.json" with { type: "json" };
+import messaging from "./chapters/messaging.json" with { type: "json" };
+import network from "./chapters/network.json" with { type: "json" };
+import resilience from "./chapters/resilience.json" with { type: "json" };
+import security from "./chapters/security.json" with { type: "json" };
+import services from "./chapters/services.json" with { type: "json" };
+import storageAndBackups from "./chapters/storage-and-backups.json" with { type: "json" };
+import traffic from "./chapters/traffic.json" with { type: "json" };
+import { type Chapter, chapterSchema, type GuidePage } from "./page.ts";
 
 /** Chapters follow the order in which their topics usually arise in a design. */
-export const chapters: readonly Chapter[] = [
+export const chapters: readonly Chapter[] = v.parse(v.array(chapterSchema), [
   gettingStarted,
   traffic,
   caching,
@@ -32,7 +33,7 @@ export const chapters: readonly Chapter[] = [
   services,
   network,
   security,
-];
+]);
 
 export const guidePages: readonly GuidePage[] = chapters.flatMap(({ pages }) => pages);
 

@@ -1,62 +1,66 @@
+import * as v from "valibot";
 import { unique } from "#src/core/util/collections.ts";
 import type { ExperimentOptions } from "#src/core/what-if/optimization-experiment.ts";
-import type { Selection } from "./selection/selection.ts";
-import type { SourceId } from "./sources.ts";
+import { questionnaireIds, readQuestionnaire } from "./selection/questionnaires.ts";
+import { type SourceId, sourceIdSchema } from "./sources.ts";
 import type { WorkedExampleId } from "./worked-examples.ts";
 
-export interface Chapter {
-  readonly title: string;
-  readonly pages: readonly GuidePage[];
-}
+const text = v.string();
+const texts = v.array(text);
+/** A test checks that these IDs exist, so that reading a page doesn't load the code behind them. */
+const idOf = <Id extends string>() => v.custom<Id>((id) => typeof id === "string");
+const claimListSchema = v.strictObject({ title: text, claims: v.array(v.strictTuple([text, sourceIdSchema])) });
 
-/** A guide page. It covers one design topic and must fit on one screen. */
-export interface GuidePage {
-  readonly id: string;
-  readonly title: string;
+const blockSchema = v.variant("type", [
+  // Two lists side by side, such as pros and cons.
+  v.strictObject({ type: v.literal("sides"), sides: v.strictTuple([claimListSchema, claimListSchema]) }),
+  v.strictObject({ type: v.literal("steps"), ...claimListSchema.entries }),
+  // The first cell of each row is the row header.
+  v.strictObject({ type: v.literal("table"), head: texts, rows: v.array(v.strictTuple([texts, sourceIdSchema])) }),
+  v.strictObject({ type: v.literal("note"), title: text, text, source: sourceIdSchema }),
+  // Each need is paired with the ID of the page that covers it.
+  v.strictObject({ type: v.literal("links"), title: text, needs: v.array(v.strictTuple([text, text])) }),
+  v.strictObject({ type: v.literal("sum"), id: idOf<WorkedExampleId>() }),
+  v.strictObject({
+    type: v.literal("choice"),
+    selection: v.pipe(v.picklist(questionnaireIds), v.transform(readQuestionnaire)),
+  }),
+]);
+
+const pageSchema = v.strictObject({
+  id: text,
+  title: text,
   /** The text of links to this page, in one to three words. */
-  readonly label: string;
+  label: text,
   /** The introduction shown below the title. */
-  readonly lead: string;
+  lead: text,
   /** Comma-separated search keywords. */
-  readonly keywords: string;
+  keywords: text,
   /**
    * The component types that this page covers. It lists the open design's matching components with metrics, and offers
    * to add one of the first type.
    */
-  readonly kinds?: readonly string[];
+  kinds: v.exactOptional(texts),
   /** Other component types whose reference pages link to this page. */
-  readonly relatedKinds?: readonly string[];
+  relatedKinds: v.exactOptional(texts),
   /** The optimization to test on the open design. */
-  readonly experiment?: ExperimentOptions["remedy"];
-  readonly blocks: readonly Block[];
+  experiment: v.exactOptional(idOf<ExperimentOptions["remedy"]>()),
+  blocks: v.array(blockSchema),
   /** Explains how to model the topic and what isn't modeled. Text in “curly quotes” must match a setting title. */
-  readonly modelingTips?: string;
+  modelingTips: v.exactOptional(text),
   /** The IDs of example templates. */
-  readonly templates?: readonly string[];
-}
+  templates: v.exactOptional(texts),
+});
 
+/** The format of the files in `chapters/`. */
+export const chapterSchema = v.strictObject({ title: text, pages: v.array(pageSchema) });
+
+export type Chapter = v.InferOutput<typeof chapterSchema>;
+/** A guide page. It covers one design topic and must fit on one screen. */
+export type GuidePage = v.InferOutput<typeof pageSchema>;
+export type Block = v.InferOutput<typeof blockSchema>;
+export type ClaimList = v.InferOutput<typeof claimListSchema>;
 type Claim = readonly [text: string, source: SourceId];
-type Row = readonly [cells: readonly string[], source: SourceId];
-type Link = readonly [need: string, page: string];
-
-export interface ClaimList {
-  readonly title: string;
-  readonly claims: readonly Claim[];
-}
-
-/** Shows two lists side by side, such as pros and cons. */
-export const sides = (left: ClaimList, right: ClaimList) => ({ type: "sides", sides: [left, right] }) as const;
-export const steps = (title: string, claims: readonly Claim[]) => ({ type: "steps", title, claims }) as const;
-/** The first cell of each row is the row header. */
-export const table = (head: readonly string[], rows: readonly Row[]) => ({ type: "table", head, rows }) as const;
-export const note = (title: string, text: string, source: SourceId) => ({ type: "note", title, text, source }) as const;
-export const links = (title: string, needs: readonly Link[]) => ({ type: "links", title, needs }) as const;
-export const workedExample = (id: WorkedExampleId) => ({ type: "sum", id }) as const;
-export const choice = (selection: Selection) => ({ type: "choice", selection }) as const;
-
-export type Block = ReturnType<
-  typeof sides | typeof steps | typeof table | typeof note | typeof links | typeof workedExample | typeof choice
->;
 
 /**
  * Returns the claims in a guide page's block, with their sources. A questionnaire returns none, because it cites its

@@ -14,8 +14,10 @@ import {
   getOptionBlueprint,
 } from "./apply-option.ts";
 import { optionBlueprints } from "./option-blueprints.ts";
+import { readQuestionnaire } from "./questionnaires.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
-import { storeSelection as store } from "./store-selection.ts";
+
+const store = readQuestionnaire("store");
 
 function expectOk<Value>(outcome: { readonly ok: true; readonly value: Value } | { readonly ok: false }): Value {
   if (!outcome.ok) throw new Error(JSON.stringify(outcome));

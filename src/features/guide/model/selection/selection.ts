@@ -42,12 +42,9 @@ export interface Verdict {
   readonly weight: Weight;
   /** Explains the weight in one sentence. */
   readonly reason: string;
-  /** The source of the claim: a textbook, paper, vendor document, or `ruleOfThumb`. */
+  /** The source of the claim: a textbook, paper, vendor document, or rule of thumb. */
   readonly source: string;
 }
-
-/** The citation for claims that are based only on judgment. */
-export const ruleOfThumb = "Plimsoll's rule of thumb";
 
 /** The user's questionnaire answers: answer IDs by question ID. Unanswered questions don't affect the ranking. */
 export type Answers = Readonly<Record<string, readonly string[]>>;
@@ -85,12 +82,4 @@ export function rankOptions(selection: Selection, answers: Answers): readonly Ra
   });
   // The sort is stable, so ties preserve the option order.
   return ranked.sort((a, b) => Number(a.isExcluded) - Number(b.isExcluded) || b.score - a.score);
-}
-
-/** Builds one option's scoring rules from [answer, weight, reason, source] tuples. */
-export function verdictsOf(
-  option: string,
-  rows: readonly (readonly [when: string, weight: Weight, reason: string, source: string])[],
-): readonly Verdict[] {
-  return rows.map(([when, weight, reason, source]) => ({ option, when, weight, reason, source }));
 }

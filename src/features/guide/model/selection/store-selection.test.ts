@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { readQuestionnaire } from "./questionnaires.ts";
 import { type Answers, rankOptions } from "./selection.ts";
-import { storeSelection } from "./store-selection.ts";
+
+const storeSelection = readQuestionnaire("store");
 
 const examples: readonly (readonly [useCase: string, expected: string, answers: Answers])[] = [
   [
