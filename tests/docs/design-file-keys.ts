@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import type { JsonSchema } from "#src/io/schema/to-json-schema.ts";
 import { formatTable, inlineCode } from "./pages.ts";
 
@@ -21,6 +22,13 @@ const constraintLabels = {
   maxItems: "(max # items)",
 };
 
+/** Names for the common string lengths. docs/design-file.md defines them above the tables. */
+const stringTypes: ReadonlyMap<unknown, string> = new Map([
+  [64, "ID"],
+  [200, "string"],
+  [10_000, "text"],
+]);
+
 function formatType(schema: JsonSchema, isNested = false): string {
   const { anyOf, enum: choices, type = "any", properties } = schema;
   if (anyOf !== undefined) return anyOf.map((variant) => formatType(variant, true)).join(" or ");
@@ -30,11 +38,13 @@ function formatType(schema: JsonSchema, isNested = false): string {
     return `{ ${Object.entries(properties)
       .map(([key, property]) => `${key}: ${formatType(property, true)}`)
       .join("; ")} }`;
+  const stringType = stringTypes.get(schema["maxLength"]);
+  if (stringType !== undefined) return stringType;
   const constraints = Object.entries(constraintLabels).flatMap(([keyword, label]) => {
     const value = schema[keyword];
     return typeof value === "number" ? label.replace("#", value.toLocaleString("en-US")) : [];
   });
-  return `${type} ${constraints.join(" and ")}`.trimEnd();
+  return `${type} ${constraints.join(" and ").replace(/^≥ (\S+) and ≤/, "$1 to")}`.trimEnd();
 }
 
 /** Lists a schema's keys, depth first. Sibling keys with identical schemas, such as `x` and `y`, share their parent's entry. */
@@ -54,8 +64,28 @@ export function listKeys({ items, properties = {}, required = [] }: JsonSchema, 
   });
 }
 
-export const formatKeyTable = (keys: readonly DesignFileKey[]): string =>
-  formatTable(
-    ["Key", "Type", "Default", "Description"],
-    keys.map(({ path, type, defaultValue, description }) => [inlineCode(path), type, defaultValue, description]),
-  );
+function describeKey({ defaultValue, description }: DesignFileKey): string {
+  if (defaultValue === "required") return `Required. ${description}`;
+  return defaultValue === undefined || defaultValue === null ? description : `${description} Default: ${defaultValue}.`;
+}
+
+/** Formats one table per top-level key. A key that several records share is described only once. */
+export function formatKeyTables(keys: readonly DesignFileKey[]): string {
+  const split = (path: string) => /^(\w+)(?:\[\])?\.(.*)/.exec(path)?.slice(1) ?? ["", path];
+  const rowOf = (key: DesignFileKey) => [inlineCode(split(key.path)[1]), key.type, describeKey(key)];
+  const uses = groupBy(keys, (key) => rowOf(key).join());
+  const isShared = (key: DesignFileKey) => uses.get(rowOf(key).join())?.length !== 1;
+  const tableOf = (rows: readonly DesignFileKey[]) => formatTable(["Key", "Type", "Description"], rows.map(rowOf));
+  const sections = [...groupBy(keys, ({ path }) => split(path)[0])].flatMap(([parent, children]) => {
+    const shared = children
+      .filter(isShared)
+      .map((key) => rowOf(key)[0])
+      .filter((name) => !name?.includes("."));
+    return [
+      `### ${parent === "" ? "Top level" : inlineCode(parent)}`,
+      tableOf(children.filter((key) => !isShared(key))),
+      ...(shared.length === 0 ? [] : [`[Shared keys](#shared-keys): ${shared.join(", ")}.`]),
+    ];
+  });
+  return [...sections, "### Shared keys", tableOf([...uses.values()].flatMap((same) => same.slice(1, 2)))].join("\n\n");
+}
