@@ -76,7 +76,7 @@ export function programSum(model: AnalysisModel, rules: SumRules): (program: Pro
         return assertNever(program, "sum");
     }
   };
-  return sum;
+  return totalOf;
 }
 
 /** Returns a function that counts how often one run of a request handler uses a resource, on average or at most. */
