@@ -1,6 +1,7 @@
 import { productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import type { LogoArtwork } from "./logo-artwork.ts";
 
 export interface Logo extends LogoArtwork {
   /** Valid as an XML ID. */
@@ -13,13 +14,3 @@ export type Logos = ReadonlyMap<string, Logo>;
 export function findLogo(logos: Logos, node: DesignNode, kind: ComponentKind): Logo | null {
   return productsOf(node, kind).flatMap((product) => logos.get(product) ?? [])[0] ?? null;
 }
-
-export interface LogoArtwork {
-  readonly width: number;
-  readonly height: number;
-  /** SVG elements, without an enclosing `<svg>`. */
-  readonly body: string;
-}
-
-/** Artwork by logo ID. The build extracts it from the logo packages (see `scripts/vite-plugins/logos.mjs`). */
-export const logoArtwork: Readonly<Record<string, LogoArtwork>> = {};

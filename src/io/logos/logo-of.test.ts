@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { nameEntries } from "#src/core/component-api/names/name-table.ts";
 import { readXml } from "#tests/support/io/xml.ts";
-import { logoArtwork } from "./find-logo.ts";
+import { logoArtwork } from "./logo-artwork.ts";
 import { logoOf } from "./logo-of.ts";
 import logoProducts from "./logo-products.json" with { type: "json" };
 

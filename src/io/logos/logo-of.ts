@@ -1,6 +1,7 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
-import { findLogo, type Logo, type Logos, logoArtwork } from "./find-logo.ts";
+import { findLogo, type Logo, type Logos } from "./find-logo.ts";
+import { logoArtwork } from "./logo-artwork.ts";
 import logoProducts from "./logo-products.json" with { type: "json" };
 
 export const allLogos: Logos = new Map<string, Logo>(
