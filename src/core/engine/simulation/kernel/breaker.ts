@@ -8,7 +8,7 @@ const ROUNDING = 1e-9;
 
 /**
  * A circuit breaker (M. Nygard, "Release It!", 2007) with a time-based window, as in Resilience4j.
- * `limiting/circuit-breaker.ts` models its steady state.
+ * `rate-limiting/circuit-breaker.ts` models its steady state.
  *
  * Closed: all calls pass. After each result, the breaker opens if the last `windowMs` has at least `minimumCalls`
  * results and at least `failureRatio` of them failed.

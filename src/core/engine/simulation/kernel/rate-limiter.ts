@@ -6,7 +6,7 @@ const INITIAL_CAPACITY = 16;
 const ROUNDING = 1e-9;
 
 /**
- * A rate limiter that matches the analytic models in `limiting/`. Rejected requests don't count against the limit.
+ * A rate limiter that matches the analytic models in `rate-limiting/`. Rejected requests don't count against the limit.
  *
  * - Token bucket: refills at a constant rate, holds `burst` tokens, and starts full.
  * - Fixed window: admits the first N requests of each window. Windows start at multiples of `windowMs`.

@@ -1,0 +1,64 @@
+import { existsSync, readdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { anchorOf } from "#src/editor/manual/load-manual-page.ts";
+import { parseMarkdown } from "#src/editor/shared/markdown.ts";
+import { root } from "../../scripts/lib/processes.mjs";
+import { readText } from "./pages.ts";
+
+const pages = [
+  "README.md",
+  "CONTRIBUTING.md",
+  "component-library/README.md",
+  ...readdirSync(join(root, "docs"))
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => `docs/${name}`),
+];
+
+const withoutCodeBlocks = (text: string): string => text.replace(/^ *```.*?^ *```/gms, "");
+const capturesOf = (text: string, pattern: RegExp): readonly string[] =>
+  [...withoutCodeBlocks(text).matchAll(pattern)].map(([match, group = match]) => group);
+
+/** A placeholder is fine as the argument of a command, where the reader replaces it. */
+const findPlaceholders = (text: string): readonly string[] =>
+  capturesOf(
+    withoutCodeBlocks(text).replace(/`[^`]+`/g, (code) => (code.includes(" ") ? "" : code)),
+    /\b(?:COMMIT|TO[D]O|TBD|FIX[M]E|X{3}|PLACEHOLDER|NaN|undefined)\b|\[object Object\]|^[<>]{7}/gm,
+  );
+
+const findEmptyColumns = (text: string): readonly string[] =>
+  parseMarkdown(text).flatMap((block) =>
+    block.type === "table"
+      ? block.head
+          .filter((_, column) => block.rows.every((row) => !row[column]?.length))
+          .map(([title]) => title?.text ?? "")
+      : [],
+  );
+
+const findBrokenLinks = (text: string, page: string): readonly string[] =>
+  capturesOf(text, /\]\((?!https?:|#\/)([^)\s]+)\)/g).filter((link) => {
+    const [file = "", anchor] = link.split("#");
+    const target = file === "" ? page : join(dirname(page), file);
+    if (!existsSync(join(root, target))) return true;
+    return (
+      anchor !== undefined &&
+      !capturesOf(readText(target), /^#+ (.*)/gm)
+        .map(anchorOf)
+        .includes(anchor)
+    );
+  });
+
+const findMissingFiles = (text: string): readonly string[] =>
+  capturesOf(text, /[` ]((?:src|tests|scripts|component-library)\/[a-z\d./-]*)(?=[` ])/g).filter(
+    (path) => !existsSync(join(root, path)),
+  );
+
+test.each([
+  ["a placeholder", findPlaceholders, "Add `COMMIT` here, and run `git show COMMIT`.", "COMMIT"],
+  ["an empty table column", findEmptyColumns, "| Action | Keys |\n|---|---|\n| Call |  |", "Keys"],
+  ["a broken link", findBrokenLinks, "[A](#limits), [B](docs/models.md#nothing)", "docs/models.md#nothing"],
+  ["the path of a missing file", findMissingFiles, "`src/cli/` and `src/nothing.ts`", "src/nothing.ts"],
+])("no page has %s", (_, find, example, fault) => {
+  expect(find(example, "README.md")).toEqual([fault]);
+  expect(pages.flatMap((page) => find(readText(page), page).map((found) => `${page}: ${found}`))).toEqual([]);
+});
