@@ -33,5 +33,8 @@ export function analyzeInputRanges(
   scenario: Circumstances["scenario"],
 ): Result<SensitivityResult | null, readonly Problem[]> {
   if (!hasRanges(design)) return succeed(null);
-  return computeSensitivity(design, catalog, { load, prepare: (changed) => prepareWithScenario(changed, scenario) });
+  return computeSensitivity(design, catalog, {
+    load,
+    whatIfEffects: design.scenarios.get(scenario ?? "")?.effects ?? [],
+  });
 }

@@ -7,7 +7,7 @@ import { applyEffects } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { prunedAnalysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { evaluateEffects } from "#src/core/what-if/variant.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { randomDesign } from "./random-designs.ts";
 
@@ -42,10 +42,10 @@ it("a design pruned for an effect has the same flows as the full design, and flo
       const applied = applyEffects(baselineState(design), effects, catalog);
       if (!applied.ok) throw new Error(applied.problem.message);
       const whole = prepareAnalysis(applied.value.design, catalog, applied.value);
-      const pruned = prunedAnalysisWithEffects(analysis, catalog, effects);
+      const pruned = evaluateEffects(analysis, catalog, effects, 1);
       if (!whole.ok || pruned === null) throw new Error("The analysis failed");
       const before = flowsOf(analysis);
-      const prunedFlows = flowsOf(pruned);
+      const prunedFlows = flowsOf(pruned.analysis);
       for (const [id, value] of flowsOf(whole.value)) {
         // The pruned design keeps its boundary nodes only for inference and sends them no traffic. Use their original
         // rates.

@@ -1,16 +1,14 @@
 import { incrementalReportAt } from "#src/core/analysis/full-report.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
-import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import type { ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
 
 /** The predicted effect of an edit that hasn't been applied yet. */
 export interface FixEffect extends ReportChange {
@@ -31,18 +29,18 @@ export function* computeFixEffect(
   catalog: Catalog,
   { edit, load, supposed: whatIfEffects }: FixOptions,
 ): Generator<Progress, Result<FixEffect, readonly Problem[]>, undefined> {
-  const edited = applyEdit(design, { edit, kinds: createKindDirectory(catalog) });
-  if (!edited.ok) return fail([edited.problem]);
-  const reports: AnalysisReport[] = [];
-  for (const version of [design, edited.value]) {
-    const analysis = analysisWithEffects(version, catalog, whatIfEffects);
-    if (!analysis.ok) return analysis;
-    const pendingReport = incrementalReportAt(analysis.value, catalog, load);
-    while (!pendingReport.step()) yield { done: reports.length, total: 2 };
-    reports.push(pendingReport.report());
+  const base = { design, catalog, whatIfEffects };
+  const edited = variantOrProblems(base, { edits: [edit] }, load);
+  if (!edited.ok) return edited;
+  const original = variantOrProblems(base, {}, load);
+  if (!original.ok) return original;
+  function* reportOf({ analysis }: Variant, done: number): Generator<Progress, AnalysisReport, undefined> {
+    const pending = incrementalReportAt(analysis, catalog, load, { pathsOf: [], isTrial: true });
+    while (!pending.step()) yield { done, total: 2 };
+    return pending.report();
   }
-  const [before, after] = reports;
-  if (before === undefined || after === undefined) throw new Error("Expected a report for both versions of the design");
+  const before = yield* reportOf(original.value, 0);
+  const after = yield* reportOf(edited.value, 1);
   return succeed({
     resolved: risksMissingFrom(after.risks, openRisks(before.risks)),
     introduced: risksMissingFrom(before.risks, openRisks(after.risks)),

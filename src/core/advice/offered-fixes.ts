@@ -1,7 +1,5 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
-import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
-import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
@@ -9,7 +7,8 @@ import type { Fix } from "#src/core/results/finding.ts";
 import { insufficientRedundancyRuleId } from "#src/core/risks/classify-risk.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import { outageOf } from "#src/core/risks/risk-failure.ts";
-import { affectedSubgraph, analysisInSameState, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { assessFix } from "./assess-fix.ts";
 
 /** Maps each finding key to its fix. */
@@ -56,7 +55,10 @@ function reportAfter(state: SolvedState, edit: DesignEdit, rules: ReadonlySet<st
     ...newNodes.flatMap(({ parent }) => parent ?? []),
     ...newEdges.flatMap(({ source, target }) => [source, target]),
   ].filter((id) => state.design.nodes.has(id) || state.design.edges.has(id));
-  const edited = applyEdit(affectedSubgraph(state, touched), { edit, kinds: createKindDirectory(state.catalog) });
-  const analysis = edited.ok ? analysisInSameState(state, edited.value) : null;
-  return analysis === null ? null : reportForRules(analysis, state.catalog, state.report.load, rules);
+  const variant = evaluateVariant(
+    state,
+    { design: affectedSubgraph(state, touched), edits: [edit] },
+    state.report.load,
+  );
+  return variant && reportForRules(variant.analysis, state.catalog, variant.load, rules);
 }

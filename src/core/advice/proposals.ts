@@ -6,6 +6,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sortByCostEffectiveness } from "#src/core/metrics/availability-text.ts";
 import { missedSlos } from "#src/core/metrics/format-verdict.ts";
 import type { InstancePlan, PlannedChange } from "#src/core/planning/instances/instance-plan.ts";
+import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
@@ -14,7 +15,7 @@ import { significantRisks } from "#src/core/risks/rank-findings.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import type { ActionTrials } from "./action-trials.ts";
+import type { VariantBudget } from "#src/core/what-if/variant.ts";
 
 /** A change that hasn't been checked yet. */
 export interface Proposal {
@@ -31,7 +32,7 @@ const minSaving = { fraction: 0.2, minutesPerYear: 10 };
 const maxCorrections = 6;
 
 /** Lists the changes that could make a failing design pass. */
-export function corrections(state: SolvedState, shown: AnalysisReport, trials: ActionTrials): readonly Proposal[] {
+export function corrections(state: SolvedState, shown: AnalysisReport, budget: VariantBudget): readonly Proposal[] {
   const { design } = state;
   const missed = new Set(missedSlos(shown.verdict).map(({ type }) => type));
   const needsRedundancy = missed.has("availability") && !shown.verdict.overloaded;
@@ -43,7 +44,7 @@ export function corrections(state: SolvedState, shown: AnalysisReport, trials: A
   };
   const needsCapacity = shown.verdict.overloaded || shown.verdict.collapse !== undefined || missed.has("latency");
   return [
-    ...(needsCapacity ? scaleOutProposal(design, shown, instanceChanges(shown, trials.plan(state))) : []),
+    ...(needsCapacity ? scaleOutProposal(design, shown, instanceChanges(shown, planWithin(budget, state))) : []),
     ...fixProposals(design, openRisks(shown.risks).filter(mayHelp)).slice(0, maxCorrections),
     ...(needsRedundancy ? redundancyProposals(design, shown) : []),
   ];
@@ -52,6 +53,20 @@ export function corrections(state: SolvedState, shown: AnalysisReport, trials: A
 /** Lists fixes in the order of the risk list, and then redundancy in the order of downtime saved per dollar. */
 export function improvements(design: Design, shown: AnalysisReport): readonly Proposal[] {
   return [...fixProposals(design, significantRisks(shown.risks)), ...redundancyProposals(design, shown)];
+}
+
+/** A step of the instance planner skips the report, so it costs about this fraction of a proposal's check. */
+const plannerStepCost = 0.1;
+
+/** Runs the instance planner on up to half of the remaining budget. Returns null if it doesn't finish. */
+function planWithin(budget: VariantBudget, { design, catalog, report }: SolvedState): InstancePlan | null {
+  const floor = Math.max(1, budget.remaining / 2);
+  const steps = planInstances(design, catalog, { load: report.load });
+  for (; budget.remaining - plannerStepCost >= floor; budget.take(plannerStepCost)) {
+    const step = steps.next();
+    if (step.done) return step.value.ok ? step.value.value : null;
+  }
+  return null;
 }
 
 type InstanceChange = Pick<PlannedChange, "node" | "from" | "to">;

@@ -1,4 +1,6 @@
+import { startRiskChecks } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { reportAt } from "#src/core/compile/analyze.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -7,8 +9,10 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { ActionTrials, maxFullySearchedNodes, type Trial } from "./action-trials.ts";
+import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
+
 import { assessFix } from "./assess-fix.ts";
 import { describeBenefit } from "./describe-benefit.ts";
 import { adviceForSevereRisk, type ManualAction, manualActions, rateLimitAction } from "./manual-action.ts";
@@ -29,6 +33,10 @@ export interface TopAction {
 }
 
 const maxActions = 3;
+/** The search analyzes at most this many components in total, such as 100 variants of a 20-component design. */
+const maxAnalyzedNodes = 2000;
+/** Above this size, the limit allows fewer than the 40 variants that a complete search can need. */
+const maxFullySearchedNodes = maxAnalyzedNodes / 40;
 
 /**
  * Returns up to three actions in the order to do them: first those that make a failing design pass, then a rate limit
@@ -37,7 +45,7 @@ const maxActions = 3;
  * @param shown the report that the reader sees, which a short simulation may have refined
  */
 export function topActions(state: SolvedState, shown: AnalysisReport = refinedReport(state)): readonly TopAction[] {
-  const trials = new ActionTrials(state);
+  const budget = new VariantBudget(Math.max(1, maxAnalyzedNodes / state.design.nodes.size));
   const actions: TopAction[] = [];
   const topics = new Set<string>();
   let current = { state, shown };
@@ -51,10 +59,10 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
     if (!isFailing) addManual(rateLimitAction(current.state.design, current.shown));
     if (actions.length === maxActions) break;
     const step = isFailing
-      ? bestCorrection(current.state, current.shown, trials)
-      : firstImprovement(current.state, current.shown, trials, topics);
+      ? bestCorrection(current.state, current.shown, budget)
+      : firstImprovement(current.state, current.shown, budget, topics);
     if (step === null && isFailing) {
-      if (actions.length > 0 && trials.isExhausted) break;
+      if (actions.length > 0 && budget.isExhausted) break;
       manualActions(current.state, current.shown).forEach(addManual);
       isStuck = true;
     } else if (step === null) {
@@ -62,18 +70,18 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       addManual(adviceForSevereRisk(current.shown.risks, new Set(actions.flatMap(({ riskKeys }) => riskKeys))));
       break;
     } else {
-      const { proposal, trial } = step;
-      const change = { before: current.shown, after: trial.shown() };
+      const { proposal, variant } = step;
+      const change = { before: current.shown, after: step.shown() };
       actions.push({
         title: proposal.title,
-        benefit: describeBenefit(trial.design, proposal.risks, change),
+        benefit: describeBenefit(variant.design, proposal.risks, change),
         monthlyCost: addedCost(proposal, change),
         riskKeys: proposal.risks.map(findingKey),
         edits: proposal.edits,
       });
-      if (trials.isExhausted) break;
+      if (budget.isExhausted || actions.length === maxActions) break;
       topics.add(proposal.topic);
-      current = { state: trial.state(), shown: change.after };
+      current = { state: step.state(), shown: change.after };
     }
   }
   return actions;
@@ -103,43 +111,64 @@ export function formatActionCost({ monthlyCost }: Pick<TopAction, "monthlyCost">
 
 interface Step {
   readonly proposal: Proposal;
-  readonly trial: Trial;
+  readonly variant: Variant;
+  /** Adds max throughput and risks, which cost much more than the variant's report. */
+  state(): SolvedState;
+  /** The report that a reader would see. It may have no risks if no step can follow. */
+  shown(): AnalysisReport;
+}
+
+/** Returns null if the budget is exhausted, or if the changed design is invalid or exceeds a limit. */
+function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudget): Step | null {
+  const { catalog, report: before } = base;
+  const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits }, before.load) : null;
+  if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
+  const { design, analysis, load, report } = variant;
+  const complete = once(() =>
+    report().isMaxLoadWithinTargetsPending ? reportAt(analysis, load, { pathsOf: [], isTrial: true }) : report(),
+  );
+  const state = once((): SolvedState => {
+    const checks = startRiskChecks(analysis, catalog, complete());
+    while (!checks.step());
+    return { ...base, design, analysis, report: checks.report() };
+  });
+  const shown = once(() => refinedReport(budget.isExhausted ? { catalog, analysis, report: complete() } : state()));
+  return { proposal, variant, state, shown };
 }
 
 /** Returns the cheapest change that makes the design pass, or else the one that gets closest. */
-function bestCorrection(state: SolvedState, shown: AnalysisReport, trials: ActionTrials): Step | null {
+function bestCorrection(state: SolvedState, shown: AnalysisReport, budget: VariantBudget): Step | null {
   const before = state.report;
   const steps: Step[] = [];
-  for (const proposal of corrections(state, shown, trials)) {
-    const trial = trials.solve(state, proposal.edits);
-    if (trial === null || findExceededLimit(state.design, { before, after: trial.metrics }) !== null) continue;
-    if (trial.metrics.verdict.passed || isCloserToPassing(trial.metrics, before)) steps.push({ proposal, trial });
+  for (const proposal of corrections(state, shown, budget)) {
+    const step = tryProposal(state, proposal, budget);
+    if (step === null) continue;
+    const after = step.variant.report();
+    if (after.verdict.passed || isCloserToPassing(after, before)) steps.push(step);
   }
-  const costOf = ({ trial }: Step): number => trial.metrics.cost.monthlyTotal ?? 0;
+  const costOf = ({ variant }: Step): number => variant.report().cost.monthlyTotal ?? 0;
   const best = steps
     .sort((first, second) => costOf(first) - costOf(second))
     .reduce<Step | null>(
       (chosen, step) =>
-        chosen === null || isCloserToPassing(step.trial.metrics, chosen.trial.metrics) ? step : chosen,
+        chosen === null || isCloserToPassing(step.variant.report(), chosen.variant.report()) ? step : chosen,
       null,
     );
-  return best !== null && isCloserToPassing(best.trial.shown(), shown) ? best : null;
+  return best !== null && isCloserToPassing(best.shown(), shown) ? best : null;
 }
 
 function firstImprovement(
   state: SolvedState,
   shown: AnalysisReport,
-  trials: ActionTrials,
+  budget: VariantBudget,
   usedTopics: ReadonlySet<string>,
 ): Step | null {
   for (const proposal of improvements(state.design, shown)) {
-    const trial = usedTopics.has(proposal.topic) ? null : trials.solve(state, proposal.edits);
-    if (trial === null || isCloserToPassing(state.report, trial.metrics)) continue;
-    const change = { before: state.report, after: trial.state().report };
-    const isRejected =
-      findExceededLimit(state.design, change) !== null ||
-      proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
-    if (!isRejected && describeBenefit(trial.design, proposal.risks, change) !== "") return { proposal, trial };
+    const step = usedTopics.has(proposal.topic) ? null : tryProposal(state, proposal, budget);
+    if (step === null || isCloserToPassing(state.report, step.variant.report())) continue;
+    const change = { before: state.report, after: step.state().report };
+    const isRejected = proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
+    if (!isRejected && describeBenefit(step.variant.design, proposal.risks, change) !== "") return step;
   }
   return null;
 }

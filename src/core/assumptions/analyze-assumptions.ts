@@ -1,11 +1,12 @@
-import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
-import { analysisInSameState, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import type { VerdictChanges } from "./list-guesses.ts";
 import { plausibleRange } from "./sensitivity/assumption-candidates.ts";
 import { assumptionField } from "./sensitivity/describe-key-assumption.ts";
@@ -77,7 +78,7 @@ function findRange(state: SolvedState, assumption: KeyAssumption, current: numbe
   const sized = withAutoSizes(state.design, state.catalog);
   const ends = rangeValues(state, assumption).map((value): RangeEnd => {
     const changed = value === assumption.value ? null : withAlternative(state, sized, { ...assumption, tried: value });
-    const found = maxThroughputAtPeak(changed && analysisInSameState(state, changed));
+    const found = maxThroughputAtPeak(changed && evaluateVariant(state, { design: changed }));
     if (found === null) return { value: assumption.value, maxThroughput: current };
     return { value, maxThroughput: Math.abs(found - current) <= minChange * current ? current : found };
   });
@@ -96,9 +97,9 @@ function rangeValues({ design, catalog }: SolvedState, assumption: KeyAssumption
   });
 }
 
-function maxThroughputAtPeak(analysis: PreparedAnalysis | null): number | null {
-  if (analysis === null) return null;
-  const report = reportAt(analysis, 1, { pathsOf: [], isBrief: true, isTrial: true });
+function maxThroughputAtPeak(variant: Variant | null): number | null {
+  if (variant === null) return null;
+  const report = reportAt(variant.analysis, 1, { pathsOf: [], isBrief: true, isTrial: true });
   // A value that makes requests fail must rank as the worst end of its range.
   return failsBelowLimit(report) ? 0 : maxThroughputOf(report);
 }

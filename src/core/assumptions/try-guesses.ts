@@ -1,20 +1,14 @@
-import { type PreparedAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
-import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
 import { type Decision, replaceGuess } from "./decide-guess.ts";
 import { type Guess, type GuessKey, guessId, isMinor } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
-
-type Context = Pick<SolvedState, "design" | "catalog" | "whatIfEffects">;
-
-const trialOptions = { mayBePending: true, pathsOf: [], isBrief: true, isTrial: true };
 
 export interface GuessTrialOptions {
   readonly load: number;
@@ -45,11 +39,10 @@ export function tryAlternatives(
 ): readonly (GuessOutcome | null)[] {
   const context = { design, catalog, whatIfEffects: scenarioEffects };
   return [null, ...alternatives].map((values) => {
-    const analysis = prepareTrial(context, values && { ...guess, values });
-    if (analysis === null) return null;
-    const { compiled, prepared } = analysis;
-    const solution = solveModel(prepared, load);
-    const loads = withReplicaLoads(loadReports(compiled, solution).parts);
+    const variant = evaluateDecision(context, values && { ...guess, values }, load);
+    if (variant === null) return null;
+    const { compiled, solution } = variant;
+    const loads = withReplicaLoads(variant.loads());
     const edge = guess.type === "connection" ? design.edges.get(guess.record) : undefined;
     const node =
       guess.type === "rate"
@@ -57,25 +50,23 @@ export function tryAlternatives(
         : loads.find(({ id }) => id === (edge?.target ?? guess.record));
     const index = compiled.resolved.edges.findIndex((resolved) => resolved.edge.id === edge?.id);
     return {
-      traffic: edge === undefined ? (node?.arrivalsPerSecond ?? 0) : edgeCallRate(compiled, solution, index),
+      traffic: edge === undefined ? (node?.arrivalsPerSecond ?? 0) : edgeCallRate(compiled, solution(), index),
       utilization: node?.capacityPerSecond == null ? null : node.demandUtilization,
-      ...(guess.type === "targets" && { downtime: worstJourneyThrough(analysis, guess.record, load) }),
+      ...(guess.type === "targets" && { downtime: worstJourneyThrough(variant, guess.record) }),
     };
   });
 }
 
-function worstJourneyThrough(analysis: PreparedAnalysis, id: string, load: number): OutageReport | undefined {
+function worstJourneyThrough({ analysis, report }: Variant, id: string): OutageReport | undefined {
   const node = analysis.compiled.resolved.nodeById.get(id)?.index ?? -1;
-  return reportAt(analysis, load, trialOptions)
+  return report()
     .journeys.filter((_, index) => analysis.loadIndependent.nodesOfJourney[index]?.includes(node))
     .toSorted((first, second) => second.downtimeMinutesPerYear - first.downtimeMinutesPerYear)[0];
 }
 
-function prepareTrial({ design, catalog, whatIfEffects }: Context, decision: Decision | null): PreparedAnalysis | null {
-  const changed = decision === null ? null : replaceGuess(design, decision);
-  if (changed?.ok === false) return null;
-  const prepared = analysisWithEffects(changed?.value ?? design, catalog, whatIfEffects);
-  return prepared.ok ? prepared.value : null;
+function evaluateDecision(base: VariantBase, decision: Decision | null, load: number): Variant | null {
+  const changed = decision === null ? succeed(base.design) : replaceGuess(base.design, decision);
+  return changed.ok ? evaluateVariant(base, { design: changed.value }, load) : null;
 }
 
 /**
@@ -90,7 +81,7 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
   const { design, analysis, report } = state;
   const guesses = sortByRisk(listGuesses(design, report), state);
   const size = Math.max(design.nodes.size + design.edges.size, analysis.compiled.model.calls.length);
-  let trials = report.isUnsolved === true ? 0 : Math.min(maxTrials, Math.floor(workBudget / size));
+  const budget = new VariantBudget(report.isUnsolved === true ? 0 : Math.min(maxTrials, workBudget / size));
   const changes: Record<string, boolean> = {};
   // The first alternative is the most likely to add load, so try it for every guess before trying any second
   // alternative.
@@ -98,9 +89,8 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
     for (const guess of guesses.filter((pending) => !(guessId(pending) in changes))) {
       const alternative = guess.alternatives[index];
       if (alternative !== undefined) {
-        if (trials === 0) return changes;
-        trials -= 1;
-        const trial = prepareTrial(state, { ...guess, values: alternative.values });
+        if (!budget.take()) return changes;
+        const trial = evaluateDecision(state, { ...guess, values: alternative.values }, report.load);
         if (trial !== null && hasDifferentVerdict(state, trial)) changes[guessId(guess)] = true;
       }
       if (index + 1 >= guess.alternatives.length) changes[guessId(guess)] ??= false;
@@ -127,15 +117,16 @@ function isOverCapacity({ demandUtilization }: NodeLoad): boolean {
   return demandUtilization > 1;
 }
 
-function hasDifferentVerdict({ report }: SolvedState, trial: PreparedAnalysis): boolean {
-  const { load, verdict, nodes } = report;
+function hasDifferentVerdict({ report }: SolvedState, trial: Variant): boolean {
+  const { verdict, nodes, omitted } = report;
   // Utilization is much cheaper to compute than latency or availability, and it decides the verdict if there are no
   // SLOs.
-  const { parts } = loadReports(trial.compiled, solveModel(trial.prepared, load));
+  const parts = trial.loads();
   const isSaturated = parts.some(({ saturated }) => saturated);
   if (isSaturated !== nodes.some(({ saturated }) => saturated)) return true;
   // Also compare offered load with capacity, because a component over its quota rejects requests and never saturates.
   if (parts.some(isOverCapacity) !== nodes.some(isOverCapacity)) return true;
   if (isSaturated || verdict.slos.length === 0) return false;
-  return reportAt(trial, load, trialOptions).verdict.passed !== verdict.passed;
+  // An SLO that was too expensive to evaluate counts as missed, which only another report reproduces.
+  return (omitted === undefined ? trial.passes() : trial.report().verdict.passed) !== verdict.passed;
 }

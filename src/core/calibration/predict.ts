@@ -1,4 +1,4 @@
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Latencies, LatencyKey } from "#src/core/design/measurements.ts";
@@ -10,6 +10,7 @@ import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { type Replay, withMeasuredUsers } from "./replay-design.ts";
 
 export interface Prediction {
@@ -34,10 +35,10 @@ export function predictIdle(replay: Replay, catalog: Catalog, design: Design = r
 }
 
 function predictAt(replay: Replay, catalog: Catalog, design: Design, level: number): Prediction | null {
-  const analysis = prepareAnalysis(design, catalog);
-  if (!analysis.ok) return null;
-  const { prepared } = analysis.value;
-  return stageBudget(prepared).run(() => readPrediction(replay, analysis.value, solveModel(prepared, level))) ?? null;
+  const analysis = evaluateVariant({ design, catalog })?.analysis;
+  if (analysis === undefined) return null;
+  const { prepared } = analysis;
+  return stageBudget(prepared).run(() => readPrediction(replay, analysis, solveModel(prepared, level))) ?? null;
 }
 
 function readPrediction({ load, fractions }: Replay, { compiled }: PreparedAnalysis, solution: Solution): Prediction {
@@ -80,16 +81,16 @@ export function saturationPoints(
   catalog: Catalog,
   design: Design = replay.design,
 ): readonly SaturationPointReport[] {
-  const analysis = prepareAnalysis(design, catalog);
-  if (!analysis.ok) return [];
-  const { journeyIds, nodeIds } = analysis.value.compiled.model;
-  const { nodesOfJourney } = analysis.value.loadIndependent;
+  const analysis = evaluateVariant({ design, catalog })?.analysis;
+  if (analysis === undefined) return [];
+  const { journeyIds, nodeIds } = analysis.compiled.model;
+  const { nodesOfJourney } = analysis.loadIndependent;
   const onPath = new Set(
     journeyIds.flatMap((id, index) =>
       replay.fractions.has(id) ? (nodesOfJourney[index] ?? []).map((node) => nodeIds[node]) : [],
     ),
   );
-  return analysis.value.breaksFirst
+  return analysis.breaksFirst
     .filter(({ node }) => onPath.has(node))
     .map((point) => ({ ...point, node: ownerId(point.node) }));
 }

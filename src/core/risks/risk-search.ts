@@ -16,11 +16,11 @@ import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import type { WorkBudget } from "#src/core/util/work-budget.ts";
-import { ChangedDesigns } from "./evaluation/changed-designs.ts";
 import { createDesignFacts } from "./evaluation/design-facts.ts";
 import { findingToRisk } from "./evaluation/finding-to-risk.ts";
 import { mergeOutageRisks } from "./evaluation/merge-outage-risks.ts";
 import { missingSettingsRisk } from "./evaluation/missing-settings-risk.ts";
+import { querySolver } from "./evaluation/query-solver.ts";
 import type { StructuralFinding, StructuralRule, StructuralSearch } from "./evaluation/structural-rule.ts";
 import { outageOf } from "./risk-failure.ts";
 import { commonNodeRules } from "./rules/common-node-rules.ts";
@@ -39,14 +39,6 @@ const SOLUTIONS_PER_NODE = 0.5;
 /** Each check's own work budget, so that cheap rules can finish after the shared budget runs out. */
 const STEPS_PER_CHECK = 1e5;
 
-const changedDesignsCache = new WeakMap<PreparedAnalysis, ChangedDesigns>();
-
-function changedDesignsOf(analysis: PreparedAnalysis, catalog: Catalog): ChangedDesigns {
-  const cached = changedDesignsCache.get(analysis) ?? new ChangedDesigns(analysis, catalog);
-  changedDesignsCache.set(analysis, cached);
-  return cached;
-}
-
 /**
  * Runs every rule on a report. Rules that need no extra solving run in the constructor. The others advance one solution
  * per `step()`, so the caller can stop early. Solutions are cached per analysis.
@@ -55,9 +47,8 @@ export class RiskSearch {
   /** True if a rule was skipped because it exceeded the work budget. */
   isPartial = false;
   private readonly budget: WorkBudget;
-  private readonly analysis: PreparedAnalysis;
   private readonly catalog: Catalog;
-  private readonly load: number;
+  private readonly solve: ReturnType<typeof querySolver>;
   private readonly found: Risk[] = [];
   private readonly skippedChecks: (MissingSettingsResult & { readonly rule: KindRule; readonly node: NodeFacts })[] =
     [];
@@ -69,9 +60,8 @@ export class RiskSearch {
   private readonly accepted: ReadonlyMap<string, Decision>;
 
   constructor(analysis: PreparedAnalysis, catalog: Catalog, report: AnalysisReport) {
-    this.analysis = analysis;
     this.catalog = catalog;
-    this.load = report.load;
+    this.solve = querySolver(analysis, catalog, report.load);
     this.budget = stageBudget(analysis.prepared, SOLUTIONS_PER_NODE * report.nodes.length);
     this.design = createDesignFacts(analysis, report);
     const { design } = analysis.compiled.resolved;
@@ -83,8 +73,7 @@ export class RiskSearch {
     }
     this.accepted = decisionsByFindingKey(design);
     const nameOf = (id: string): string => nodeName(design, id);
-    const keepsLimits = (change: WhatIfQuery): boolean =>
-      changedDesignsOf(analysis, catalog).at(change, report.load)?.meetsLimits() === true;
+    const keepsLimits = (change: WhatIfQuery): boolean => this.solve(change)?.meetsLimits() === true;
     for (const rule of structuralRules) {
       this.supersedes.set(rule.id, rule.supersedes ?? []);
       const context = { design: this.design, analysis, catalog, report, nameOf, keepsLimits };
@@ -172,8 +161,7 @@ export class RiskSearch {
   private advanceCheck(waiting: PendingCheck): void {
     const { rule, node, search, next } = waiting;
     if (next.done === true) return;
-    const changedDesign = changedDesignsOf(this.analysis, this.catalog).at(next.value, this.load);
-    waiting.next = search.next(changedDesign);
+    waiting.next = search.next(this.solve(next.value));
     if (waiting.next.done === true) this.addVerdict(rule, node, waiting.next.value);
     else this.pendingChecks.push(waiting);
   }

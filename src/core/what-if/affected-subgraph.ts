@@ -4,7 +4,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { restrictToSubgraph } from "./remove-node.ts";
-import { analysisWithEffects, journeyGroupsOf } from "./scenario-analysis.ts";
+import { journeyGroupsOf } from "./scenario-analysis.ts";
 
 /** A design and its analysis results, with any what-if effects applied. */
 export interface SolvedState {
@@ -34,15 +34,4 @@ export function affectedSubgraph({ design, analysis }: SolvedState, ids: readonl
     ...restrictToSubgraph(design, subgraph),
     journeys: new Map([...withRates.journeys].filter(([id]) => subgraph.journeys.has(id))),
   };
-}
-
-/**
- * Analyzes a changed or pruned design with the what-if effects that apply to it. Returns null if it can't be analyzed.
- */
-export function analysisInSameState({ catalog, whatIfEffects }: SolvedState, changed: Design): PreparedAnalysis | null {
-  const applicable = whatIfEffects.filter(
-    ({ target }) => target === undefined || changed.nodes.has(target) || changed.edges.has(target),
-  );
-  const prepared = analysisWithEffects(changed, catalog, applicable);
-  return prepared.ok ? prepared.value : null;
 }

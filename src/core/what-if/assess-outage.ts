@@ -8,8 +8,8 @@ import { computeNodeLoads, findFailedOptionalCalls, findFallbackTraffic, findMor
 import type { Outage } from "./outage.ts";
 import type { BacklogConsequence, Consequence, Interruption, JourneyConsequence } from "./outage-impact-types.ts";
 import { computeRecoveryDelay } from "./recovery-delay.ts";
-import { prunedStateWithEffects } from "./scenario-analysis.ts";
-import { settleCascade } from "./settle-cascade.ts";
+import { settleCascade, withFailures } from "./settle-cascade.ts";
+import { evaluateEffects } from "./variant.ts";
 
 /**
  * Ignore a recovery delay shorter than this, or than `minDelayFraction` of the outage, unless it causes the design to
@@ -44,18 +44,14 @@ export function noImpact(outage: Outage): Consequence {
 /**
  * Computes the impact of an outage until its repair. If there's a failover, the time before it is reported as
  * `interruption`, and the other fields describe the state after it. Returns null if the design can't be analyzed.
- *
- * @param state the design during the outage. Pass the same object at each load, so that it's compiled only once.
  */
-export function assessOutage(
-  baseline: Baseline,
-  outage: Outage,
-  state: ScenarioState | null = prunedStateWithEffects(baseline.analysis, baseline.catalog, outage.effects),
-): Consequence | null {
+export function assessOutage(baseline: Baseline, outage: Outage): Consequence | null {
   const { analysis, catalog, load, nodes } = baseline;
-  if (state === null) return null;
+  const variant = evaluateEffects(analysis, catalog, outage.effects, load);
+  if (variant === null) return null;
+  const { state } = variant.compiled;
   const wasSaturated = (node: string): boolean => nodes.get(node)?.saturated === true;
-  const initial = settleCascade(state, catalog, load, wasSaturated);
+  const initial = settleCascade(variant, catalog, wasSaturated);
   if (initial === null) return null;
   const failover = computeOutageFailover(analysis.compiled.resolved, state, outage);
   const dataLosses = computeDataLoss(baseline, state, outage);
@@ -65,7 +61,7 @@ export function assessOutage(
       ? initial
       : failover.isComplete
         ? null
-        : settleCascade({ ...state, down: failover.down }, catalog, load, wasSaturated);
+        : settleCascade(withFailures(variant, catalog, { down: failover.down }), catalog, wasSaturated);
   const journeys =
     lasting === initial ? firstJourneys : lasting === null ? [] : computeJourneyImpacts(baseline, lasting);
   const interruption = failover === null ? null : interruptionOf(firstJourneys, journeys, failover.afterMs);

@@ -1,16 +1,13 @@
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { outagesOfDesign } from "#src/core/compile/results/availability/outages.ts";
 import { journeyLatencies, successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
-import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { JourneyResult } from "#src/core/engine/model/solution.ts";
-import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { Baseline } from "./baseline.ts";
 import { isSameDistribution, slowestOf } from "./journey-impact.ts";
 import type { Consequence } from "./outage-impact-types.ts";
 import { type Bypass, designWithoutNode, isRoutedService, restrictToSubgraph } from "./remove-node.ts";
 import { journeyGroupsOf } from "./scenario-analysis.ts";
+import { deployedBase, evaluateVariant } from "./variant.ts";
 
 /** The result of checking whether the design still meets its SLOs if a node is removed. */
 export interface RemovalResult {
@@ -55,17 +52,16 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
   if (without === null) return needed;
   if (without.bypass === "goes-without" && isRoutedService(resolved, id))
     return { ...needed, bypass: without.bypass, isOnlyHandler: true };
-  const { state } = baseline.analysis.compiled;
   const design = restrictToSubgraph(
     without.design,
     journeyGroupsOf(baseline.analysis).subdesignFor([resolved.nodeById.get(id)?.index ?? -1]),
   );
-  const compiled = compileDesign(design, baseline.catalog, { ...state, design });
-  const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
-  if (!compiled.ok || prepared?.ok !== true) return null;
-  const solution = solveModel(prepared.value, baseline.load, { details: false });
-  const overloaded = loadReports(compiled.value, solution)
-    .parts.filter(({ id: node, saturated, demandUtilization, blockedBy }) => {
+  const variant = evaluateVariant(deployedBase(baseline.analysis, baseline.catalog), { design }, baseline.load);
+  if (variant === null) return null;
+  const solution = variant.solution();
+  const overloaded = variant
+    .loads()
+    .filter(({ id: node, saturated, demandUtilization, blockedBy }) => {
       const now = baseline.nodes.get(node);
       // Also compare demand with capacity, because timeouts or limits can keep an overloaded node's queue from growing.
       return (
@@ -76,7 +72,7 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
     })
     .map(({ id: node, demandUtilization }) => ({ node, utilization: demandUtilization }))
     .sort((first, second) => second.utilization - first.utilization);
-  const { model } = compiled.value;
+  const { model } = variant.compiled;
   const indexByJourney = new Map(model.journeyIds.map((journey, journeyIndex) => [journey, journeyIndex]));
   // Availability is the slowest metric to compute and most designs have no SLO for it, so compute it lazily.
   let availabilities: readonly number[] | null = null;
@@ -96,7 +92,7 @@ export function assessRemoval(baseline: Baseline, id: string): RemovalResult | n
     }
     const target = availabilityTargetOf(resolved.design, resolved.design.journeys.get(journey));
     if (target !== undefined && now.meetsAvailabilityTarget === true) {
-      availabilities ??= outagesOfDesign(compiled.value, []).journeyAvailability;
+      availabilities ??= outagesOfDesign(variant.compiled, []).journeyAvailability;
       const actual = successRatioOf(result, availabilities[journeyIndex] ?? 1);
       if (actual < target) missedTargets.push({ of: "availability", journey, target, actual });
     }

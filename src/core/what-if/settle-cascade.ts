@@ -2,12 +2,10 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { checkedDependencies } from "#src/core/compile/link/deep-health-checks.ts";
 import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
 import type { Catalog, ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
-import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { SaturatedNode } from "./outage-impact-types.ts";
-import { compileState } from "./outage-states.ts";
+import { evaluateVariant, type Variant } from "./variant.ts";
 
 export interface SettledCascade {
   readonly compiled: CompiledDesign;
@@ -29,20 +27,16 @@ const minGrowthFraction = 1e-6;
  * @param wasSaturated whether a node was already saturated before the outage
  */
 export function settleCascade(
-  state: ScenarioState,
+  outage: Variant | null,
   catalog: Catalog,
-  load: number,
   wasSaturated: (node: string) => boolean,
 ): SettledCascade | null {
   const saturated = new Map<string, SaturatedNode>();
-  let cutEdges = state.cutEdges;
-  for (let round = 1; ; round++) {
-    const variant = compileState(round === 1 ? state : { ...state, cutEdges }, catalog);
-    if (variant === null) return null;
-    const { compiled, prepared } = variant;
-    const solution = solveModel(prepared, load, { details: false });
+  for (let round = 1, variant = outage; variant !== null; round++) {
+    const { compiled } = variant;
+    const solution = variant.solution();
     const overloaded = findOverloadedNodes(compiled, solution);
-    const loads = overloaded.size === 0 ? [] : loadReports(compiled, solution).parts;
+    const loads = overloaded.size === 0 ? [] : variant.loads();
     // A cause's own queue stays short if the excess requests wait in its blocked callers.
     const causes = new Set(
       loads.flatMap(({ id, blockedBy }) => (overloaded.has(id) && !wasSaturated(id) ? (blockedBy ?? []) : [])),
@@ -60,14 +54,25 @@ export function settleCascade(
         ...(blockedBy !== undefined && { blockedBy }),
       });
     }
-    const dropped = droppedEdges(compiled, { ...state, cutEdges }, overloaded);
+    const dropped = droppedEdges(compiled, compiled.state, overloaded);
     if (dropped.length === 0) return { compiled, solution, saturated: [...saturated.values()] };
     for (const { target } of dropped) {
       const entry = saturated.get(target.node.id);
       if (entry !== undefined) saturated.set(entry.node, { ...entry, isDropped: true });
     }
-    cutEdges = new Set([...cutEdges, ...dropped.map(({ edge }) => edge.id)]);
+    const cutEdges = new Set([...compiled.state.cutEdges, ...dropped.map(({ edge }) => edge.id)]);
+    variant = withFailures(variant, catalog, { cutEdges });
   }
+  return null;
+}
+
+/** Returns a later stage of an outage, in which other nodes are down or other edges are cut. */
+export function withFailures(
+  { compiled: { state }, load }: Variant,
+  catalog: Catalog,
+  failures: Partial<ScenarioState>,
+): Variant | null {
+  return evaluateVariant({ design: state.design, catalog, scenario: { ...state, ...failures } }, {}, load);
 }
 
 /** Returns the nodes whose queues grow without bound. */

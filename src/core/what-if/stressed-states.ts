@@ -1,11 +1,11 @@
-import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { applyEffects } from "#src/core/compile/scenario.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import { deployedBase, evaluateVariant } from "./variant.ts";
 import type { StressedState, WhatIf } from "./what-if.ts";
 
 /**
@@ -22,21 +22,19 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
   const { state } = analysis.compiled;
   if (state.design.nodes.size > maxNodes) return whatIf;
   const stressed: StressedState[] = [];
-  const add = (stressedAnalysis: PreparedAnalysis, load: number, outage: Outage | null) => {
-    const { nodes, edges } = reportAt(stressedAnalysis, load, { mayBePending: true, pathsOf: [] });
-    stressed.push({ loss: outage, load, lost: [...stressedAnalysis.compiled.state.down], figures: { nodes, edges } });
+  const add = (load: number, outage: Outage | null): void => {
+    const variant = evaluateVariant(deployedBase(analysis, catalog), { effects: outage?.effects ?? [] }, load);
+    if (variant === null) return;
+    const { nodes, edges } = variant.report();
+    stressed.push({ loss: outage, load, lost: [...variant.compiled.state.down], figures: { nodes, edges } });
   };
   const limit = roundDown(analysis.loadLimit()?.load ?? 0);
-  if (limit > whatIf.load) add(analysis, limit, null);
+  if (limit > whatIf.load) add(limit, null);
 
   const [worst] = rankOutages(state.design, whatIf)
     .map(({ consequence }) => consequence)
     .sort((one, other) => peakUtilizationOf(other) - peakUtilizationOf(one));
-  if (worst !== undefined) {
-    const after = applyEffects(state, worst.loss.effects, catalog);
-    const stressedAnalysis = after.ok ? prepareAnalysis(after.value.design, catalog, after.value) : null;
-    if (stressedAnalysis?.ok === true) add(stressedAnalysis.value, whatIf.load, worst.loss);
-  }
+  if (worst !== undefined) add(whatIf.load, worst.loss);
   return { ...whatIf, stressed };
 }
 

@@ -1,23 +1,34 @@
-import { type PreparedAnalysis, prepareAnalysis, type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
-import { baselineState } from "#src/core/compile/baseline-state.ts";
+import { type PreparedAnalysis, type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
-import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
 import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
+import { successRatioOf } from "#src/core/compile/results/journey-latencies.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
-import { applyEffects, type ScenarioState } from "#src/core/compile/scenario.ts";
+import { maxErrorRate } from "#src/core/compile/results/slo-verdict.ts";
+import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { availabilityTargetOf, budgetOf } from "#src/core/design/slo-targets.ts";
+import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
+import { TailSampler } from "#src/core/engine/latency/tail-sampler.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
+import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostReport } from "#src/core/results/cost-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
+import { isOverloaded } from "#src/core/results/loads-report.ts";
+import { minStableSeconds } from "#src/core/results/verdict-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { affectedByEffects, analysisWithEffects } from "./scenario-analysis.ts";
 
 /** The design that variants start from. Each variant is auto-sized, unless the design comes from `withAutoSizes`. */
 export interface VariantBase {
@@ -53,19 +64,50 @@ export interface Variant {
   loads(): readonly NodeLoad[];
   /** It omits the cost at twice the traffic. */
   cost(): CostReport;
-  /** Equals `report().verdict.passed`. */
+  /** Equals `report().verdict.passed`, but builds the report only for a close call. */
   passes(): boolean;
   /** It has no risks or paths, and no max throughput if that takes a search. */
   report(): AnalysisReport;
 }
 
-/** Applies a change and compiles the result. Returns null if the change or the changed design is invalid. */
-export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1): Variant | null {
-  const variant = variantOrProblems(base, change, load);
-  return variant.ok ? variant.value : null;
+/** Limits memory use by capping the total node count of a base's cached variants. */
+const maxCachedNodes = 4000;
+
+interface VariantCache {
+  /** Numbers the replacement designs, so that they can be part of a key. */
+  readonly designIds: WeakMap<Design, number>;
+  /** Each entry has the variant at the load that was last asked for. */
+  readonly entries: GenerationalCache<{ variant: Variant | null }>;
 }
 
-/** Like `evaluateVariant`, for a caller that shows the errors. */
+const caches = new WeakMap<VariantBase, VariantCache>();
+let nextDesignId = 0;
+
+/**
+ * Applies a change and compiles the result. Returns null if the change or the changed design is invalid. A change with
+ * edits or effects is cached while the `base` object exists, so it's compiled once for all callers and all loads.
+ */
+export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1): Variant | null {
+  const { design = base.design, edits = [], effects = [] } = change;
+  const create = (): Variant | null => {
+    const variant = variantOrProblems(base, change, load);
+    return variant.ok ? variant.value : null;
+  };
+  if (edits.length === 0 && effects.length === 0) return create();
+  const { designIds, entries } = getOrCreate(caches, base, () => ({
+    designIds: new WeakMap(),
+    entries: new GenerationalCache(maxCachedNodes),
+  }));
+  const entry = entries.getOrCreate(
+    JSON.stringify([getOrCreate(designIds, design, () => nextDesignId++), edits, effects]),
+    () => ({ variant: create() }),
+    () => design.nodes.size,
+  );
+  entry.variant = entry.variant?.at(load) ?? null;
+  return entry.variant;
+}
+
+/** Like `evaluateVariant`, for a caller that shows the errors. It has no cache. */
 export function variantOrProblems(
   base: VariantBase,
   change: Change,
@@ -79,19 +121,36 @@ export function variantOrProblems(
     design = edited.value;
   }
   const remaining = whatIfEffects.filter(
-    ({ target }) => target === undefined || design.nodes.has(target) || design.edges.has(target),
+    ({ target = "" }) => contains(design, target) || !contains(base.design, target),
   );
-  const effects = [...remaining, ...(change.effects ?? [])];
-  let state = scenario && { ...scenario, design };
-  if (effects.length > 0) {
-    const nodes = resolveNodes(design, catalog);
-    if (!nodes.ok) return nodes;
-    const applied = applyEffects(state ?? baselineState(design), effects, catalog);
-    if (!applied.ok) return fail([applied.problem]);
-    state = applied.value;
-  }
-  const analysis = prepareAnalysis(design, catalog, state);
+  const analysis = analysisWithEffects(design, catalog, [...remaining, ...(change.effects ?? [])], scenario);
   return analysis.ok ? succeed(createVariant(design, analysis.value, load)) : analysis;
+}
+
+function contains({ nodes, edges }: Design, id: string): boolean {
+  return nodes.has(ownerId(id)) || edges.has(id);
+}
+
+const deployedBases = new WeakMap<PreparedAnalysis, VariantBase>();
+
+/** Returns a base whose variants keep the analysis's instance counts and failures. */
+export function deployedBase(analysis: PreparedAnalysis, catalog: Catalog): VariantBase {
+  const { state } = analysis.compiled;
+  return getOrCreate(deployedBases, analysis, () => ({ design: state.design, catalog, scenario: state }));
+}
+
+/** Evaluates effects, such as an outage, on the deployed design. The variant has only the journeys that they affect. */
+export function evaluateEffects(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+  effects: readonly ScenarioEffect[],
+  load: number,
+): Variant | null {
+  return evaluateVariant(
+    deployedBase(analysis, catalog),
+    { design: affectedByEffects(analysis, effects), effects },
+    load,
+  );
 }
 
 const reportOptions: ReportOptions = { mayBePending: true, pathsOf: [], isTrial: true };
@@ -114,7 +173,7 @@ function createVariant(design: Design, analysis: PreparedAnalysis, load: number)
       if (mean === null) return costOf(compiled, solution());
       return costOf(mean.compiled, solveModel({ ...mean.prepared, usesMoments: true }, load, { details: false }));
     }),
-    passes: () => variant.report().verdict.passed,
+    passes: once(() => stageBudget(prepared).run(() => clearVerdict(variant)) ?? variant.report().verdict.passed),
     report: once(() => reportAt(analysis, load, reportOptions)),
   };
   return variant;
@@ -125,6 +184,42 @@ const withoutDoubledTotal = { doubledMonthlyTotal: 0 } as CostReport;
 
 function costOf(compiled: CompiledDesign, solution: Solution): CostReport {
   return costsAt(compiled, solution, growthReport(compiled, solution, []), withoutDoubledTotal).report;
+}
+
+/** Returns whether the variant passes, or null if only its report can tell. It stops at the first failure. */
+function clearVerdict({ analysis, compiled, load, solution, loads, cost }: Variant): boolean | null {
+  const { model, resolved, unboundedLoops } = compiled;
+  const { design } = resolved;
+  if (unboundedLoops.length > 0 || loads().some(isOverloaded)) return false;
+  if (!solution().isConverged) return null;
+  for (const [index, journey] of solution().journeys.entries()) {
+    const target = availabilityTargetOf(design, design.journeys.get(model.journeyIds[index] ?? ""));
+    if (
+      target !== undefined &&
+      successRatioOf(journey, analysis.loadIndependent.journeyAvailability[index] ?? 1) < target
+    )
+      return false;
+    if (journey.offeredPerSecond === 0) continue;
+    const { distribution, successFraction } = journey;
+    // Whether errors fail a design depends on their cause.
+    if (distribution === null || isClearlyWithin(1 - successFraction, maxErrorRate) !== true) return null;
+    for (const { percentile, ms } of model.journeys[index]?.latencyTargets ?? []) {
+      const level = successQuantileLevel(percentile, successFraction);
+      const isMet = level !== null && isClearlyWithin(new TailSampler(distribution).at(ms, "after"), 1 - level);
+      if (isMet !== true) return isMet;
+    }
+  }
+  for (const node of analysis.loadIndependent.retrySafeLoads.keys())
+    if ((analysis.retryCollapse().secondsAt(node, load) ?? minStableSeconds) < minStableSeconds) return null;
+  const budget = budgetOf(design);
+  return budget === null || isClearlyWithin(cost().monthlyTotal ?? 0, budget);
+}
+
+/** Covers the numerical differences between a shortcut and the report. */
+const closeCallFraction = 0.05;
+
+function isClearlyWithin(value: number, limit: number): boolean | null {
+  return Math.abs(value - limit) > closeCallFraction * limit ? value < limit : null;
 }
 
 /**

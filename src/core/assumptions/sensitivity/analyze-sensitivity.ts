@@ -1,13 +1,14 @@
-import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design, Problem } from "#src/core/design/document.ts";
+import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { elasticityFrom, elasticityPoints } from "#src/core/engine/uncertainty/elasticity.ts";
 import { rankCorrelation } from "#src/core/engine/uncertainty/rank-correlation.ts";
 import { latinHypercube, sampleQuantile, triangularQuantile } from "#src/core/engine/uncertainty/sampling.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
+import { evaluateVariant, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { applyVariations, type Variation } from "./apply-variations.ts";
 import { assumedFactors, hasRanges, rangedFactors } from "./factors.ts";
 import { computeHeadlineMetrics, type Measurement, selectHeadlineMetrics } from "./headline-metrics.ts";
@@ -19,8 +20,7 @@ export interface SensitivityOptions {
   /** Number of samples to draw if the design has input ranges. Default 200. */
   readonly samples?: number;
   readonly seed?: number;
-  /** Prepares each varied design for analysis, for example to apply a scenario. */
-  readonly prepare?: (design: Design) => Result<PreparedAnalysis, readonly Problem[]>;
+  readonly whatIfEffects?: readonly ScenarioEffect[];
 }
 
 const defaultSamples = 200;
@@ -41,24 +41,23 @@ export function* analyzeSensitivity(
   catalog: Catalog,
   options: SensitivityOptions = {},
 ): Generator<Progress, SensitivityOutcome, undefined> {
-  const { load = 1, samples = defaultSamples, seed = defaultSeed } = options;
-  const prepare = options.prepare ?? ((changed: Design) => prepareAnalysis(changed, catalog));
+  const { load = 1, samples = defaultSamples, seed = defaultSeed, whatIfEffects = [] } = options;
   // Pin auto-sized instance counts, because resizing would absorb each variation and hide its effect.
-  const baseline = withExplicitRates(withAutoSizes(design, catalog));
-  const likely = prepare(baseline);
+  const baseline = { design: withExplicitRates(withAutoSizes(design, catalog)), catalog, whatIfEffects };
+  const likely = variantOrProblems(baseline, {}, load);
   if (!likely.ok) return fail(likely.problem);
   const hasInputRanges = hasRanges(design);
-  const allFactors = hasInputRanges ? rangedFactors(likely.value) : assumedFactors(likely.value);
+  const allFactors = hasInputRanges ? rangedFactors(likely.value.analysis) : assumedFactors(likely.value.analysis);
   const factors = allFactors.slice(0, maxFactors);
   const samplePoints = hasInputRanges ? latinHypercube(samples, factors.length, seed) : [];
   const total = 1 + 4 * factors.length + samplePoints.length;
   let done = 0;
 
-  const headline = selectHeadlineMetrics(likely.value);
-  const base = computeHeadlineMetrics(likely.value, load, headline);
+  const headline = selectHeadlineMetrics(likely.value.analysis);
+  const base = computeHeadlineMetrics(likely.value, headline);
   const measureVariations = (variations: readonly Variation[]): Measurement | null => {
-    const prepared = prepare(applyVariations(baseline, variations, catalog));
-    return prepared.ok ? computeHeadlineMetrics(prepared.value, load, headline) : null;
+    const variant = evaluateVariant(baseline, { design: applyVariations(baseline.design, variations, catalog) }, load);
+    return variant && computeHeadlineMetrics(variant, headline);
   };
   yield { done: ++done, total };
 
@@ -137,11 +136,7 @@ export function computeSensitivity(
   catalog: Catalog,
   options: SensitivityOptions = {},
 ): SensitivityOutcome {
-  const run = analyzeSensitivity(design, catalog, options);
-  for (;;) {
-    const step = run.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(analyzeSensitivity(design, catalog, options));
 }
 
 function finiteOrNull(value: number | undefined): number | null {

@@ -1,8 +1,7 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
+import type { Variant } from "#src/core/what-if/variant.ts";
 
 /** Metric values from one analysis, in the order of `HeadlineMetrics.metrics`. Infinity means unbounded. */
 export interface Measurement {
@@ -50,16 +49,13 @@ function servingNodes({ compiled, loadIndependent }: PreparedAnalysis): readonly
 }
 
 export function computeHeadlineMetrics(
-  analysis: PreparedAnalysis,
-  load: number,
+  { analysis, solution, loads }: Variant,
   { nodes }: HeadlineMetrics,
 ): Measurement {
-  const solution = solveModel(analysis.prepared, load, { details: false });
-  const { parts } = loadReports(analysis.compiled, solution);
   const bottleneck = analysis.breaksFirst[0];
   const values = [
     bottleneck?.load ?? Number.POSITIVE_INFINITY,
-    ...solution.journeys.flatMap((journey, index) => [
+    ...solution().journeys.flatMap((journey, index) => [
       journey.distribution === null
         ? Number.POSITIVE_INFINITY
         : (quantiles(journey.distribution, [0.99])[0] ?? Number.NaN),
@@ -67,7 +63,7 @@ export function computeHeadlineMetrics(
       journey.completedPerSecond,
       analysis.loadIndependent.journeyAvailability[index] ?? 1,
     ]),
-    ...nodes.map((node) => parts[node]?.demandUtilization ?? 0),
+    ...nodes.map((node) => loads()[node]?.demandUtilization ?? 0),
   ];
   return { values, breaksFirst: bottleneck?.node ?? null };
 }

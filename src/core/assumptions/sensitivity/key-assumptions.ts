@@ -1,12 +1,10 @@
-import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
-import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
-import { once } from "#src/core/util/once.ts";
-import { affectedSubgraph, analysisInSameState, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { applyVariations } from "./apply-variations.ts";
 import { type AssumedValue, type AssumptionCandidate, findAssumptionCandidates } from "./assumption-candidates.ts";
 import { allowanceUsedBy, selectVerdictMetrics, type VerdictMetric, verdictWeightOf } from "./verdict-metrics.ts";
@@ -78,13 +76,12 @@ function tryAlternative(
   metrics: readonly VerdictMetric[],
 ): readonly WeightedAssumption[] {
   const changed = withAlternative(state, subgraph, candidate);
-  const analysis = changed === null ? null : analysisInSameState(state, changed);
-  if (analysis === null) return [];
-  const evaluateMetric = createMetricEvaluator(state, analysis);
+  const variant = changed && evaluateVariant(state, { design: changed }, state.report.load);
+  if (variant === null) return [];
   return metrics
     .filter(({ type }) => (type === "unanswered") === (affectedMetric.type === "unanswered"))
     .flatMap((before) => {
-      const after = { ...before, value: evaluateMetric(before) };
+      const after = { ...before, value: readMetric(state, variant, before) };
       // Score the change on a log2 scale, capped at 2× for latency and 4× for other metrics. Unbounded latency means an
       // overload, which the load limit describes better.
       const change = Math.min(before.type === "wait" ? 1 : 2, Math.abs(Math.log2(after.value / before.value)));
@@ -129,26 +126,20 @@ export function withAlternative(
   };
 }
 
-/**
- * Returns a function that computes whole-design metrics from a modified subgraph. Values outside the subgraph are
- * unchanged.
- */
-function createMetricEvaluator({ report }: SolvedState, analysis: PreparedAnalysis): (metric: VerdictMetric) => number {
+/** Computes a whole-design metric from a modified subgraph. Values outside the subgraph are unchanged. */
+function readMetric({ report }: SolvedState, { analysis, solution }: Variant, metric: VerdictMetric): number {
   const { model, resolved } = analysis.compiled;
-  const getJourneyResults = once(() => solveJourneys(analysis.prepared, report.load));
-  return (metric) => {
-    if (metric.type === "limit") {
-      const outside = report.breakingLoads.find(({ node }) => !resolved.nodeById.has(node));
-      return Math.min(...[outside, analysis.breaksFirst[0]].map((first) => first?.load ?? Number.POSITIVE_INFINITY));
-    }
-    const index = model.journeyIds.indexOf(metric.journey);
-    if (index < 0) return metric.value;
-    const { distribution, successFraction } = getJourneyResults()(index);
-    if (metric.type === "unanswered")
-      return 1 - successFraction * (analysis.loadIndependent.journeyAvailability[index] ?? 1);
-    // With an SLO, the percentile counts all requests, including failed ones. Without one, it counts only successful
-    // requests.
-    const level = successQuantileLevel(metric.percentile, metric.bound === null ? 1 : successFraction);
-    return distribution === null || level === null ? Number.POSITIVE_INFINITY : quantile(distribution, level);
-  };
+  if (metric.type === "limit") {
+    const outside = report.breakingLoads.find(({ node }) => !resolved.nodeById.has(node));
+    return Math.min(...[outside, analysis.breaksFirst[0]].map((first) => first?.load ?? Number.POSITIVE_INFINITY));
+  }
+  const index = model.journeyIds.indexOf(metric.journey);
+  if (index < 0) return metric.value;
+  const { distribution = null, successFraction = 0 } = solution().journeys[index] ?? {};
+  if (metric.type === "unanswered")
+    return 1 - successFraction * (analysis.loadIndependent.journeyAvailability[index] ?? 1);
+  // With an SLO, the percentile counts all requests, including failed ones. Without one, it counts only successful
+  // requests.
+  const level = successQuantileLevel(metric.percentile, metric.bound === null ? 1 : successFraction);
+  return distribution === null || level === null ? Number.POSITIVE_INFINITY : quantile(distribution, level);
 }

@@ -13,7 +13,7 @@ import type { CompiledDesign } from "../compile-design.ts";
 import { trafficCoverage } from "./traffic-coverage.ts";
 
 /** By convention, a journey fails above this error rate, unless its availability SLO allows more. */
-const maxErrorRate = 0.05;
+export const maxErrorRate = 0.05;
 /** The same limit, including the requests that the user's own rate limiters reject. */
 const maxThrottledRate = 0.5;
 

@@ -19,7 +19,7 @@ import { describeLoadImpact, describeUserImpact, failsRequests } from "#src/core
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
 import { OutageCache } from "#src/core/what-if/outage-cache.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { cachedStateWithEffects } from "#src/core/what-if/outage-states.ts";
+import { affectedByEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 import type {
   StructuralFinding,
@@ -206,10 +206,9 @@ function* findFailingOutages(context: StructureContext, outages: readonly Outage
   const found: StructuralFinding[] = [];
   for (const outage of outages) {
     yield;
-    const state = cachedStateWithEffects(analysis, catalog, outage.effects);
-    // The state has only the journeys that the outage can affect. If they already fail, it can't fail more requests.
-    if (state === null || [...state.design.journeys.keys()].every(isFailing)) continue;
-    const consequence = outageCache.recall(outage, () => assessOutage(baseline, outage, state));
+    // If the journeys that the outage can affect already fail, it can't fail more requests.
+    if ([...affectedByEffects(analysis, outage.effects).journeys.keys()].every(isFailing)) continue;
+    const consequence = outageCache.recall(outage, () => assessOutage(baseline, outage));
     // The retry storm rules report a failover that never recovers.
     if (consequence !== null && consequence.journeys.length > 0 && failsRequests(consequence))
       found.push(describeFailingOutage(context, consequence));

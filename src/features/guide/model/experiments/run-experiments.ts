@@ -1,4 +1,4 @@
-import { loadsAt, type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { loadsAt } from "#src/core/compile/analyze.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, Table } from "#src/core/design/document.ts";
@@ -14,13 +14,13 @@ import {
   type OptimizationId,
   optimizationIds,
 } from "#src/core/what-if/optimization-experiment.ts";
+import { evaluateVariant, type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { type Variants, variantsOf } from "./experiment-variants.ts";
 import { optimizations } from "./optimizations.ts";
 
 /** An optimization is effective if it reduces a metric to at most this fraction of its previous value. */
 const improvementThreshold = 0.8;
 const maxTargets = 3;
-const fastReportOptions = { mayBePending: true, pathsOf: [] };
 
 /** A node that receives traffic. */
 interface Target {
@@ -42,10 +42,10 @@ export function* runExperiments(
   catalog: Catalog,
   { remedy, load }: ExperimentOptions,
 ): Generator<Progress, Result<readonly OptimizationExperiment[], readonly Problem[]>, undefined> {
-  const analysis = prepareAnalysis(design, catalog);
-  if (!analysis.ok) return analysis;
-  const targets = findTargets(analysis.value, load);
-  const context = new MoveContext(analysis.value.compiled, analysis.value.prepared);
+  const current = variantOrProblems({ design, catalog }, {}, load);
+  if (!current.ok) return current;
+  const targets = findTargets(current.value);
+  const context = new MoveContext(current.value.compiled, current.value.prepared);
   const [ids, targetLimit] = remedy === "all" ? [optimizationIds, 1] : [[remedy], maxTargets];
   const planned = ids.flatMap((id) => {
     const found: PlannedExperiment[] = [];
@@ -66,10 +66,10 @@ export function* runExperiments(
 }
 
 /** Returns the nodes that receive traffic, highest utilization first. */
-function findTargets(analysis: PreparedAnalysis, load: number): readonly Target[] {
-  const report = reportAt(analysis, load, fastReportOptions);
+function findTargets(current: Variant): readonly Target[] {
+  const report = current.report();
   const loads = new Map(report.nodes.map((node) => [node.id, node]));
-  const targets = analysis.compiled.resolved.nodes.flatMap((node) => {
+  const targets = current.compiled.resolved.nodes.flatMap((node) => {
     const { id } = node.node;
     const nodeReport = loads.get(id);
     if (isDerivedId(id) || nodeReport === undefined || nodeReport.arrivalsPerSecond === 0) return [];
@@ -108,9 +108,8 @@ function runExperiment(
   const [currentAmount = 0, ...largerAmounts] = variants.amounts;
   const candidates = largerAmounts.flatMap((amount) => {
     const changed = variants.build(amount);
-    const analysis = changed === null ? null : prepareAnalysis(changed, catalog);
-    if (changed === null || !analysis?.ok) return [];
-    return { amount, changed, analysis: analysis.value, utilization: utilizationOf(analysis.value, id, node, load) };
+    const variant = changed && evaluateVariant({ design, catalog }, { design: changed }, load);
+    return variant === null ? [] : { amount, variant, utilization: utilizationOf(variant, id, node) };
   });
   const { assumedAmount } = variants;
   const chosen =
@@ -118,8 +117,8 @@ function runExperiment(
       assumedAmount === undefined ? utilization <= utilizationTarget : amount === assumedAmount,
     ) ?? candidates.at(-1);
   if (chosen === undefined) return null;
-  const { nodes, edges, journeys } = chosen.changed;
-  const after = extractMetrics(reportAt(chosen.analysis, load, fastReportOptions), journey, chosen.utilization);
+  const { nodes, edges, journeys } = chosen.variant.design;
+  const after = extractMetrics(chosen.variant.report(), journey, chosen.utilization);
   return {
     ...common,
     verdict: verdictOf(id, before, after),
@@ -139,7 +138,7 @@ function runExperiment(
 }
 
 /** Returns a node's utilization. If the experiment moves reads to its replicas, the busiest of them counts too. */
-function utilizationOf(analysis: PreparedAnalysis, id: OptimizationId, { node }: ResolvedNode, load: number): number {
+function utilizationOf({ analysis, load }: Variant, id: OptimizationId, { node }: ResolvedNode): number {
   const { resolved } = analysis.compiled;
   const primary = id === "replicas" ? resolved.nodeById.get(node.id) : undefined;
   const ids = [node.id, ...(primary ? replicasOf(resolved, primary) : []).map((replica) => replica.node.id)];

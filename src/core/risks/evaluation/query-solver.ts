@@ -1,0 +1,96 @@
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/core/compile/analyze.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import type { WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
+import type { ChangedDesign } from "#src/core/component-api/rules/rule-facts.ts";
+import { quantile } from "#src/core/engine/latency/quantile.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { once } from "#src/core/util/once.ts";
+import { designWithoutNode, restrictToSubgraph } from "#src/core/what-if/remove-node.ts";
+import { affectedByEffects, journeyGroupsOf } from "#src/core/what-if/scenario-analysis.ts";
+import { type Change, deployedBase, evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
+import { findExceededLimit } from "../exceeded-limit.ts";
+
+/**
+ * Returns a function that solves a rule's what-if query under the analyzed scenario. The function returns null if the
+ * changed design can't be solved.
+ */
+export function querySolver(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+  load: number,
+): (query: WhatIfQuery) => ChangedDesign | null {
+  const base = deployedBase(analysis, catalog);
+  // A simulation may have refined the report that the rules read, but a variant's report is analytic.
+  const before = once(() => reportAt(analysis, load, { mayBePending: true, pathsOf: [], isTrial: true }));
+  return (query) => {
+    const change = changeOf(analysis, query);
+    const variant = change && evaluateVariant(base, change, load);
+    if (variant === null) return null;
+    const meetsLimits = (): boolean =>
+      findExceededLimit(base.design, { before: before(), after: variant.report() }, utilizationTarget) === null;
+    return { ...factsOf(variant), meetsLimits };
+  };
+}
+
+function factsOf({ analysis, solution, loads }: Variant): Omit<ChangedDesign, "meetsLimits"> {
+  const { model, resolved, stationOfNode } = analysis.compiled;
+  const saturationLoads = once(() => new Map(analysis.breaksFirst.map(({ node, load }) => [node, load])));
+  return {
+    saturationLoadOf: (id) => saturationLoads().get(id) ?? Number.POSITIVE_INFINITY,
+    node: (id) => {
+      const index = resolved.nodeById.get(id)?.index ?? -1;
+      const station = solution().stations[stationOfNode[index] ?? -1];
+      const demand = station && loads()[index];
+      return station === undefined || demand === undefined
+        ? null
+        : {
+            ...demand,
+            capacityPerSecond: demand.capacityPerSecond ?? station.capacityPerSecond,
+            arrivalsPerSecond: station.arrivalsPerSecond,
+            utilization: station.utilization,
+            saturated: station.saturated,
+          };
+    },
+    journey: (id) => {
+      const journey = solution().journeys[model.journeyIds.indexOf(id)];
+      if (journey === undefined) return null;
+      const { offeredPerSecond, completedPerSecond, distribution } = journey;
+      return {
+        offeredPerSecond,
+        completedPerSecond,
+        latencyMs: (percentile) => (distribution === null ? null : quantile(distribution, percentile / 100)),
+      };
+    },
+  };
+}
+
+/** Prunes the design to the journeys that the query affects. Returns null if the node can't be removed. */
+function changeOf(analysis: PreparedAnalysis, { effects = [], edit, without }: WhatIfQuery): Change | null {
+  const { state, resolved } = analysis.compiled;
+  const groups = journeyGroupsOf(analysis);
+  if (without !== undefined) {
+    const index = resolved.nodeById.get(without)?.index;
+    const remaining = designWithoutNode(resolved, without);
+    if (remaining === null || index === undefined) return null;
+    return { design: restrictToSubgraph(remaining.design, groups.subdesignFor([index])) };
+  }
+  if (edit === undefined) return { design: affectedByEffects(analysis, effects), effects };
+  const added = new Set<string | undefined>((edit.newNodes ?? []).map(({ id }) => id));
+  const touched = [
+    ...effects.map(({ target }) => target),
+    ...Object.keys(edit.nodeSettings ?? {}),
+    ...Object.keys(edit.edgeSettings ?? {}).map((id) => state.design.edges.get(id)?.source),
+    ...(edit.newEdges ?? []).flatMap(({ source, target }) => [source, target]),
+  ].filter((id) => !added.has(id));
+  const indexes = touched.flatMap((id) => {
+    // A change to a group also affects its members, so the design can't be pruned.
+    const node = resolved.nodeById.get(id ?? "");
+    return node === undefined || node.kind.isContainer ? [] : node.index;
+  });
+  return {
+    design: indexes.length < touched.length ? state.design : groups.subdesignFor(indexes),
+    edits: [edit],
+    effects,
+  };
+}
