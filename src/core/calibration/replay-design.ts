@@ -1,5 +1,4 @@
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
@@ -7,8 +6,8 @@ import type { Design, Journey, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import type { MeasurementTarget } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { indexById, sumBy } from "#src/core/util/collections.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import type { MeasuredLoad } from "./measured-load.ts";
 
 /** A design under the traffic of one measurement, with fixed instance counts. */
@@ -143,10 +142,9 @@ function visitsByJourney(design: Design, catalog: Catalog, id: string): readonly
   const journeys = [...design.journeys.values()].map((journey) =>
     atRate(journey, journey.users ?? (journeyPeakRate(design, journey) || 1e-6)),
   );
-  const compiled = compileDesign({ ...design, journeys: indexById(journeys) }, catalog);
-  const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
-  if (prepared?.ok !== true) return [];
-  const { model, unthrottled, routinesOfJourney } = prepared.value;
+  const variant = evaluateVariant({ design, catalog }, { design: { ...design, journeys: indexById(journeys) } });
+  if (variant === null) return [];
+  const { model, unthrottled, routinesOfJourney } = variant.prepared;
   return journeys.flatMap((journey, index) => {
     let [perSecond, writes, work] = [0, 0, 0];
     for (const routineIndex of routinesOfJourney[index] ?? []) {

@@ -62,7 +62,6 @@ export interface Variant {
   solution(): Solution;
   /** By node index. */
   loads(): readonly NodeLoad[];
-  /** It omits the cost at twice the traffic. */
   cost(): CostReport;
   /** Equals `report().verdict.passed`, but builds the report only for a close call. */
   passes(): boolean;
@@ -94,7 +93,7 @@ export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1
     return variant.ok ? variant.value : null;
   };
   if (edits.length === 0 && effects.length === 0) return create();
-  const { designIds, entries } = getOrCreate(caches, base, () => ({
+  const { designIds, entries } = getOrCreate(caches, base, (): VariantCache => ({
     designIds: new WeakMap(),
     entries: new GenerationalCache(maxCachedNodes),
   }));
@@ -179,11 +178,8 @@ function createVariant(design: Design, analysis: PreparedAnalysis, load: number)
   return variant;
 }
 
-/** Passing a previous report skips the cost at twice the traffic, which a plan doesn't use. */
-const withoutDoubledTotal = { doubledMonthlyTotal: 0 } as CostReport;
-
 function costOf(compiled: CompiledDesign, solution: Solution): CostReport {
-  return costsAt(compiled, solution, growthReport(compiled, solution, []), withoutDoubledTotal).report;
+  return costsAt(compiled, solution, growthReport(compiled, solution, [])).report;
 }
 
 /** Returns whether the variant passes, or null if only its report can tell. It stops at the first failure. */
