@@ -42,7 +42,17 @@ export interface Analysis {
   readonly measurements?: readonly MeasurementComparison[];
   /** The traffic, types, and settings that Plimsoll guessed. Those that can change the verdict come first. */
   readonly guesses: readonly {
-    readonly type: "connection" | "rate" | "type" | "product" | "worker" | "replica" | "targets";
+    readonly type:
+      | "connection"
+      | "rate"
+      | "type"
+      | "product"
+      | "worker"
+      | "replica"
+      | "targets"
+      | "traits"
+      | "connection-traits"
+      | "journey-traits";
     /**
      * ID of what the guess is about: a connection if `type` is "connection", a journey if it's "rate", and otherwise a
      * component.

@@ -2,7 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { type CommandResult, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import { setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
-import { setEdgeSetting, setSettings } from "#src/core/design/commands/setting-commands.ts";
+import { setEdgeSetting, setSettings, setTraits } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
@@ -10,7 +10,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { withMixes } from "#src/core/inference/rules/read-write-split.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { GuessKey } from "./guess.ts";
+import { type GuessKey, guessTableOf, isTraitGuess } from "./guess.ts";
 import { findSingleRate, mixes } from "./rate-guesses.ts";
 
 export interface Decision extends GuessKey {
@@ -26,6 +26,7 @@ const maxRounds = 4;
 export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> = (design, { guesses }) => {
   const [nodes, edges, journeys] = [new Map(design.nodes), new Map(design.edges), new Map(design.journeys)];
   for (const { type, record, values } of guesses) {
+    if (isTraitGuess(type)) continue;
     const [node, edge] = [nodes.get(record), edges.get(record)];
     if (type === "rate") {
       const rate = findSingleRate(design, record);
@@ -41,7 +42,9 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
         edges.set(call.id, confirmGuesses(call, ["targetGroup"]));
     } else if (node !== undefined) nodes.set(record, confirmGuesses(node, Object.keys(values)));
   }
-  return succeed(preserveTraffic({ ...design, nodes, edges, journeys }));
+  let outcome: CommandResult = succeed(preserveTraffic({ ...design, nodes, edges, journeys }));
+  for (const guess of guesses) if (outcome.ok && isTraitGuess(guess.type)) outcome = replaceGuess(outcome.value, guess);
+  return outcome;
 };
 
 /** The target group belongs to the router's guess, so deciding on a connection leaves it open. */
@@ -78,6 +81,7 @@ function withEdges(design: Design, edges: readonly DesignEdge[]): Design {
 
 /** Replaces a guess with explicit values, and returns the design after inference. */
 export const replaceGuess: Command<Decision> = (design, { type, record, values }) => {
+  if (isTraitGuess(type)) return setTraits(design, { of: guessTableOf(type), id: record, traits: values });
   if (type === "connection") return replaceTraffic(design, record, values);
   const outcome =
     type === "rate"

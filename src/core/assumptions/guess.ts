@@ -1,8 +1,20 @@
 import type { Settings } from "#src/core/design/document.ts";
+import type { TraitTable } from "#src/core/design/traits.ts";
 
-export const guessTypes = ["connection", "rate", "type", "product", "worker", "replica", "targets"] as const;
+export const traitGuessTypes = { nodes: "traits", edges: "connection-traits", journeys: "journey-traits" } as const;
 
-/** Identifies a guess. `record` is the ID of an edge for "connection", of a journey for "rate", and otherwise of a node. */
+export const guessTypes = [
+  "connection",
+  "rate",
+  "type",
+  "product",
+  "worker",
+  "replica",
+  "targets",
+  ...Object.values(traitGuessTypes),
+] as const;
+
+/** Identifies a guess. `record` is an ID in the table that `guessTableOf` returns. */
 export interface GuessKey {
   readonly type: (typeof guessTypes)[number];
   readonly record: string;
@@ -12,7 +24,8 @@ export interface Alternative {
   readonly label: string;
   /**
    * The settings to store if the user picks this alternative. Special keys: `drawnOnly` and `kind` set fields of the
-   * edge or node, and `mix` splits a rate into reads and writes. For "targets", the keys are edge IDs.
+   * edge or node, and `mix` splits a rate into reads and writes. For "targets", the keys are edge IDs, and for
+   * traits, they are trait IDs.
    */
   readonly values: Settings;
 }
@@ -27,16 +40,26 @@ export interface Guess extends GuessKey, Alternative {
   readonly alternatives: readonly Alternative[];
 }
 
+export function guessTableOf(type: GuessKey["type"]): TraitTable {
+  if (type === "connection" || type === "connection-traits") return "edges";
+  return type === "rate" || type === "journey-traits" ? "journeys" : "nodes";
+}
+
+/** Traits affect risks and plans, but no metric, so their alternatives need no analysis. */
+export function isTraitGuess(type: GuessKey["type"]): boolean {
+  return type === traitGuessTypes[guessTableOf(type)];
+}
+
 export function guessId({ type, record }: GuessKey): string {
   return `${type}:${record}`;
 }
 
 /**
- * Whether a guess is about a component's settings. Lists group these guesses, because they're numerous and rarely
- * wrong.
+ * Whether a guess is about a component's settings or about traits. Lists group these guesses, because they're numerous
+ * and rarely wrong.
  */
 export function isMinor({ type }: GuessKey): boolean {
-  return type === "product" || type === "worker" || type === "replica";
+  return type === "product" || type === "worker" || type === "replica" || isTraitGuess(type);
 }
 
 export const verdictNote = "Can change the verdict";

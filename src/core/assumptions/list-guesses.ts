@@ -3,9 +3,10 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { componentGuesses } from "./component-guesses.ts";
 import { connectionGuess } from "./connection-guess.ts";
-import { type Guess, type GuessKey, guessId, isMinor } from "./guess.ts";
+import { type Guess, type GuessKey, guessId, guessTableOf, isMinor, isTraitGuess } from "./guess.ts";
 import { rateGuesses } from "./rate-guesses.ts";
 import { targetGuess } from "./target-guess.ts";
+import { traitGuess } from "./trait-guess.ts";
 
 /** Maps each `guessId` to whether an alternative changes the verdict. Omits guesses that were too expensive to test. */
 export type VerdictChanges = Readonly<Record<string, boolean>>;
@@ -23,10 +24,17 @@ export function listGuesses(design: Design, report: Edges, changes: VerdictChang
     ...[...design.edges.values()].flatMap((edge) => connectionGuess(design, edge, reports.get(edge.id)) ?? []),
     ...[...design.nodes.values()].flatMap((node) => targetGuess(design, node) ?? []),
     ...[...design.nodes.values()].flatMap((node) => componentGuesses(design, node)),
+    ...[...design.nodes.values(), ...design.edges.values(), ...design.journeys.values()].flatMap(
+      (owner) => traitGuess(design, owner) ?? [],
+    ),
   ].sort(ascending(rank));
 }
 
 export function findGuess(design: Design, report: Edges, { type, record }: GuessKey): Guess | null {
+  if (isTraitGuess(type)) {
+    const owner = design[guessTableOf(type)].get(record);
+    return owner === undefined ? null : traitGuess(design, owner);
+  }
   if (type === "rate") return rateGuesses(design).find((guess) => guess.record === record) ?? null;
   if (type === "connection") {
     const edge = design.edges.get(record);

@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { type Guess, guessId, isMinor, verdictNote } from "./guess.ts";
+import { type Guess, guessId, isMinor, isTraitGuess, verdictNote } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
 import { findVerdictChanges } from "./try-guesses.ts";
 
@@ -16,7 +16,7 @@ export function reportGuesses(design: Design, report: AnalysisReport, changes: V
   return listGuesses(design, report, changes).map(({ question: _, alternatives, ...guess }) => ({
     ...guess,
     alternatives: alternatives.map(({ label }) => label),
-    changesVerdict: changes[guessId(guess)] ?? null,
+    changesVerdict: isTraitGuess(guess.type) ? false : (changes[guessId(guess)] ?? null),
   }));
 }
 
@@ -37,7 +37,7 @@ export function groupGuesses(guesses: readonly GuessReport[]): {
   const groups = [...subjects].map(([label, names]) => `${label} (${names.join(", ")})`);
   return {
     rows: guesses.filter((guess) => !isGrouped(guess)),
-    summary: groups.length === 0 ? null : `Guessed component settings: ${groups.join("; ")}.`,
+    summary: groups.length === 0 ? null : `Guessed settings and traits: ${groups.join("; ")}.`,
   };
 }
 

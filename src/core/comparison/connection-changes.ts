@@ -99,6 +99,7 @@ function describeEdgeChanges(previous: DesignEdge, current: DesignEdge, { before
       : [previous.name === undefined ? "name added" : `renamed from ${previous.name}`]),
     ...describeSettingChanges(edgeSettingFields, edgeSettingsOf(previous), edgeSettingsOf(current)),
     ...(sameJson(previous.ranges, current.ranges) ? [] : ["uncertainty ranges changed"]),
+    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
   ];
 }
 

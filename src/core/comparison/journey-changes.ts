@@ -69,6 +69,7 @@ function describeJourneyChanges(previous: Journey, current: Journey, before: Des
       return earlier === later ? [] : [`${earlier === "" ? "none" : earlier} → ${later === "" ? "none" : later}`];
     }),
     ...(sameJson(previous.ranges, current.ranges) ? [] : ["traffic range changed"]),
+    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
     ...(sameJson(previous.measurements, current.measurements) ? [] : ["measurements changed"]),
   ];
 }

@@ -103,6 +103,7 @@ function describeNodeChanges(
       ? []
       : [`product ${previous.product ?? "none"} → ${current.product ?? "none"}`]),
     ...(sameJson(previous.ranges, current.ranges) ? [] : ["uncertainty ranges changed"]),
+    ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
     ...(sameJson(previous.measurements, current.measurements) ? [] : ["measurements changed"]),
     ...(previous.reason === current.reason ? [] : ["rationale changed"]),
     ...(sameJson(previous.failureAnswers, current.failureAnswers) ? [] : ["failure drill answers changed"]),

@@ -1,5 +1,6 @@
 import { ascending, getOrCreate } from "#src/core/util/collections.ts";
 import { type MatchRank, matchesAllTerms, normalizeForSearch, rankMatch } from "#src/core/util/search-match.ts";
+import { singularsOf } from "#src/core/util/words.ts";
 import { findPresets } from "./find-presets.ts";
 import type { ComponentKind } from "./kind.ts";
 import { findEntries, splitWords } from "./names/name-table.ts";
@@ -40,7 +41,7 @@ export function searchComponents(kinds: Iterable<ComponentKind>, query: string):
   const exact = findPresets(all, query).filter(({ by }) => by !== "title");
   if (exact.length > 0) return exact.map(({ kind, preset }) => presetEntry(kind, preset.title, "product"));
   // Try the query without its vendor or plural ending only if the exact query finds nothing.
-  for (const form of [normalizedQuery, stripVendor(normalizedQuery), normalizedQuery.replace(/s$/, "")]) {
+  for (const form of [normalizedQuery, stripVendor(normalizedQuery), ...singularsOf(normalizedQuery)]) {
     const found = entriesFor(all, form);
     if (found.length > 0) return found;
   }

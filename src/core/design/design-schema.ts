@@ -45,6 +45,7 @@ import {
   rulesByName,
   settingRange,
 } from "./schema-builders.ts";
+import { traitsSchema } from "./traits.ts";
 
 export const currentVersion = 1;
 
@@ -89,6 +90,7 @@ export const journeySchema = recordOf({
   quota: v.exactOptional(quotaSchema),
   ranges: v.exactOptional(recordOf({ ratePerSecond: v.exactOptional(settingRange) })),
   guessed: v.exactOptional(rulesByName),
+  traits: v.exactOptional(traitsSchema("journeys")),
   measurements: v.exactOptional(journeyMeasurementsSchema),
 }) satisfies v.GenericSchema<unknown, Journey>;
 
@@ -108,6 +110,7 @@ export const nodeSchema = recordOf({
   reason: v.exactOptional(longText),
   settings: v.exactOptional(freeSettings),
   guessed: v.exactOptional(rulesByName),
+  traits: v.exactOptional(traitsSchema("nodes")),
   ranges: v.exactOptional(rangesByName),
   measurements: v.exactOptional(nodeMeasurementsSchema),
   calibrated: v.exactOptional(freeSettings),
@@ -137,6 +140,7 @@ export const edgeSchema = recordOf({
   literalName: v.exactOptional(flag),
   settings: v.exactOptional(edgeSettingsSchema),
   guessed: v.exactOptional(rulesByName),
+  traits: v.exactOptional(traitsSchema("edges")),
   ranges: v.exactOptional(rangesByName),
   drawnOnly: v.exactOptional(flag),
   route: v.exactOptional(listOf(pinnedSegment, limits.pinnedSegments)),

@@ -4,6 +4,7 @@ import type { FailureAnswers } from "./failure-answers.ts";
 import type { Measurement } from "./measurements.ts";
 import type { Prices } from "./prices.ts";
 import type { requirementsSchema } from "./requirements.ts";
+import type { Traits } from "./traits.ts";
 
 export const colors = ["yellow", "green", "violet", "grey"] as const;
 
@@ -124,6 +125,7 @@ export interface Journey {
   /** Uncertainty range of the request rate. Requires an explicit `ratePerSecond`. */
   readonly ranges?: { readonly ratePerSecond?: SettingRange };
   readonly guessed?: Guesses;
+  readonly traits?: Traits;
   readonly measurements?: readonly Measurement[];
 }
 
@@ -152,6 +154,7 @@ export interface DesignNode extends Provenance {
   readonly reason?: string;
   readonly settings?: Settings;
   readonly guessed?: Guesses;
+  readonly traits?: Traits;
   readonly ranges?: Ranges;
   readonly measurements?: readonly Measurement[];
   /** Settings as calibration left them. See `calibrationStatusOf`. */
@@ -182,6 +185,7 @@ export interface DesignEdge extends Provenance {
   readonly literalName?: boolean;
   readonly settings?: Settings;
   readonly guessed?: Guesses;
+  readonly traits?: Traits;
   readonly ranges?: Ranges;
   /**
    * If true, the edge only illustrates a flow, such as a push or a reply. It carries no load and causes no failures.

@@ -7,6 +7,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const mergeDepths: ReadonlyMap<string, number> = new Map([
   ["settings", 1],
   ["guessed", 1],
+  ["traits", 1],
   ["ranges", 1],
   ["calibrated", 1],
   ["estimated", 1],

@@ -1,5 +1,5 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { separateCamelCase, singular, wordsOf } from "#src/core/util/words.ts";
 
 export type Tokens = ReadonlySet<string>;
 
@@ -12,19 +12,12 @@ const maxCacheSize = 20_000;
 export function tokenize(text: string): Tokens {
   const cached = cache.get(text);
   if (cached !== undefined) return cached;
-  const spaced = text.replace(/(\p{Ll}{2})(?=\p{Lu}\p{Ll})/gu, "$1 ");
+  const spaced = separateCamelCase(text);
   // Include both the split and unsplit forms, because "PagerDuty" is one word but "OrderService" is two.
-  const rawTokens = (spaced === text ? text : `${text} ${spaced}`).split(/[^\p{L}\p{N}]+/u);
-  const tokens = new Set(rawTokens.filter((token) => token !== "").map((token) => singular(normalizeForSearch(token))));
+  const tokens = new Set(wordsOf(spaced === text ? text : `${text} ${spaced}`).map(singular));
   if (cache.size >= maxCacheSize) cache.clear();
   cache.set(text, tokens);
   return tokens;
-}
-
-function singular(token: string): string {
-  if (token.length <= 3 || /(?:ss|us|is)$/.test(token)) return token;
-  if (token.endsWith("ies")) return `${token.slice(0, -3)}y`;
-  return token.replace(/(?<=ss|x|rch|tch|sh)es$|s$/, "");
 }
 
 export function hasAny(tokens: Tokens, vocabulary: Tokens): boolean {

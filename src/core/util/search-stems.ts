@@ -1,4 +1,4 @@
-import { normalizeForSearch } from "./search-match.ts";
+import { singular, wordsOf } from "./words.ts";
 
 type Rewrite = readonly [pattern: RegExp, replacement: string];
 
@@ -9,17 +9,15 @@ const stemRules: readonly Rewrite[] = [
   [/(.{3}[iy])s(e[sdr]?|ing|ations?)$/, "$1z$2"],
   [/(.{3})our(s|ed|ing)?$/, "$1or$2"],
   [/(..t)re(s?)$/, "$1er$2"],
-  [/(..)ie[sd]$/, "$1y"],
-  [/(..[^s])s$/, "$1"],
+  [/(..)ied$/, "$1y"],
   [/(.{3})(?:able|ability)$/, "$1ab"],
   [/^(.{4,}?)at(?:e|ed|ing|ion|or)$|^(.{3,}[st])ion$|^(.{3,}?)(?:ing|ed|e)$/, "$1$2$3"],
   [/(..)([b-df-hj-np-tv-z])\2$/, "$1$2"],
 ];
 
-/** Splits text into lowercase words without punctuation: "Copy & paste" gives "copy" and "paste". */
+/** Splits a query or label into words, and keeps a contraction such as "can't" in one piece. */
 export function tokenize(text: string): readonly string[] {
-  const normalized = normalizeForSearch(text).replace(/['’]/g, "");
-  return normalized.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return wordsOf(text.replace(/['’]/g, ""));
 }
 
 /**
@@ -27,5 +25,5 @@ export function tokenize(text: string): readonly string[] {
  * "simulating" all give "simul".
  */
 export function stemWord(word: string): string {
-  return stemRules.reduce((stem, [pattern, replacement]) => stem.replace(pattern, replacement), word);
+  return stemRules.reduce((stem, [pattern, replacement]) => stem.replace(pattern, replacement), singular(word));
 }

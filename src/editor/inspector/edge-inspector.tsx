@@ -33,6 +33,7 @@ import { groupSettings } from "./setting-groups.ts";
 import { SettingInput } from "./setting-input.tsx";
 import type { SettingsForm } from "./settings-form.ts";
 import { SettingsGroup } from "./settings-group.tsx";
+import { TraitsGroup } from "./traits-group.tsx";
 
 interface EdgeInspectorProps {
   readonly design: Design;
@@ -72,6 +73,7 @@ export function EdgeInspector({ design, edge }: EdgeInspectorProps): JSX.Element
           <DisplaySettings design={design} edge={edge} edgeName={edgeName} />
         </InspectorSection>
       )}
+      <TraitsGroup design={design} owner={edge} />
       <InspectorGroup title="Components" summary={edgeName}>
         <NodeList nodes={ends} />
       </InspectorGroup>

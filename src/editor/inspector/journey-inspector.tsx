@@ -23,6 +23,7 @@ import { JourneyGroups } from "./journey-groups.tsx";
 import styles from "./journey-inspector.module.css";
 import { MeasurementsGroup } from "./measurements-group.tsx";
 import { RangeEditor } from "./range-editor.tsx";
+import { TraitsGroup } from "./traits-group.tsx";
 import { type JourneyEditor, useJourneyEditor } from "./use-journey-editor.ts";
 
 /** Edits a journey: its traffic and SLOs first, and then the rest in folded groups. */
@@ -112,6 +113,7 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
       )}
       <MeasurementsGroup target={{ type: "journey", id }} measurements={stored.measurements} />
       <JourneyGroups editor={editor} />
+      <TraitsGroup design={design} owner={stored} />
       <div className={styles["footer"]}>
         <Button
           size="small"

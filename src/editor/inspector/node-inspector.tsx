@@ -27,6 +27,7 @@ import { NodeTargets } from "./node-targets.tsx";
 import { groupSettings, keySettingsOf } from "./setting-groups.ts";
 import { nodeSettingsForm } from "./settings-form.ts";
 import { SettingsGroup } from "./settings-group.tsx";
+import { TraitsGroup } from "./traits-group.tsx";
 
 interface NodeInspectorProps {
   readonly design: Design;
@@ -84,6 +85,7 @@ export function NodeInspector({ design, node }: NodeInspectorProps): JSX.Element
         .map(([title, fields]) => (
           <SettingsGroup key={title} form={form} title={title} fields={fields} />
         ))}
+      <TraitsGroup design={design} owner={node} />
       <DataModelGroups design={design} node={node} />
       <NodeRationale design={design} node={node} kind={kind} />
       <NodeIdentity design={design} node={node} kind={kind} />

@@ -4,6 +4,7 @@ import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.t
 import type { Command, Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { changesTraits } from "#src/core/inference/traits/traits.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
@@ -64,7 +65,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     nextSelection = selection(),
     isUndo = false,
   ): void {
-    const scope = changeScopeOf(difference);
+    const scope = changesTraits(difference) ? "figures" : changeScopeOf(difference);
     setState(({ revision, whatIfEffects }) => ({
       design,
       revision: revision + 1,

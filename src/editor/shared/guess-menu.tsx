@@ -2,7 +2,7 @@ import { Check } from "lucide-react";
 import { type FormEvent, useEffect, useMemo, useRef, useState } from "react";
 import { fractionValues, trafficNoun } from "#src/core/assumptions/connection-guess.ts";
 import { acceptGuesses, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
-import type { Guess, GuessKey } from "#src/core/assumptions/guess.ts";
+import { type Guess, type GuessKey, guessTableOf, isTraitGuess } from "#src/core/assumptions/guess.ts";
 import { findGuess } from "#src/core/assumptions/list-guesses.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
@@ -31,6 +31,8 @@ export function GuessMenu({ type, record, onClose }: GuessMenuProps) {
   return guess === null ? null : <Choices design={design} guess={guess} onClose={onClose} />;
 }
 
+const settingsLabels = { nodes: "Component settings", edges: "Connection settings", journeys: "Journey settings" };
+
 interface ChoicesProps extends Pick<GuessMenuProps, "onClose"> {
   readonly design: Design;
   readonly guess: Guess;
@@ -51,30 +53,28 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
     onClose(session.runOrNotify(`Confirm guess for ${subject}`, acceptGuesses, { guesses: [guess] }));
   const choose = (values: Settings): void =>
     onClose(session.runOrNotify(`Change guess for ${subject}`, replaceGuess, { type, record, values }));
-  const [table, settingsLabel] =
-    type === "connection"
-      ? (["edges", "Connection settings"] as const)
-      : type === "rate"
-        ? (["journeys", "Journey settings"] as const)
-        : (["nodes", "Component settings"] as const);
+  const table = guessTableOf(type);
+  const isTrait = isTraitGuess(type);
   return (
     <div className={styles["menu"]}>
       <div className={styles["question"]}>
         <h2>{guess.question}</h2>
         <p>{guess.reason}</p>
-        {(type === "product" || type === "targets") && guess.effect !== "" ? <p>{guess.effect}.</p> : null}
+        {(isTrait || type === "product" || type === "targets") && guess.effect !== "" ? <p>{guess.effect}.</p> : null}
       </div>
       <div className={styles["choices"]} aria-busy={outcomes === null}>
-        <div className={styles["columns"]} aria-hidden="true">
-          {type === "targets" ? (
-            <span className={styles["wide"]}>Downtime of the worst journey</span>
-          ) : (
-            <>
-              <span>{type === "rate" ? "Busiest component" : "Traffic"}</span>
-              <span>Utilization</span>
-            </>
-          )}
-        </div>
+        {isTrait ? null : (
+          <div className={styles["columns"]} aria-hidden="true">
+            {type === "targets" ? (
+              <span className={styles["wide"]}>Downtime of the worst journey</span>
+            ) : (
+              <>
+                <span>{type === "rate" ? "Busiest component" : "Traffic"}</span>
+                <span>Utilization</span>
+              </>
+            )}
+          </div>
+        )}
         {[guess, ...guess.alternatives].map(({ label, values }, index) => (
           <button
             key={label}
@@ -86,8 +86,8 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
             onClick={index === 0 ? confirm : () => choose(values)}
           >
             {index === 0 ? <GuessMark /> : <span />}
-            <span>{capitalize(label)}</span>
-            <Result outcome={outcomes === null ? undefined : (outcomes[index] ?? null)} />
+            <span className={isTrait ? styles["trait"] : undefined}>{capitalize(label)}</span>
+            {isTrait ? null : <Result outcome={outcomes === null ? undefined : (outcomes[index] ?? null)} />}
           </button>
         ))}
       </div>
@@ -101,7 +101,7 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
             showSettings(session, table, record);
           }}
         >
-          {settingsLabel}
+          {settingsLabels[table]}
         </button>
         <Button variant="primary" size="small" icon={<Check size={14} />} disabled={isReadOnly} onClick={confirm}>
           Confirm guess
@@ -132,11 +132,12 @@ function useOutcomes({ type, record, alternatives }: Guess): readonly (GuessOutc
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each edit requires a new background analysis.
   useEffect(() => {
+    if (isTraitGuess(question.guess.type)) return;
     session.startBackgroundAnalysis(question);
     return () => session.stopBackgroundAnalysis("guess");
   }, [session, question, revision]);
   if (result?.revision === revision && sameJson(result.question, question)) return result.value;
-  return failure === null ? null : [];
+  return failure === null && !isTraitGuess(type) ? null : [];
 }
 
 /** `outcome` is undefined while it's pending, and null if the alternative can't be analyzed. */

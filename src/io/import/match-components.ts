@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { singular } from "#src/core/util/words.ts";
 import { type ImportedComponent, type ImportedGraph, isMeasuredGraph } from "./imported-graph.ts";
 import { formatOrigin, importedFactsOf, parseOrigin } from "./provenance.ts";
 import { resolveKind } from "./resolve-kind.ts";
@@ -13,8 +14,8 @@ const plainName = (name: string): string => splitWords(name).join("");
 const stemOf = (name: string): string =>
   splitWords(name.replace(/(?<=\p{L}{3})service$/u, ""))
     .filter((word) => !fillerWord.test(word))
-    .join("")
-    .replace(/s$/, "");
+    .map(singular)
+    .join("");
 const importedName = (node: DesignNode): string => String(importedFactsOf(node)["name"] ?? "");
 const productIn = (name: string): string =>
   parseName(name).entries.find(({ nameClass }) => nameClass === "product")?.spelling ?? "";

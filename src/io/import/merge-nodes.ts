@@ -89,9 +89,9 @@ function removeMissing(
   for (const node of design.nodes.values()) {
     // A copy of an imported component has the same key as the original.
     if (!isOwn(node) || builtIds.has(node.id) || built.has(parseOrigin(node)?.key ?? "")) continue;
-    const { id, name = id, locked, monthlyCost, failureAnswers, ranges, measurements } = node;
+    const { id, name = id, locked, monthlyCost, failureAnswers, ranges, measurements, traits } = node;
     const hasAdditions =
-      usedIds.has(id) || (locked ?? monthlyCost ?? failureAnswers ?? ranges ?? measurements) !== undefined;
+      usedIds.has(id) || (locked ?? monthlyCost ?? failureAnswers ?? ranges ?? measurements ?? traits) !== undefined;
     const isEdited = !leftOutIds.has(id) && (hasAdditions || !sameJson(factsOf(node), importedFactsOf(node)));
     const gone = leftOutIds.has(id) ? "Left out of this import" : "No longer in the source";
     const reason = isEdited ? `${gone}, but you changed it` : gone;

@@ -1,4 +1,6 @@
 import type { Requirements } from "#src/core/design/document.ts";
+import { type TraitTable, traitIds } from "#src/core/design/traits.ts";
+import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
 
 /** Descriptions of the keys under `requirements` in a design file. The type requires one for every key. */
 const requirementDescriptions: Readonly<Record<keyof Requirements, string>> = {
@@ -78,6 +80,13 @@ const measurementDescriptions = (table: string) => ({
   ...Object.fromEntries(Object.entries(measurementKeys).map(([key, text]) => [`${table}.measurements.${key}`, text])),
 });
 
+function describeTraits(table: TraitTable): Readonly<Record<string, string>> {
+  return Object.fromEntries([
+    [`${table}.traits`, "Facts that risks, plans, and interviews use. Default: guessed from the name."],
+    ...traitIds[table].map((id) => [`${table}.traits.${id}`, `${traitTexts[id].meaning}.`]),
+  ]);
+}
+
 /** Descriptions of design file keys, by path. Component and connection settings use their form fields' help text. */
 export const keyDescriptions: Readonly<Record<string, string>> = {
   $schema: "URL of this JSON Schema, for completion in text editors. Plimsoll preserves it unchanged.",
@@ -135,6 +144,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.ranges.ratePerSecond":
     "Range of the rate as [low, high], in requests per second. Requires an explicit rate.",
   "journeys.guessed": guessed,
+  ...describeTraits("journeys"),
   ...measurementDescriptions("journeys"),
 
   nodes: "Components and groups, such as zones and regions.",
@@ -149,6 +159,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "nodes.reason": "Purpose of the component, shown in reports.",
   "nodes.settings": "Settings that override the defaults of the component type.",
   "nodes.guessed": guessed,
+  ...describeTraits("nodes"),
   "nodes.ranges":
     "Uncertainty ranges for sensitivity analysis. Maps a setting name to [low, high] in the setting's unit.",
   ...measurementDescriptions("nodes"),
@@ -176,9 +187,10 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "edges.target": "ID of the called component.",
   "edges.name": "Label of the connection in the diagram. Default: no label.",
   "edges.literalName":
-    "If true, inference ignores the label. A quoted label in the text syntax sets it. Default: false.",
+    "If true, no settings are guessed from the label. A quoted label in the text syntax sets it. Default: false.",
   "edges.settings": "Call settings, such as the mode, timeout, and retries. Omitted settings use their defaults.",
   "edges.guessed": guessed,
+  ...describeTraits("edges"),
   "edges.ranges":
     "Uncertainty ranges for sensitivity analysis. Maps a connection setting name to [low, high] in the setting's unit.",
   "edges.drawnOnly":

@@ -1,5 +1,5 @@
 import { appendTo } from "#src/core/util/collections.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { separateCamelCase, wordsOf } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
 import { externalNames } from "./external-names.ts";
@@ -55,19 +55,16 @@ const vendorAliases: ReadonlyMap<string, string> = new Map([
   ["aws", "amazon"],
   ["gcp", "google"],
 ]);
-const camelCaseBoundary = /(?<=\p{Ll}{2})(?=\p{Lu})|(?<=\p{Lu}{2})(?=\p{Lu}\p{Ll}{2})/gu;
-const unspacedChar = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー]/gu;
+const unspacedChar = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー])/u;
 
 /**
  * Splits text into lowercase words. Each Chinese, Japanese, or Korean character counts as a word, because those names
  * have no spaces.
  */
 export function splitWords(text: string): string[] {
-  // Skip Unicode handling for ASCII text, because building the index splits every name.
-  const plain = /^[ -~]*$/.test(text)
-    ? text.replace(camelCaseBoundary, " ").toLowerCase()
-    : normalizeForSearch(text.replace(camelCaseBoundary, " ")).normalize("NFC").replace(unspacedChar, " $& ");
-  return (plain.match(/[\p{L}\p{N}]+/gu) ?? []).map((word) => vendorAliases.get(word) ?? word);
+  return wordsOf(separateCamelCase(text))
+    .flatMap((word) => (unspacedChar.test(word) ? word.normalize("NFC").split(unspacedChar).filter(Boolean) : word))
+    .map((word) => vendorAliases.get(word) ?? word);
 }
 
 let index: Map<string, NameEntry[]> | undefined;

@@ -11,6 +11,7 @@ import type {
   Ranges,
   SettingRange,
   Settings,
+  Table,
 } from "../document.ts";
 import { checkEdgeRanges, checkJourneyRanges, checkNodeRanges } from "../file/check-ranges.ts";
 import { checkEdgeSettings, checkKind } from "../file/check-references.ts";
@@ -20,6 +21,7 @@ import type { KindDirectory } from "../kind-directory.ts";
 import { withCurrentCalibration } from "../measurements.ts";
 import { adjustEdgeRanges, adjustNodeRanges } from "../ranges.ts";
 import { settleTimingEdit } from "../service-percentiles.ts";
+import { type Traits, type TraitTable, traitsSchema } from "../traits.ts";
 import { applyIfValid, checkRecord, omit, put, recordPath, rejectUnknownId } from "./command-result.ts";
 
 export interface SetSettingArgs {
@@ -86,6 +88,25 @@ export const setEdgeSetting: Command<SetEdgeSettingArgs> = (design, { id, key, v
   const checked = checkRecord(edgeSchema, changed, path, errors);
   checkEdgeSettings({ path, fields: { ...changed } }, design.nodes, design.journeys, errors);
   return applyIfValid(errors, () => ({ ...design, edges: put(design.edges, checked ?? changed) }));
+};
+
+interface SetTraitsArgs {
+  readonly of: TraitTable;
+  readonly id: string;
+  /** `undefined` lets inference guess a trait again. Omitted traits don't change. */
+  readonly traits: Readonly<Record<string, JsonValue | undefined>>;
+}
+
+export const setTraits: Command<SetTraitsArgs> = (design, { of, id, traits }) => {
+  const table: Table<{ readonly id: string; readonly traits?: Traits }> = design[of];
+  const record = table.get(id);
+  if (record === undefined) return rejectUnknownId(of, id);
+  const entries = Object.entries({ ...record.traits, ...traits }).filter(([, value]) => value !== undefined);
+  const errors = new ValidationErrorList();
+  const path = [...recordPath(design, of, id), "traits"];
+  const checked = checkRecord(traitsSchema(of), Object.fromEntries(entries), path, errors);
+  const changed = entries.length === 0 || checked === null ? omit(record, "traits") : { ...record, traits: checked };
+  return applyIfValid(errors, () => ({ ...design, [of]: put(table, changed) }));
 };
 
 export interface SetRangeArgs {

@@ -1,4 +1,5 @@
 import { findEntries, type NameEntry } from "#src/core/component-api/names/name-table.ts";
+import { singularsOf } from "#src/core/util/words.ts";
 
 /** A phrase from the name table, or a single unknown word. */
 export interface NameMatch {
@@ -36,12 +37,6 @@ function matchPhrase(text: string): NameMatch {
     if (singularEntries.length > 0) return { text, entries: singularEntries, isPlural: true };
   }
   return { text, entries, isPlural: false };
-}
-
-export function singularsOf(word: string): string[] {
-  if (word.length < 3 || !word.endsWith("s")) return [];
-  if (word.endsWith("ies")) return [`${word.slice(0, -3)}y`];
-  return /(?:[sxr]|ch|sh)es$/.test(word) ? [word.slice(0, -1), word.slice(0, -2)] : [word.slice(0, -1)];
 }
 
 const compoundEnding =

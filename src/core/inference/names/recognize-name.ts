@@ -3,7 +3,7 @@ import { type NameEntry, nameEntries } from "#src/core/component-api/names/name-
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
-import { singularsOf } from "./match-names.ts";
+import { singularsOf } from "#src/core/util/words.ts";
 import { parseName } from "./parse-name.ts";
 
 export interface RecognizedName {

@@ -1,9 +1,11 @@
 import { peakFactorOf } from "#src/core/compile/results/cost/monthly-usage.ts";
 import { minutesToShedLoad } from "#src/core/component-api/rules/failure-impact.ts";
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
-import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { assumedRecordBytes, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import type { TraitId } from "#src/core/design/traits.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { formatBytes, formatNumber, formatRateOf, formatRoughDuration } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -12,12 +14,6 @@ import type { StructuralFinding, StructuralRule } from "../evaluation/structural
 const assumedFreeBytes = 100e9;
 /** Estimate: someone notices a stalled stream within a month. */
 const maxStallDays = 30;
-
-const changeCapture = /\b(?:cdc|wal|changes?|changelog|changefeed|logical|slot)\b|debezium|connect/i;
-const periodicRead = /poll|night|daily|hourly|backup|dump|export|snapshot/i;
-/** These databases expire their log by age or size, whether or not a reader has caught up. */
-const expiringLog =
-  /mysql|maria|percona|galera|binlog|vitess|planetscale|oracle|cockroach|yugabyte|tidb|spanner|sqlite/i;
 
 export const changeStreamRule: StructuralRule = {
   id: "structure.stalled-change-stream",
@@ -75,18 +71,18 @@ export const changeStreamRule: StructuralRule = {
 };
 
 /** Returns the component that reads the database's log, whichever way the connection is drawn. */
-function changeReaderOf({ name, definition, callers, callees }: NodeFacts): NodeFacts | undefined {
-  const textOf = (call: CallFacts, other: NodeFacts): string =>
-    `${other.name} ${other.definition.product ?? ""} ${call.definition.name ?? ""}`;
-  const isLogRead = (text: string): boolean => !periodicRead.test(text) && !expiringLog.test(text);
-  if (expiringLog.test(`${name} ${definition.product ?? ""}`)) return undefined;
-  const pushed = callees.find((call) => {
-    const text = textOf(call, call.to);
+function changeReaderOf({ definition, callers, callees }: NodeFacts): NodeFacts | undefined {
+  if (hasTrait(definition, "expiringLog")) return undefined;
+  const pushed = callees.find(({ to, mode, definition: edge }) => {
+    const has = (trait: TraitId<"nodes"> & TraitId<"edges">): boolean =>
+      hasTrait(edge, trait) || hasTrait(to.definition, trait);
+    // A target database's own log says nothing about the source's.
+    const expires = to.role === "store" ? hasTrait(edge, "expiringLog") : has("expiringLog");
     // A relay usually polls an outbox table, which retains no log.
-    const isImplied = call.to.role === "broker" && !/outbox/i.test(`${name} ${text}`);
-    return call.mode !== "replication" && isLogRead(text) && (isImplied || changeCapture.test(text));
+    const isImplied = to.role === "broker" && !has("outbox") && !hasTrait(definition, "outbox");
+    return mode !== "replication" && !expires && !has("polling") && (isImplied || has("changeCapture"));
   });
   // A connector that has callers is a sink, which writes to the database.
-  const pulled = callers.find(({ from }) => from.callers.length === 0 && /debezium|\bcdc\b/i.test(from.name));
+  const pulled = callers.find(({ from }) => from.callers.length === 0 && hasTrait(from.definition, "changeCapture"));
   return pushed?.to ?? pulled?.from;
 }

@@ -3,6 +3,7 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import { writersOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { dailyTotal, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
@@ -73,7 +74,7 @@ function findRepeats(provider: NodeFacts): readonly Repeat[] {
     call.mode !== "replication" &&
     call.condition !== "read" &&
     !call.idempotent &&
-    !mentionsIdempotency(call.definition.name ?? "") &&
+    !hasTrait(call.definition, "deduplicates") &&
     (call.from.role === "source"
       ? call.to.visits.some(({ journey }) => payers.has(journey.id) && journey.definition.source === call.from.id)
       : call.from.visits.some(({ journey }) => payers.has(journey.id)));
@@ -101,17 +102,12 @@ function findRepeats(provider: NodeFacts): readonly Repeat[] {
             : { call, charge, ratio: defaultDuplicateRatio, timeoutMs: null },
         );
       }
-      if (seen.has(from) || from.callees.some(({ to }) => mentionsIdempotency(to.name))) continue;
+      if (seen.has(from) || from.callees.some(({ to }) => hasTrait(to.definition, "deduplicates"))) continue;
       seen.add(from);
       for (const caller of from.callers) if (canRepeatCharge(caller)) pending.set(caller, limitMs);
     }
     return repeats;
   });
-}
-
-/** A sketch shows deduplication with a label or a component such as "idempotency store". */
-function mentionsIdempotency(text: string): boolean {
-  return /idempoten|dedup/i.test(text) && !/\b(?:no|not|non|without)\b/i.test(text);
 }
 
 /** Fits a shifted exponential distribution to the mean and the p99. It exceeds its mean with probability 1/e. */

@@ -6,16 +6,13 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { daysUntilStored, type StorageGrowth, storedAfter } from "#src/core/engine/sizing/storage-growth.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { formatBytes, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 import { cacheOnlyWritesPerSecond } from "./ephemeral-data-rule.ts";
 
 /** More memory than this on one machine isn't a practical fix. */
 const maxInstanceMemoryBytes = 1e12;
-
-const inMemoryProduct = /redis|valkey|keydb|dragonfly|memorydb|in.memory/i;
-/** Components with these names overwrite a fixed set of keys, or expire them by design. */
-const boundedData = /count|leaderboard|rank|presence|online|status|location|geo|limit|quota|lock|session|token/i;
 
 export const memoryGrowthRule: StructuralRule = {
   id: "structure.data-outgrows-memory",
@@ -91,7 +88,8 @@ function cacheMemoryUse(node: NodeFacts, design: DesignFacts): MemoryUse | null 
   const { requirements } = design;
   const writesPerSecond = cacheOnlyWritesPerSecond(node, design.nodes);
   // If the number of keys is set, the data doesn't grow, and `cache.eviction` checks whether it fits.
-  if (writesPerSecond === 0 || numericSetting(node, "keys") !== null || boundedData.test(node.name)) return null;
+  if (writesPerSecond === 0 || numericSetting(node, "keys") !== null || hasTrait(node.definition, "boundedKeys"))
+    return null;
   const ttlMs = numericSetting(node, "ttlMs");
   const isMemorySet = Object.hasOwn(userSettings(node.definition), "memoryBytes");
   if (ttlMs !== null && !isMemorySet) return null;
@@ -117,7 +115,7 @@ function storeMemoryUse(node: NodeFacts, { requirements }: DesignFacts): MemoryU
   if (instanceBytes === null || node.kind === "search-index" || node.role === "replica" || node.growth === null)
     return null;
   const { storedBytes, bytesPerDay, recordsPerDay, retentionDays } = node.growth;
-  const isInMemory = inMemoryProduct.test(`${node.definition.product ?? ""} ${node.name}`);
+  const isInMemory = hasTrait(node.definition, "inMemory");
   return {
     growth: {
       storedBytes,

@@ -1,5 +1,6 @@
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
@@ -51,7 +52,7 @@ const isMonitor = ({ kind }: NodeFacts): boolean => kind === "monitoring";
 function isWatchedFromOutside({ metrics, callees }: NodeFacts): boolean {
   return (
     metrics.availabilityFrom === "service-level" ||
-    callees.some(({ to, definition }) => /dead.?man|watchdog|heartbeat/i.test(`${to.name} ${definition.name ?? ""}`))
+    callees.some(({ to, definition }) => hasTrait(to.definition, "watchdog") || hasTrait(definition, "watchdog"))
   );
 }
 
@@ -87,11 +88,10 @@ function causesOf(stack: ReadonlySet<NodeFacts>): ReadonlyMap<string, Cause> {
 const isIn = ({ groups }: NodeFacts, id: string): boolean => groups.some((group) => group.id === id);
 
 /** Excludes scrape targets. A monitor that polls a database reports its outage instead of failing with it. */
-function dependenciesOf({ name, callees }: NodeFacts): readonly CallFacts[] {
-  const isScraper = /prom|telegraf/i.test(name) || callees.some(({ to }) => to.kind === "service");
+function dependenciesOf({ definition: monitor, callees }: NodeFacts): readonly CallFacts[] {
+  const isScraper = hasTrait(monitor, "scrapes") || callees.some(({ to }) => to.kind === "service");
   return callees.filter(({ to, optional, condition, definition }) => {
-    if (optional || condition === "fallback" || /scrap|poll|probe|check|watch/i.test(definition.name ?? ""))
-      return false;
+    if (optional || condition === "fallback" || hasTrait(definition, "scrapes")) return false;
     // A time-series database is the monitor's own storage, even if an ingestion or query service also calls it.
     if (to.kind === "time-series-database") return false;
     return coordinatorKinds.has(to.kind) || (!isScraper && (to.role === "store" || to.role === "broker"));

@@ -38,7 +38,7 @@ function timeToDetect(facts: OutageFacts): ChecklistAnswer {
 function slowOrDown(facts: OutageFacts): ChecklistAnswer {
   const syncCalls = facts.calls.filter(({ metrics }) => metrics.mode === "synchronous");
   const brokers = callersOf(facts, "broker");
-  if (syncCalls.length === 0 || syncCalls.every(({ from }) => brokers.includes(from.name ?? from.id))) {
+  if (syncCalls.every(({ from }) => facts.catalog.get(from.kind)?.role === "broker")) {
     return brokers.length === 0
       ? { state: "open", text: "Unknown. No latency threshold is set." }
       : {

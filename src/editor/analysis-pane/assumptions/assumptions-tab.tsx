@@ -93,7 +93,7 @@ function GuessesSection({ design, guesses, verdictChanges }: Assumptions) {
       {guesses.length === 0 && !isInferenceOff ? <PaneNote>No values are guessed.</PaneNote> : null}
       <GuessList design={design} guesses={listed} verdictChanges={verdictChanges} />
       {settings.length === 0 ? null : (
-        <PaneDetails summary={`Presets and component settings (${settings.length})`}>
+        <PaneDetails summary={`Presets, traits, and component settings (${settings.length})`}>
           <GuessList design={design} guesses={settings} verdictChanges={verdictChanges} />
         </PaneDetails>
       )}

@@ -1,5 +1,5 @@
 import { editDistance } from "#src/core/util/closest-match.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { singular, wordsOf } from "#src/core/util/words.ts";
 import { guidePages } from "./contents.ts";
 import { claimsOf, type GuidePage } from "./page.ts";
 
@@ -14,13 +14,14 @@ const maxQueryLength = 200;
 
 /** Strips suffixes so that "caching" and "caches" match "cache", and "queries" matches "query". */
 function stemOf(word: string): string {
-  const stem = word.replace(/ies$/, "y").replace(/(?:ing|ed|es|e|(?<!s)s)$/, "");
+  const stem = singular(word).replace(/(?:ing|ed|e)$/, "");
   return stem.length < 3 ? word : stem;
 }
 
 function stemsOf(text: string): readonly string[] {
-  const words = normalizeForSearch(text).match(/[\p{L}\p{N}]+/gu) ?? [];
-  return words.filter((word) => !stopWords.has(word)).map(stemOf);
+  return wordsOf(text)
+    .filter((word) => !stopWords.has(word))
+    .map(stemOf);
 }
 
 const entries = guidePages.map((page) => {

@@ -1,5 +1,6 @@
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { appendTo, groupBy } from "#src/core/util/collections.ts";
+import { singular } from "#src/core/util/words.ts";
 import { ConfigReferences } from "./config-references.ts";
 import { type Attribute, type Reference, type References, type Resource, withoutIndexes } from "./resource.ts";
 
@@ -131,14 +132,8 @@ class ValueIndex {
       path === "resource_id" ? [value.split("/").at(-1) ?? "", value.split("/")[0] ?? ""] : [value, path];
     const candidates = this.byName.get(name.toLowerCase().replace(/:\d{1,6}$/, ""));
     if (candidates === undefined || /^(?:tags|tags_all|labels)(?:\.|$)/.test(path)) return [];
-    const words = new Set(
-      context
-        .replace("load_balancer", "elb")
-        .split(/[._]/)
-        .map((word) => word.replace(/s$/, "")),
-    );
-    const scoreOf = ({ type }: Resource): number =>
-      type.split("_").filter((word) => words.has(word.replace(/s$/, ""))).length;
+    const words = new Set(context.replace("load_balancer", "elb").split(/[._]/).map(singular));
+    const scoreOf = ({ type }: Resource): number => type.split("_").filter((word) => words.has(singular(word))).length;
     return mainOf(
       candidates.filter((candidate) => scoreOf(candidate) > 0),
       scoreOf,

@@ -1,4 +1,6 @@
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
+import { mentionsRedis } from "#src/core/inference/names/product-families.ts";
+import { singular } from "#src/core/util/words.ts";
 import { indexBy, onlyItem } from "./collections.ts";
 import { isAddressName } from "./find-addresses.ts";
 import type { Variable } from "./workload.ts";
@@ -28,7 +30,7 @@ function subjectOf(name: string, product = ""): string {
   const productName = splitWords(product).join("");
   const isProduct = (word: string): boolean => word.length > 3 && productName.startsWith(word);
   const words = splitWords(name.slice(0, 200)).filter((word) => !genericTerms.test(word) && !isProduct(word));
-  return words.map((word) => word.replace(/s$/, "")).join("");
+  return words.map(singular).join("");
 }
 
 /** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
@@ -181,7 +183,7 @@ function findJobQueue(worker: Member, targets: readonly Member[]): Member | unde
     (target) =>
       isGuessable(target) &&
       target.kind === "cache" &&
-      /redis|valkey|keydb|dragonfly/i.test(`${target.product} ${target.workload.name}`) &&
+      mentionsRedis(`${target.product} ${target.workload.name}`) &&
       activeCallers(target).some((caller) => caller.consumerEvidence === undefined),
   );
   const namesOf = (target: Member): string =>

@@ -1,6 +1,6 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "#src/core/sizing/move-context.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
@@ -10,9 +10,6 @@ const assumedHitRatios = { files: 0.9, pages: 0.5 };
 
 /** The provider scales a CDN, so its capacity shouldn't end a plan. The service time is the default 10 ms. */
 const cdnSettings = { concurrency: 10_000, capacityPerSecond: 1_000_000, promisedAvailability: 0.9999 };
-
-const fileNames = tokenize("static asset image photo thumbnail avatar video audio media tile download");
-const pageNames = tokenize("frontend website site blog cms wordpress storefront");
 
 /** Adds a CDN between clients and a component that serves them files or pages. */
 export const proposeCdn: Propose = (context, origin) => {
@@ -62,17 +59,14 @@ export const proposeCdn: Propose = (context, origin) => {
 };
 
 /** Returns what a node serves to a journey. Null if nothing suggests that a CDN can cache it, as for a plain API. */
-function contentOf(context: MoveContext, node: ResolvedNode, { name = "" }: Journey): "files" | "pages" | null {
+function contentOf(context: MoveContext, node: ResolvedNode, journey: Journey): "files" | "pages" | null {
   const { id, role } = node.kind;
   if (id === "object-storage") return "files";
   if (role !== "server" || id === "websocket-gateway") return null;
-  if (hasAny(tokenize(name), fileNames) && !hasAny(tokenize(name), dynamicNames)) return "files";
-  const tokens = tokenize(context.nameOf(node));
+  if (hasTrait(journey, "staticContent")) return "files";
   if (id === "web-server") return context.outgoing(node).length === 0 ? "files" : "pages";
-  return hasAny(tokens, pageNames) ? "pages" : null;
+  return hasTrait(node.node, "servesPages") ? "pages" : null;
 }
-
-const dynamicNames = tokenize("search list feed metadata comment like status");
 
 function forwards({ kind }: ResolvedNode): boolean {
   return kind.role === "router" || kind.id === "reverse-proxy";

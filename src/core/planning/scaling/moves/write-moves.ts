@@ -1,7 +1,7 @@
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import {
   accessEdges,
   containerFor,
@@ -40,10 +40,6 @@ const batchKinds: ReadonlySet<string> = new Set([
   "time-series-database",
   "data-warehouse",
 ]);
-
-const confirmedWrites = tokenize(
-  "pay payment checkout order purchase buy charge billing refund transfer ledger wallet balance bank trade bid book booking reserve reservation seat ticket inventory register signup",
-);
 
 /** The writes that move behind a queue. */
 interface QueuedWrites {
@@ -160,12 +156,12 @@ function findQueuedWrites(context: MoveContext, database: ResolvedNode): QueuedW
   return { edges: movable.filter(({ target }) => target === movable[0]?.target), journeys };
 }
 
-/** Whether a write moves money or claims something scarce, judging by names and by calls to a payment provider. */
+/** Whether a write moves money or claims something scarce, judging by traits and by calls to a payment provider. */
 function needsConfirmation(context: MoveContext, journey: Journey, database: ResolvedNode): boolean {
   const pays = context.compiled.resolved.nodes.some(
     (node) => node.kind.id === "payment-provider" && context.flowsAt(node).some((flow) => flow.journey === journey),
   );
-  return pays || hasAny(tokenize(`${journey.name ?? journey.id} ${context.nameOf(database)}`), confirmedWrites);
+  return pays || hasTrait(journey, "confirmedWrites") || hasTrait(database.node, "confirmedWrites");
 }
 
 /** Settings that describe the call to the database, and so move to the consumer's edge. */

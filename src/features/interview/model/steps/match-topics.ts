@@ -1,3 +1,4 @@
+import { wordsOf } from "#src/core/util/words.ts";
 import { type Topic, topics } from "../questions/question.ts";
 
 /**
@@ -69,8 +70,6 @@ const synonyms: Readonly<Record<Topic, { readonly strong: string; readonly weak:
 const maxMatches = 3;
 const strongWeight = 3;
 
-const splitTerms = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
-
 function countTerms(terms: string, sentence: string): number {
   return terms
     .split(", ")
@@ -79,7 +78,7 @@ function countTerms(terms: string, sentence: string): number {
 
 /** Returns the topics that a clarifying question is most likely about, best first. The candidate confirms one. */
 export function matchTopics(text: string): readonly Topic[] {
-  const sentence = ` ${splitTerms(text).join(" ")} `;
+  const sentence = ` ${wordsOf(text).join(" ")} `;
   return topics
     .map((topic) => {
       const { strong, weak } = synonyms[topic];

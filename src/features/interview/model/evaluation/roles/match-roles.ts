@@ -1,14 +1,16 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { baseName, stemsOf, type Tokens, tokenize } from "#src/core/inference/tokens.ts";
+import {
+  areTwins,
+  guessNodesForRole,
+  guessThirdPartyRole,
+  hasPurposeInName,
+} from "#src/core/inference/names/role-hints.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Role, SharedRoleId } from "../../questions/question.ts";
 import type { Confirmations, JourneyPath, RoleMatch } from "../sketch-reading.ts";
-import { hasPurposeInName, isLabeled, isNamed, technicalTerms } from "./node-names.ts";
 import { categoryOf, fillsAny } from "./shared-roles.ts";
-
-const hintsOf = ({ hints = [] }: Role): Tokens => stemsOf(hints.join(" "));
 
 /** Returns the IDs of the nodes whose type lets them fill the role. */
 export function candidatesForRole(design: Design, { types, namedTypes = [] }: Role): readonly string[] {
@@ -19,8 +21,7 @@ export function candidatesForRole(design: Design, { types, namedTypes = [] }: Ro
 /** Returns the nodes that the diagram assigns to the role: by their names, or else by their connections' labels. */
 export function namedForRole(design: Design, role: Role): readonly DesignNode[] {
   const candidates = candidatesForRole(design, role).flatMap((id) => design.nodes.get(id) ?? []);
-  const named = candidates.filter((node) => isNamed(node, hintsOf(role)));
-  return named.length > 0 ? named : candidates.filter((node) => isLabeled(design, node, hintsOf(role)));
+  return guessNodesForRole(design, candidates, role);
 }
 
 export interface RoleContext {
@@ -97,8 +98,7 @@ function rankCandidates(
   const [first] = pool;
   // A component that is named for another role may fill this one too, so the candidate is asked about it.
   if (first === undefined) return rank([], candidates.length > 0);
-  const stemOf = ({ kind, name = "" }: DesignNode): string => `${kind} ${baseName(tokenize(name))}`;
-  const twins = pool.filter((node) => stemOf(node) === stemOf(first));
+  const twins = pool.filter((node) => areTwins(node, first));
   const copies = new Set(twins.flatMap(({ id }) => [id, ...replicasOf(design, id)]));
   return rank(
     twins,
@@ -123,20 +123,13 @@ const thirdPartyRoles: readonly SharedRoleId[] = [
  * its name alone, a "partner exchange" is a message broker and a "card processor" is a worker.
  */
 export function withThirdParties(design: Design, roles: readonly Role[]): Design {
+  const thirdParties = roles.filter(
+    ({ types }) => types.length > 0 && types.every((type) => thirdPartyRoles.includes(type)),
+  );
   const nodes = [...design.nodes].map(([id, node]) => {
     if (!isGuessed(node, "kind") || callsFrom(design, id).length > 0) return [id, node] as const;
-    // A single word can be a vendor with several products, such as Firebase.
-    const isStore = categoryOf(node) === "store" && tokenize(node.name ?? "").size > 1;
-    if (isStore || ["external", "source"].includes(categoryOf(node) ?? "")) return [id, node] as const;
-    const lastWord = [...tokenize(node.name ?? "")].findLast(
-      (word) => word === "queue" || word === "cache" || !technicalTerms.has(word),
-    );
-    const role = roles.find(
-      (candidate) =>
-        candidate.types.length > 0 &&
-        candidate.types.every((type) => thirdPartyRoles.includes(type)) &&
-        isNamed({ ...node, name: lastWord ?? node.name ?? "", product: "" }, hintsOf(candidate)),
-    );
+    if (["external", "source"].includes(categoryOf(node) ?? "")) return [id, node] as const;
+    const role = guessThirdPartyRole(node, thirdParties);
     if (role === undefined) return [id, node] as const;
     const kind = role.types.find((type) => type.endsWith("-provider")) ?? "external-api";
     const { settings: _settings, ranges: _ranges, ...bare } = node;

@@ -2,9 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { edgesFrom, edgesTo } from "#src/core/design/queries.ts";
-import { hasAny, stemsOf } from "#src/core/inference/tokens.ts";
+import type { TraitId } from "#src/core/design/traits.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { SharedRoleId } from "../../questions/question.ts";
-import { isNamed } from "./node-names.ts";
 
 type NodeTest = (node: DesignNode, design: Design) => boolean;
 
@@ -21,9 +21,8 @@ function ofKind(kinds: string): NodeTest {
   return ({ kind }) => ids.has(kind);
 }
 
-function named(words: string, isEligible: NodeTest): NodeTest {
-  const stems = stemsOf(words);
-  return (node, design) => isNamed(node, stems) && isEligible(node, design);
+function withTrait(trait: TraitId<"nodes">, isEligible: NodeTest): NodeTest {
+  return (node, design) => hasTrait(node, trait) && isEligible(node, design);
 }
 
 const anyOf =
@@ -36,10 +35,8 @@ const isService = ofKind(
 );
 const handlesRequests: NodeTest = (node) => categoryOf(node) === "server" || categoryOf(node) === "router";
 const isRelational = ofKind("relational-database shard read-replica");
-const inMemoryProducts = stemsOf("redis redlock valkey keydb dragonfly memcached elasticache hazelcast");
-const durableTerms = stemsOf("aof persistent persisted durable memorydb");
-/** An in-memory product loses acknowledged writes in a failover, unless its name says that it's set up not to. */
-const isInMemory: NodeTest = (node) => isNamed(node, inMemoryProducts) && !isNamed(node, durableTerms);
+/** An in-memory product loses acknowledged writes in a failover, unless it's set up not to. */
+const isInMemory: NodeTest = (node) => hasTrait(node, "inMemory") && !hasTrait(node, "durable");
 const durable =
   (test: NodeTest): NodeTest =>
   (node, design) =>
@@ -47,7 +44,6 @@ const durable =
 const isDatabase = durable(
   anyOf(isRelational, ofKind("document-store wide-column-store key-value-store graph-database time-series-database")),
 );
-const vectorTerms = stemsOf("vector embedding pinecone milvus qdrant weaviate chroma faiss pgvector");
 
 /** Application code runs in the background if a broker, a change stream, or an async call feeds it, or nothing does. */
 function runsInBackground(node: DesignNode, design: Design): boolean {
@@ -68,24 +64,19 @@ function receivesPushes(node: DesignNode, design: Design): boolean {
   );
 }
 
-const guardTerms = stemsOf("timeout deadline fallback breaker optional");
-
 function guardsCall(node: DesignNode, design: Design): boolean {
   return edgesFrom(design, node.id).some(
-    ({ name = "", settings = {} }) =>
-      settings["condition"] === "fallback" ||
-      ["timeoutMs", "circuitBreaker", "optional"].some((key) => Boolean(settings[key])) ||
-      hasAny(stemsOf(name), guardTerms),
+    (edge) =>
+      edge.settings?.["condition"] === "fallback" ||
+      ["timeoutMs", "circuitBreaker", "optional"].some((key) => Boolean(edge.settings?.[key])) ||
+      hasTrait(edge, "guarded"),
   );
 }
 
 /** Databases that partition and replicate their data without being told to. */
 export const isDistributedDatabase: NodeTest = anyOf(
   durable(ofKind("wide-column-store key-value-store")),
-  named(
-    "spanner cockroach cockroachdb yugabyte yugabytedb tidb vitess citus planetscale cosmos cosmosdb firestore raft paxos",
-    isDatabase,
-  ),
+  withTrait("distributed", isDatabase),
 );
 
 /** Returns true if the settings or the diagram give the node a replica or a standby, or if it is one. */
@@ -111,7 +102,7 @@ export function isPartitioned(node: DesignNode, design: Design): boolean {
     node.kind === "shard" ||
     Number(node.settings?.["shards"]) > 1 ||
     isBehindRouter ||
-    isNamed(node, stemsOf("shard sharded partitioned")) ||
+    hasTrait(node, "partitioned") ||
     isDistributedDatabase(node, design)
   );
 }
@@ -124,11 +115,10 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
   "connection-holder": role(
     "server for persistent connections",
     ofKind("websocket-gateway"),
-    named("websocket socket ws sse realtime connection chat collab collaboration mqtt xmpp", handlesRequests),
-    named("gateway edge", receivesPushes),
+    withTrait("persistentConnections", handlesRequests),
+    withTrait("gateway", receivesPushes),
     (node, design) =>
-      handlesRequests(node, design) &&
-      edgesTo(design, node.id).some(({ name = "" }) => hasAny(stemsOf(name), stemsOf("websocket ws wss sse"))),
+      handlesRequests(node, design) && edgesTo(design, node.id).some((edge) => hasTrait(edge, "persistentConnections")),
   ),
   "load-balancer": role(
     "load balancer",
@@ -137,18 +127,15 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
   "rate-limiter": role(
     "rate limiter",
     ofKind("rate-limiter api-gateway"),
-    named(
-      "limit limiter ratelimit throttle throttled quota waiting admission",
-      (node) => categoryOf(node) !== "source",
-    ),
+    withTrait("rateLimiting", (node) => categoryOf(node) !== "source"),
     (node) => categoryOf(node) !== "external" && userSettings(node)["rateLimitPerSecond"] !== undefined,
   ),
   "circuit-breaker": role("circuit breaker or timeout", ofKind("circuit-breaker service-mesh-proxy"), guardsCall),
   cache: role(
     "cache",
     ofKind("cache query-cache materialised-view client-side-cache bloom-filter"),
-    named("cache varnish", ofKind("reverse-proxy forward-proxy key-value-store")),
-    (node) => isNamed(node, inMemoryProducts) && (categoryOf(node) === "store" || node.kind === "lock-service"),
+    withTrait("caches", ofKind("reverse-proxy forward-proxy key-value-store")),
+    (node) => hasTrait(node, "inMemory") && (categoryOf(node) === "store" || node.kind === "lock-service"),
     (node) => node.kind === "reverse-proxy" && Number(node.settings?.["hitRatio"]) > 0,
   ),
   cdn: role("CDN", ofKind("cdn")),
@@ -163,7 +150,7 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
     (node, design) => isDatabase(node, design) && isPartitioned(node, design),
   ),
   "blob-store": role("object storage", ofKind("object-storage file-storage block-storage")),
-  "search-index": role("search index", (node) => node.kind === "search-index" && !isNamed(node, vectorTerms)),
+  "search-index": role("search index", (node) => node.kind === "search-index" && !hasTrait(node, "vectorSearch")),
   "analytics-store": role("analytics database", ofKind("data-warehouse time-series-database")),
   "graph-store": role("graph database", ofKind("graph-database")),
   queue: role("queue or stream", ofKind("queue stream pub-sub log-pipeline")),
@@ -175,9 +162,7 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
   monitor: role(
     "monitor",
     ofKind("monitoring heartbeat-monitor"),
-    named("watchdog health healthcheck deadman switch snitch", (node) =>
-      ["server", "external"].includes(categoryOf(node) ?? ""),
-    ),
+    withTrait("watchdog", (node) => ["server", "external"].includes(categoryOf(node) ?? "")),
   ),
   "third-party": role("third-party service", (node) => categoryOf(node) === "external"),
   "payment-provider": role("payment provider", ofKind("payment-provider")),
@@ -185,7 +170,7 @@ export const sharedRoles: Readonly<Record<SharedRoleId, SharedRole>> = {
     "notification provider",
     ofKind("notification-provider"),
     // Amazon SNS is a topic, but without subscribers in the diagram it stands for its push, SMS, and email delivery.
-    named("sns", (node, design) => edgesFrom(design, node.id).length === 0),
+    withTrait("notifies", (node, design) => edgesFrom(design, node.id).length === 0),
   ),
   partner: role("third-party service", ofKind("external-api")),
 };

@@ -6,7 +6,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { hasAny, stemsOf } from "#src/core/inference/tokens.ts";
+import { compareClients } from "#src/core/inference/names/role-hints.ts";
 import { indexById, unique } from "#src/core/util/collections.ts";
 import { categoryOf } from "../roles/shared-roles.ts";
 
@@ -53,16 +53,16 @@ function matchClients(design: Design, spec: Design): Map<string, string> {
       categoryOf(node) === "source" ||
       (callsFrom(design, node.id).length > 0 && edgesTo(design, node.id).every(({ drawnOnly }) => drawnOnly === true)),
   );
-  const stemsOfName = (owner: Design, id: string): ReadonlySet<string> => stemsOf(nodeName(owner, id));
+  const compare = (id: string, node: DesignNode): string => compareClients(spec.nodes.get(id) ?? { id }, node);
   const isClient = (node: DesignNode): boolean => categoryOf(node) === "source";
   const rules: readonly ((source: string, node: DesignNode) => boolean)[] = [
     (source, { id }) =>
       [...spec.journeys.values()].some(
         (journey) => journey.source === source && design.journeys.get(journey.id)?.source === id,
       ),
-    (source, { id }) => [...stemsOfName(spec, source)].join() === [...stemsOfName(design, id)].join(),
+    (source, node) => compare(source, node) === "same",
     (source, node) => node.id === source && isClient(node),
-    (source, node) => isClient(node) && hasAny(stemsOfName(spec, source), stemsOfName(design, node.id)),
+    (source, node) => isClient(node) && compare(source, node) === "similar",
     (_, node) => isClient(node),
     // A name such as "Drivers" isn't recognized as a client, so it has no type yet.
     (_, node) => node.kind === "undecided",

@@ -2,8 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
-import { stemsOf, tokenize } from "#src/core/inference/tokens.ts";
-import { isNamed } from "../roles/node-names.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { categoryOf, fillsAny, hasReplica, isDistributedDatabase, isPartitioned } from "../roles/shared-roles.ts";
 import type { JourneyPath } from "../sketch-reading.ts";
 import { passesThrough } from "./find-flaws.ts";
@@ -45,9 +44,6 @@ const objectStorageLatency: Settings = { latencyMs: 30, variability: 0 };
 const warmFunction: Settings = { latencyMs: 10, coldRatio: 0 };
 /** The `guessed` value that marks an assumed setting. It's never saved with the design. */
 const assumedRule = "interview";
-/** Such a component runs once per client, so it grows with the load. */
-const clientSideTerms = stemsOf("library sdk agent sidecar local");
-const appendOnlyTerms = stemsOf("journal wal");
 const unlimitedRate = 1e12;
 const maxAutoscaledInstances = 10_000;
 
@@ -106,7 +102,7 @@ export function assumeSettings(
       ...(kind.serving(node.settings)?.autoscaling && { maxInstances: maxAutoscaledInstances }),
     });
     const runsOnClients =
-      isNamed(node, clientSideTerms) &&
+      hasTrait(node, "clientSide") &&
       edgesTo(design, node.id).some(({ source }) => categoryOf(design.nodes.get(source)) === "source");
     if (kind.role === "external" || managedKinds.has(kind.id) || runsOnClients) {
       scaling.set(node.id, "elastic");
@@ -120,7 +116,7 @@ export function assumeSettings(
     const isRelational = ["relational-database", "shard"].includes(kind.id) && !isDistributedDatabase(node, design);
     if (isRelational) {
       // Background writes can be batched, so only a primary that requests wait for has a limit.
-      const isFixed = waitedFor.has(node.id) && !isPartitioned(node, design) && !isNamed(node, appendOnlyTerms);
+      const isFixed = waitedFor.has(node.id) && !isPartitioned(node, design) && !hasTrait(node, "appendOnly");
       scaling.set(node.id, isFixed ? "fixed" : "scaled");
       const sized = typed["capacityPerSecond"] === undefined ? withAssumed(open, largestPrimary) : open;
       if (hasReplica(node, design) || isManaged) return sized;
@@ -128,10 +124,9 @@ export function assumeSettings(
       singleIds.add(node.id);
       return sized;
     }
-    const isPlural = /s$|fleet|pool|cluster|group/i.test(node.name ?? "");
     const isLoneServer =
       !spreadsLoad &&
-      !isPlural &&
+      !hasTrait(node, "fleet") &&
       typed["instances"] === undefined &&
       ["service", "web-server", "websocket-gateway"].includes(kind.id);
     if (isLoneServer && waitedFor.has(node.id)) {
@@ -165,9 +160,6 @@ function withRedundancy(node: DesignNode, design: Design): DesignNode {
   return withAssumed(node, { instances: Math.max(instances, kind?.role === "broker" ? 3 : 2), copies: 2 });
 }
 
-/** A label such as "fail open" says that the request continues if the call fails. */
 function withFailOpen(edge: DesignEdge): DesignEdge {
-  const words = tokenize(edge.name ?? "");
-  const isOptional = words.has("optional") || (words.has("fail") && words.has("open"));
-  return isOptional ? { ...edge, settings: { optional: true, ...edge.settings } } : edge;
+  return hasTrait(edge, "failsOpen") ? { ...edge, settings: { optional: true, ...edge.settings } } : edge;
 }

@@ -1,10 +1,11 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { stemsOf } from "#src/core/inference/tokens.ts";
+import { edgesTo } from "#src/core/design/queries.ts";
+import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
+import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { Question } from "../../questions/question.ts";
-import { hasPurpose, isLabeled, isNamed } from "../roles/node-names.ts";
 import { categoryOf, fillsAny } from "../roles/shared-roles.ts";
 import type { JourneyPath, UnneededComponent } from "../sketch-reading.ts";
 
@@ -68,11 +69,12 @@ export function findFlaws(
 const namesOf = (design: Design, ids: readonly string[]): string =>
   summarizeNames(ids.map((id) => nodeName(design, id)));
 
-const staticTerms = stemsOf("static asset passthrough");
-
 /** Returns true if the diagram says that a CDN caches only static files and passes other requests through. */
 export function passesThrough(design: Design, cdn: DesignNode): boolean {
-  return isNamed(cdn, staticTerms) || isLabeled(design, cdn, staticTerms) || userSettings(cdn)["hitRatio"] === 0;
+  return (
+    [cdn, ...edgesTo(design, cdn.id)].some((owner) => hasTrait(owner, "staticContent")) ||
+    userSettings(cdn)["hitRatio"] === 0
+  );
 }
 
 function findPrivateData(

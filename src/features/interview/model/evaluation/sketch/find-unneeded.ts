@@ -1,11 +1,11 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, edgesFrom, edgesTo } from "#src/core/design/queries.ts";
+import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { flattenTest, sharedRolesIn } from "../../questions/journey-keywords.ts";
 import type { Question, SharedRoleId } from "../../questions/question.ts";
 import { namedForRole } from "../roles/match-roles.ts";
-import { hasPurpose } from "../roles/node-names.ts";
 import { categoryOf, fillsAny, isSharedRole } from "../roles/shared-roles.ts";
 import type { Confirmations, UnneededComponent } from "../sketch-reading.ts";
 

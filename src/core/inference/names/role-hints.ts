@@ -1,0 +1,80 @@
+import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { edgesTo } from "#src/core/design/queries.ts";
+import { roleOf } from "../sketch.ts";
+import { baseName, hasAny, stemsOf, type Tokens, tokenize } from "../tokens.ts";
+import { recognizeName } from "./recognize-name.ts";
+
+// An interview question brings its own words for its roles and clients, so they can't be a fixed list of traits. The
+// candidate corrects these guesses by confirming roles and paths.
+
+interface HintedRole {
+  readonly hints?: readonly string[];
+}
+
+function hasHint(text: string, { hints = [] }: HintedRole): boolean {
+  return hasAny(stemsOf(text), stemsOf(hints.join(" ")));
+}
+
+/** Returns the candidates whose name or product has one of the role's hints, or else whose callers' labels do. */
+export function guessNodesForRole(
+  design: Design,
+  candidates: readonly DesignNode[],
+  role: HintedRole,
+): readonly DesignNode[] {
+  const named = candidates.filter(({ name = "", product = "" }) => hasHint(`${name} ${product}`, role));
+  if (named.length > 0) return named;
+  return candidates.filter(({ id }) => edgesTo(design, id).some(({ name = "" }) => hasHint(name, role)));
+}
+
+/** Returns the first of the third-party roles whose hint ends the node's name. */
+export function guessThirdPartyRole<Role extends HintedRole>(
+  { kind, name = "" }: DesignNode,
+  roles: readonly Role[],
+): Role | undefined {
+  const words = [...tokenize(name)];
+  // A single word can be a vendor with several products, such as Firebase.
+  if (roleOf(kind) === "store" && words.length > 1) return undefined;
+  const lastWord = words.findLast((word) => word === "queue" || word === "cache" || !technicalTerms.has(word));
+  return roles.find((role) => hasHint(lastWord ?? name, role));
+}
+
+/** Returns true for components of one type whose names differ only by numbering, such as "Shard 1" and "Shard 2". */
+export function areTwins(first: DesignNode, second: DesignNode): boolean {
+  return first.kind === second.kind && baseName(tokenize(first.name ?? "")) === baseName(tokenize(second.name ?? ""));
+}
+
+/** Returns whether two clients' names share all, some, or none of their words. */
+export function compareClients(
+  first: Pick<DesignNode, "id" | "name">,
+  second: DesignNode,
+): "same" | "similar" | "different" {
+  const [one, other] = [stemsOf(first.name ?? first.id), stemsOf(second.name ?? second.id)];
+  if ([...one].join() === [...other].join()) return "same";
+  return hasAny(one, other) ? "similar" : "different";
+}
+
+/** Words that name a technology or its deployment, and say nothing about what it's for. */
+const technicalTerms: Tokens = tokenize(
+  `a b the db database store storage cluster server service gateway api provider engine node primary main shared distributed
+  managed sharded replicated amazon aws apache google azure cloud sql nosql relational graph object blob wide column
+  key value time series index data warehouse queue topic stream pub sub bus broker external third party cache`,
+);
+
+/** Returns true if the name says what the component is for, as "orders Postgres" does and "Postgres" doesn't. */
+export function hasPurposeInName({ name = "" }: DesignNode): boolean {
+  const words = [...tokenize(name.toLowerCase())].filter((word) => !/^\d+$/.test(word));
+  const specific = words.filter((word) => !technicalTerms.has(word));
+  const [only] = specific;
+  if (only === undefined) return false;
+  // A word such as "ledger" or "search" suggests a type too, but next to a product it gives a purpose.
+  return specific.length > 1 || (recognizeName(only).kind === null && recognizeName(`${only}s`).kind === null);
+}
+
+/** Returns true if the name, a connection's label, or a written rationale says what the component is for. */
+export function hasPurpose(design: Design, node: DesignNode): boolean {
+  return (
+    hasPurposeInName(node) ||
+    (node.reason ?? "").trim() !== "" ||
+    edgesTo(design, node.id).some(({ name = "" }) => name.trim() !== "")
+  );
+}

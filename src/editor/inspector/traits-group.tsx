@@ -1,0 +1,62 @@
+import type { JSX } from "react";
+import { applicableTraits, formatTraitOwner, guessedTraits } from "#src/core/assumptions/trait-guess.ts";
+import { setTraits } from "#src/core/design/commands/setting-commands.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { TraitId } from "#src/core/design/traits.ts";
+import { traitTexts } from "#src/core/inference/traits/trait-texts.ts";
+import { hasTrait, suggestedTraits, type TraitOwner, tableOf } from "#src/core/inference/traits/traits.ts";
+import { capitalize } from "#src/core/util/format.ts";
+import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { FieldRow } from "./field-row.tsx";
+import styles from "./inspector.module.css";
+import { InspectorGroup } from "./inspector-group.tsx";
+
+interface TraitsGroupProps {
+  readonly design: Design;
+  readonly owner: TraitOwner;
+}
+
+export function TraitsGroup({ design, owner }: TraitsGroupProps): JSX.Element | null {
+  const session = useSessionCommands();
+  const traits = applicableTraits(design, owner);
+  if (traits.length === 0) return null;
+  const table = tableOf(owner);
+  const guessed = guessedTraits(design, owner);
+  const summary = traits
+    .filter((id) => hasTrait(owner, id))
+    .map((id) => `${traitTexts[id].label}${guessed.has(id) ? " (guessed)" : ""}`);
+  const interviewTraits = traits.filter((id) => table !== "journeys" && traitTexts[id].isForInterviews);
+  const renderTrait = (id: TraitId): JSX.Element => (
+    <FieldRow key={id} isWide>
+      <SelectField
+        label={capitalize(traitTexts[id].label)}
+        hint={`${traitTexts[id].meaning}.${guessed.has(id) ? ` Guessed from “${guessed.get(id)}”.` : ""}`}
+        value={String(owner.traits?.[id] ?? "guess")}
+        options={[
+          { value: "guess", label: suggestedTraits(owner).has(id) ? "Yes (guessed)" : "No (guessed)" },
+          { value: "true", label: "Yes" },
+          { value: "false", label: "No" },
+        ]}
+        onChange={(value) => {
+          session.runOrNotify(`Set ${traitTexts[id].label} of ${formatTraitOwner(design, owner)}`, setTraits, {
+            of: table,
+            id: owner.id,
+            traits: { [id]: value === "guess" ? undefined : value === "true" },
+          });
+        }}
+      />
+    </FieldRow>
+  );
+  return (
+    <InspectorGroup title="Traits" summary={capitalize(summary.join(", ") || "none")}>
+      <div>{traits.filter((id) => !interviewTraits.includes(id)).map(renderTrait)}</div>
+      {interviewTraits.length === 0 ? null : (
+        <div className={styles["section"]}>
+          <h4>Interviews only</h4>
+          {interviewTraits.map(renderTrait)}
+        </div>
+      )}
+    </InspectorGroup>
+  );
+}
