@@ -89,7 +89,7 @@ const cache: NodeText = ["cache", "cache", { hitRatio: 0.8 }];
 const db: NodeText = ["db", "relational-database"];
 
 describe("downstream calls", () => {
-  test("[C1] runs calls with different orders sequentially, in file order", () => {
+  test("runs calls with different orders sequentially, in file order", () => {
     const design = designOf(
       [client, api, ["a", "service"], ["b", "service"]],
       [
@@ -101,7 +101,7 @@ describe("downstream calls", () => {
     expect(visitOf(design, "api")).toBe("work(api) call(api-a) call(api-b)");
   });
 
-  test("[C2] runs calls with equal orders in parallel and joins on their quorum", () => {
+  test("runs calls with equal orders in parallel and joins on their quorum", () => {
     const edges: readonly EdgeText[] = [
       ["c", "api"],
       ["api", "a", { order: 1, quorum: 2 }],
@@ -112,7 +112,7 @@ describe("downstream calls", () => {
     expect(visitOf(design, "api")).toBe("work(api) par2(call(api-a), call(api-b), call(api-d))");
   });
 
-  test("[C3] accepts a fractional or per-journey call count", () => {
+  test("accepts a fractional or per-journey call count", () => {
     const edges: readonly EdgeText[] = [
       ["c", "api"],
       ["api", "a", { calls: 2.5 }],
@@ -123,7 +123,7 @@ describe("downstream calls", () => {
     expect(visitOf(design, "api")).toBe("work(api) 2.5×call(api-a) 3×call(api-b)");
   });
 
-  test("[C4] doesn't wait for an async connection, and waits for a queue but not its consumer", () => {
+  test("doesn't wait for an async connection, and waits for a queue but not its consumer", () => {
     const design = designOf(
       [client, api, ["q", "queue"], ["w", "worker"], ["log", "service"]],
       [
@@ -137,7 +137,7 @@ describe("downstream calls", () => {
     expect(visitOf(design, "q")).toMatch(/send\(q-w\)$/);
   });
 
-  test("[C5] attaches a fallback to the preceding call", () => {
+  test("attaches a fallback to the preceding call", () => {
     const design = designOf(
       [client, api, ["a", "service"], ["b", "service"]],
       [
@@ -149,7 +149,7 @@ describe("downstream calls", () => {
     expect(visitOf(design, "api")).toBe("work(api) try(call(api-a) else call(api-b))");
   });
 
-  test("[C6] nests calls inside the service time with blocking I/O", () => {
+  test("nests calls inside the service time with blocking I/O", () => {
     const blockingApi: NodeText = [
       "api",
       "service",
@@ -167,7 +167,7 @@ describe("downstream calls", () => {
 });
 
 describe("caches", () => {
-  test("[C7] infers that a cache-aside database is called only on a miss", () => {
+  test("infers that a cache-aside database is called only on a miss", () => {
     const design = designOf(
       [client, api, cache, db],
       [
@@ -181,7 +181,7 @@ describe("caches", () => {
     expect(edge).toMatchObject({ condition: "miss", of: "cache", conditionInferred: true });
   });
 
-  test("[C8] calls the database after the cache even if it's listed first", () => {
+  test("calls the database after the cache even if it's listed first", () => {
     const design = designOf(
       [client, api, cache, db],
       [
@@ -193,7 +193,7 @@ describe("caches", () => {
     expect(visitOf(design, "api")).toBe("work(api) lookup(api-cache 0.8)[ | call(api-db)]");
   });
 
-  test("[C9] doesn't duplicate later calls into the hit and miss branches", () => {
+  test("doesn't duplicate later calls into the hit and miss branches", () => {
     const design = designOf(
       [client, api, cache, db, ["a", "service"]],
       [
@@ -206,7 +206,7 @@ describe("caches", () => {
     expect(visitOf(design, "api")).toBe("work(api) lookup(api-cache 0.8)[ | call(api-db)] call(api-a)");
   });
 
-  test("[C10] always writes to the database, and writes to the cache according to its strategy", () => {
+  test("always writes to the database, and writes to the cache according to its strategy", () => {
     const edges: readonly EdgeText[] = [
       ["c", "api"],
       ["api", "cache"],
@@ -226,7 +226,7 @@ describe("caches", () => {
     );
   });
 
-  test("[C11] a read-through cache calls its origin on a miss", () => {
+  test("a read-through cache calls its origin on a miss", () => {
     const design = designOf(
       [client, api, ["cache", "cache", { hitRatio: 0.9, strategy: "read-through" }], db],
       [
@@ -242,7 +242,7 @@ describe("caches", () => {
 });
 
 describe("routers", () => {
-  test("[C12] a load balancer routes each request to one target by weight", () => {
+  test("a load balancer routes each request to one target by weight", () => {
     const design = designOf(
       [client, ["lb", "load-balancer"], ["a", "service"], ["b", "service"]],
       [
@@ -254,7 +254,7 @@ describe("routers", () => {
     expect(visitOf(design, "lb")).toMatch(/round-robin\(0\.75: call\(lb-a\) \| 0\.25: call\(lb-b\)\)$/);
   });
 
-  test("[C13] writes skip replicas and are replicated asynchronously", () => {
+  test("writes skip replicas and are replicated asynchronously", () => {
     const nodes: readonly NodeText[] = [client, ["lb", "load-balancer"], db, ["copy", "read-replica"]];
     const edges: readonly EdgeText[] = [
       ["c", "lb"],
@@ -269,7 +269,7 @@ describe("routers", () => {
     );
   });
 
-  test("[C14] dispatches to instances by the upstream router's policy, or else at random", () => {
+  test("dispatches to instances by the upstream router's policy, or else at random", () => {
     const multiInstance: NodeText = ["api", "service", { instances: 4 }];
     const balanced = compiled(
       designOf(
@@ -290,7 +290,7 @@ describe("routers", () => {
 });
 
 describe("network", () => {
-  test("[C15] sets the round-trip time by the zones and regions that a call crosses", () => {
+  test("sets the round-trip time by the zones and regions that a call crosses", () => {
     const design = designOf(
       [
         client,

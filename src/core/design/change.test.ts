@@ -132,7 +132,7 @@ const arbitrarySteps = fc.array(fc.record({ command: number, first: number, seco
 const start = design("client 100/s -> api -> cache(hitRatio 0.9)", "api -> db", "zone: cache db", "region: zone");
 
 describe("changes", () => {
-  test("[CHG1] undoing all changes restores the initial design, and redoing them restores the final one, byte for byte", () => {
+  test("undoing all changes restores the initial design, and redoing them restores the final one, byte for byte", () => {
     fc.assert(
       fc.property(arbitrarySteps, (steps) => {
         const states = runSteps(start, steps);
@@ -149,7 +149,7 @@ describe("changes", () => {
     );
   });
 
-  test("[CHG2] a diff between any two designs applies in both directions", () => {
+  test("a diff between any two designs applies in both directions", () => {
     fc.assert(
       fc.property(arbitrarySteps, arbitrarySteps, (leftSteps, rightSteps) => {
         const left = runSteps(start, leftSteps).at(-1) ?? start;
@@ -164,7 +164,7 @@ describe("changes", () => {
     );
   });
 
-  test("[FILE6] any design that commands produce survives a file round trip byte for byte", () => {
+  test("any design that commands produce survives a file round trip byte for byte", () => {
     fc.assert(
       fc.property(arbitrarySteps, (steps) => {
         const end = runSteps(start, steps).at(-1) ?? start;
@@ -179,7 +179,7 @@ describe("changes", () => {
     );
   });
 
-  test("[CHG3] unchanged records and tables keep their identity", () => {
+  test("unchanged records and tables keep their identity", () => {
     const renamed = renameNode(start, { id: "api", name: "API" });
     if (!renamed.ok) throw new Error(renamed.problem.message);
     const change = diffDesigns(start, renamed.value);
@@ -192,7 +192,7 @@ describe("changes", () => {
     expect(applyChange(applied, invertChange(change)).nodes.get("api")).toBe(start.nodes.get("api"));
   });
 
-  test("[CHG4] equal designs have an empty diff even if they share no objects", () => {
+  test("equal designs have an empty diff even if they share no objects", () => {
     const read = readDesignFile(printDesignFile(start), kinds);
     if (!read.ok) throw new Error("Failed to read the initial design");
     expect(isEmpty(diffDesigns(start, read.value))).toBe(true);

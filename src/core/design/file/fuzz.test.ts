@@ -29,7 +29,7 @@ function expectValidResult(source: string): boolean {
   return false;
 }
 
-describe("[FILE7] the reader never throws", () => {
+describe("the reader never throws", () => {
   test("on a valid file with a random span replaced", () => {
     let rejectedCount = 0;
     fc.assert(
@@ -68,7 +68,7 @@ describe("[FILE7] the reader never throws", () => {
   });
 });
 
-describe("[FILE8] strings and numbers round-trip exactly", () => {
+describe("strings and numbers round-trip exactly", () => {
   test("preserves names, reasons, notes, and positions", () => {
     const label = fc.string({ unit: "binary", maxLength: 90 });
     const name = label.filter((text) => text.trim() !== "");

@@ -12,7 +12,7 @@ function readBack(text: string): Design {
 }
 
 describe("printDesignFile", () => {
-  test("[FILE1] prints short records on one line and wraps long ones", () => {
+  test("prints short records on one line and wraps long ones", () => {
     const text = printDesignFile(design("client 100/s -> cache(hitRatio 0.9) -> db", "zone: cache db"));
     expect(text).toMatchInlineSnapshot(`
       "{

@@ -26,7 +26,7 @@ const withJourney = (fields: string) => file(twoNodes, `"journeys": [{ "id": "j"
 const withEdge = (fields: string) => file(twoNodes, `"edges": [{ "id": "e", ${fields} }]`);
 const withEdgeSetting = (setting: string) => withEdge(`"source": "web", "target": "api", "settings": { ${setting} }`);
 
-describe("[FILE2] reports each error's position, cause, and expected value", () => {
+describe("reports each error's position, cause, and expected value", () => {
   test.each<readonly [what: string, text: string, ...problems: string[]]>([
     ["empty input", "", "1:1 $ syntax | The input is empty. | a design"],
     ["an array", "[]", `1:1 $ shape | The document is an array. | an object with "format": "plimsoll"`],
@@ -286,7 +286,7 @@ describe("[FILE2] reports each error's position, cause, and expected value", () 
   });
 });
 
-describe("[FILE3] rejects malicious input quickly and without side effects", () => {
+describe("rejects malicious input quickly and without side effects", () => {
   test("rejects deep nesting before recursing", () => {
     expect(formatErrors("[".repeat(1_000_000))).toEqual([
       "1:65 $ too-large | The JSON is nested more than 64 levels deep. | at most 64 levels",
@@ -346,7 +346,7 @@ describe("[FILE3] rejects malicious input quickly and without side effects", () 
   });
 });
 
-describe("[FILE4] error reporting", () => {
+describe("error reporting", () => {
   test("reports every error once, in file order", () => {
     const text = file(
       '"nodes": [{ "id": "a", "kind": "cahce", "settings": 5 },',
@@ -378,7 +378,7 @@ describe("[FILE4] error reporting", () => {
   });
 });
 
-describe("[FILE5] omitted fields get defaults", () => {
+describe("omitted fields get defaults", () => {
   test("reads a minimal file as an empty design", () => {
     const read = readDesignFile(file(), testKinds);
     expect(read).toMatchObject({ ok: true, value: { name: "Untitled design", requirements: {} } });
