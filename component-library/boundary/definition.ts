@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -42,7 +43,7 @@ export default defineKind({
   cores: ({ cores }) => cores,
   caption: ({ purpose, cores }) => {
     if (cores === null) return purpose === "" ? "boundary" : purpose;
-    return `${purpose === "" ? "machine" : purpose}, ${cores} ${cores === 1 ? "core" : "cores"}`;
+    return `${purpose === "" ? "machine" : purpose}, ${formatQuantity(cores, "core")}`;
   },
   presets: [],
 });

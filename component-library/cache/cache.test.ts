@@ -5,8 +5,8 @@ import { recordVisit } from "#tests/support/components/record-visit.ts";
 import cache from "./definition.ts";
 
 test("cache-aside serves reads and writes locally and leaves the origin call to the caller", () => {
-  expect(recordVisit(cache, {}, { outgoing: [] })).toBe("serve()");
-  expect(recordVisit(cache, {}, { outgoing: [], operation: "write" })).toBe("serve()");
+  expect(recordVisit(cache, {}, { hasOutgoingCalls: false })).toBe("serve()");
+  expect(recordVisit(cache, {}, { hasOutgoingCalls: false, operation: "write" })).toBe("serve()");
   expect(cache.edges({})).toEqual({
     incomingMode: "synchronous",
     cacheAside: true,
@@ -83,13 +83,13 @@ test("reports an error if the hit ratio is computed but the key count isn't set"
 test("replicas reduce capacity, and a write goes to all replicas but waits only for the first", () => {
   const replicated = { instances: 3, copies: 3, memoryBytes: 30_000, objectBytes: 1000 };
   expect(cache.content(replicated)?.capacityKeys).toBe(10);
-  expect(recordVisit(cache, replicated, { outgoing: [], operation: "write" })).toBe(
+  expect(recordVisit(cache, replicated, { hasOutgoingCalls: false, operation: "write" })).toBe(
     "serve() in 3 subrequests, 1 awaited",
   );
   expect(recordVisit(cache, { ...replicated, strategy: "write-through" }, { operation: "write" })).toBe(
     "serve(calls by outcome at 0.8) in 3 subrequests, 1 awaited",
   );
-  expect(recordVisit(cache, replicated, { outgoing: [] })).toBe("serve()");
+  expect(recordVisit(cache, replicated, { hasOutgoingCalls: false })).toBe("serve()");
 });
 
 testRules("cache", {

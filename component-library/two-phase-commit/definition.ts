@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
@@ -58,7 +59,7 @@ const blockedParticipants: FailureRule<CoordinatorSettings> = {
       nodes: participants.map(({ to }) => to.id),
       budgetImpact: { lost: 1, minutesPerYear: failureMinutesPerYear(mtbfHours, mttrMinutes) },
       evidence: { participants: participants.length, lockedMs: downMs, transactionsPerSecond: node.writesPerSecond },
-      impact: `A prepared participant can't commit or abort without the coordinator. If ${node.name} fails between prepare and commit at ${formatRateOf(node.writesPerSecond, "transactions")}, row locks on ${formatCount(participants.length)} ${participants.length === 1 ? "participant" : "participants"} block other transactions for ${formatDurationMs(downMs)}.`,
+      impact: `A prepared participant can't commit or abort without the coordinator. If ${node.name} fails between prepare and commit at ${formatRateOf(node.writesPerSecond, "transactions")}, row locks on ${formatCountOf(participants.length, "participant")} block other transactions for ${formatDurationMs(downMs)}.`,
       detection: "Transactions stay in the prepared state for more than a minute.",
       response: `Restore ${node.name} with its log. Don't resolve transactions manually while it might still recover.`,
       prevention: "Add a standby that reads the decision log, or use a saga, which releases locks between steps.",

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 
@@ -36,9 +37,7 @@ export function serializeSetting({
     type: input,
     default: defaultValue,
     optional,
-    ...(minimum === undefined ? {} : { minimum }),
-    ...(maximum === undefined ? {} : { maximum }),
-    ...(choices === undefined ? {} : { choices }),
+    ...definedFields({ minimum, maximum, choices }),
     source,
   };
 }

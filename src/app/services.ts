@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { snoozeMs } from "#src/editor/session/backup-reminder.ts";
@@ -84,7 +85,7 @@ export async function openAsNew(design: Design, overlay?: DesignOverlay): Promis
   const id = await addDesign(design);
   const template = templateOf(design);
   if (overlay === undefined && template !== undefined) openDesigns.fromTemplate.set(id, template);
-  navigate({ screen: "design", id, ...(overlay === undefined ? {} : { overlay }) });
+  navigate({ screen: "design", id, ...definedFields({ overlay }) });
 }
 
 export interface OpenDesign {

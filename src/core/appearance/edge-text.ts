@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { formatGuessedTraffic, guessedTraffic } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -57,7 +58,7 @@ export function edgeTextOf(
   const { label } = edgeAppearance(
     design,
     guesses.length === 0 ? edge : withoutGuesses(edge),
-    (id) => catalog.get(design.nodes.get(id)?.kind ?? ""),
+    (id) => kindOfNode(design, catalog, id),
     guesses.some(({ key }) => key === "condition") ? undefined : report,
     undefined,
   );

@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { baselineState } from "#src/core/compile/baseline-state.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
@@ -31,10 +32,10 @@ export function whatIfCaption(
   if (original === undefined || kind === undefined) return null;
   if (hidesAutoSizes && failed !== 1 && isAutoSized(original, kind))
     return failed === undefined ? null : "some instances down";
-  if (failed !== undefined) return `${formatCount(failed)} ${failed === 1 ? "instance" : "instances"} down`;
+  if (failed !== undefined) return `${formatCountOf(failed, "instance")} down`;
   if (state?.down.has(replicaSetId(id)) === true) return "replicas down";
   const replicas = state?.failedInstances?.get(replicaSetId(id));
-  if (replicas !== undefined) return `${formatCount(replicas)} ${replicas === 1 ? "replica" : "replicas"} down`;
+  if (replicas !== undefined) return `${formatCountOf(replicas, "replica")} down`;
   const node = state?.design.nodes.get(id);
   if (node === undefined || node === withAutoSizes(design, catalog).nodes.get(id)) return null;
   return nodeCaption(node, kind, kind.serving(node.settings)?.instances);

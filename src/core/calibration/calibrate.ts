@@ -1,3 +1,5 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
@@ -72,7 +74,7 @@ export function calibrate(
   if (!stored.ok) return fail([stored.problem]);
   const analysis = prepareAnalysis(design, catalog);
   if (!analysis.ok) return analysis;
-  if (target.type === "component" && !canCalibrate(catalog.get(design.nodes.get(target.id)?.kind ?? "")))
+  if (target.type === "component" && !canCalibrate(kindOfNode(design, catalog, target.id)))
     return reject(
       `${nodeName(design, target.id)} has no latency or capacity to fit.`,
       "a component that serves requests",
@@ -80,7 +82,7 @@ export function calibrate(
 
   // Recording the count keeps a measurement valid after the design is scaled.
   const instances = target.type === "component" ? fixedInstancesOf(design, catalog, target.id) : undefined;
-  const measurements = request.measurements.map((each) => ({ ...(instances !== undefined && { instances }), ...each }));
+  const measurements = request.measurements.map((each) => ({ ...definedFields({ instances }), ...each }));
   const all = measurements.map(measuredLoadOf);
   const usable = all.filter(({ refusal }) => refusal === null);
   const loads = usable.toSorted((a, b) => intensityOf(a, usable) - intensityOf(b, usable));

@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { type Latencies, latencyKeys, type Measurement } from "#src/core/design/measurements.ts";
 import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 
@@ -65,5 +66,5 @@ function findRefusal(measurement: Measurement, rate: number, cycleMs: number | n
 
 /** Returns a label such as "1,000 req/s" or "32 users". */
 export function describeLoad({ users, ratePerSecond }: Measurement): string {
-  return users === undefined ? formatRateOf(ratePerSecond) : `${formatCount(users)} ${users === 1 ? "user" : "users"}`;
+  return users === undefined ? formatRateOf(ratePerSecond) : formatCountOf(users, "user");
 }

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
@@ -52,7 +53,7 @@ export function buildComparisonHeadline(
   return { summary: `${describeMaxThroughput(maxThroughput)}${formatCostSuffix(cost)}`, detail };
 }
 
-const formatComponentCount = (count: number): string => (count === 1 ? "1 component" : `${count} components`);
+const formatComponentCount = (count: number): string => (formatQuantity(count, "component"));
 
 const isBelowPeak = ({ report }: ComparedVersion): boolean => report !== null && (maxLoadOf(report) ?? 1) < 1;
 
@@ -96,7 +97,7 @@ function formatChangeCounts(nodeCounts: NodeChangeCounts, changes: number): stri
     nodeCounts[sign] === 0 ? [] : [{ count: nodeCounts[sign], sign }],
   );
   if (counts.length === 0)
-    return changes === 1 ? "1 change that affects no component" : `${changes} changes that affect no component`;
+    return formatQuantity(changes, "change that affects no component", "changes that affect no component");
   const verbs = { new: "added", gone: "removed", changed: "changed" };
   return counts
     .map(({ count, sign }, index) => `${index === 0 ? formatComponentCount(count) : count} ${verbs[sign]}`)

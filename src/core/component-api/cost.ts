@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { PricedResource } from "#src/core/design/prices.ts";
 import { type CpuSettings, cpusOf } from "./cpu-settings.ts";
 import { hoursPerMonth } from "./prices/resources.ts";
@@ -74,7 +75,7 @@ export function hoursOf(resource: PricedResource, count: number): ResourceUse {
 }
 
 export function noCost(explanation: string, location?: ComponentCost["location"]): ComponentCost {
-  return { uses: [], explanation, ...(location === undefined ? {} : { location }) };
+  return { uses: [], explanation, ...definedFields({ location }) };
 }
 
 export interface MachineSettings extends CpuSettings {

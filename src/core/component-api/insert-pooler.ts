@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 
@@ -20,7 +21,7 @@ export function insertPooler(database: DesignNode, { edges, connections, isIdTak
   const settings = { instances: count, poolSize: Math.max(1, Math.floor(connections / count)) };
   const { parent } = database;
   return {
-    newNodes: [{ id, kind: "connection-pooler", name: "Pooler", settings, ...(parent !== undefined && { parent }) }],
+    newNodes: [{ id, kind: "connection-pooler", name: "Pooler", settings, ...definedFields({ parent }) }],
     newEdges: [{ id: `${id}-pool`, source: id, target: database.id }],
     edgeTargets: Object.fromEntries(edges.map((edge) => [edge, id])),
   };

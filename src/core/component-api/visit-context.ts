@@ -12,13 +12,7 @@ export type Role =
   | "external" // Represents a third-party service.
   | "container"; // Groups other nodes.
 
-/** An outgoing edge of the visited node, with defaults and inferred values applied. */
-export interface OutgoingCall {
-  readonly edgeId: string;
-  readonly targetId: string;
-  readonly targetRole: Role;
-  readonly weight: number;
-}
+
 
 /**
  * Building blocks that a component type combines into its request handler. They already refer to the node's queues and
@@ -27,15 +21,14 @@ export interface OutgoingCall {
 export interface VisitContext<KindSettings> {
   readonly settings: KindSettings;
   readonly operation: "read" | "write";
-  readonly journeyId: string;
   /** Whether this request is a cache hit or miss, or null if the caller's next step doesn't depend on that. */
   readonly outcome: "hit" | "miss" | null;
   /** The cache's hit ratio within the design. Null for other nodes. */
   readonly hitRatio: number | null;
   /** Refresh-ahead fetches per cache hit. Null unless computed from the cache's settings. */
   readonly refreshRatio: number | null;
-  /** The edges that this journey can follow, in order. For example, a read skips write-only edges. */
-  readonly outgoing: readonly OutgoingCall[];
+  /** Whether this journey can follow any edge. For example, a read skips write-only edges. */
+  readonly hasOutgoingCalls: boolean;
 
   /**
    * Queues for a server, serves the request, adds the latency that uses no server, and then runs `after`. With

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
@@ -214,8 +215,7 @@ function invertTable<Item>(change: TableChange<Item> | undefined): TableChange<I
   const records = change.records.map(
     ({ id, before, after }): RecordChange<Item> => ({
       id,
-      ...(after === undefined ? {} : { before: after }),
-      ...(before === undefined ? {} : { after: before }),
+      ...definedFields({ before: after, after: before }),
     }),
   );
   return { records, ...(change.order === undefined ? {} : { order: swap(change.order) }) };

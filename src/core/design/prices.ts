@@ -1,3 +1,5 @@
+import { definedFields } from "#src/core/util/collections.ts";
+
 /** The available price lists. "neutral" isn't tied to a cloud provider. */
 export const priceListNames = ["neutral", "aws", "google-cloud", "azure"] as const;
 
@@ -66,5 +68,5 @@ export function pricesField(prices: Prices | undefined): { readonly prices?: Pri
   const { list, own = {} } = prices ?? {};
   const hasOverrides = Object.keys(own).length > 0;
   if (list === undefined && !hasOverrides) return {};
-  return { prices: { ...(list === undefined ? {} : { list }), ...(hasOverrides ? { own } : {}) } };
+  return { prices: { ...definedFields({ list }), ...(hasOverrides ? { own } : {}) } };
 }

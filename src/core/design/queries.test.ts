@@ -9,7 +9,6 @@ import {
   descendantsOf,
   edgesFrom,
   edgesTo,
-  journeysFrom,
   needsLayout,
 } from "./queries.ts";
 
@@ -27,8 +26,6 @@ describe("queries", () => {
   test("lists a node's edges and journeys", () => {
     expect(ids(edgesFrom(shop, "api"))).toEqual(["e2", "e3"]);
     expect(ids(edgesTo(shop, "api"))).toEqual(["e1"]);
-    expect(ids(journeysFrom(shop, "client"))).toEqual(["client"]);
-    expect(journeysFrom(shop, "api")).toEqual([]);
   });
 
   test("absolutePosition sums the ancestors' positions, or returns null if one is missing", () => {

@@ -61,9 +61,6 @@ export function edgesTo(design: Design, target: string): DesignEdge[] {
   return [...design.edges.values()].filter((edge) => edge.target === target);
 }
 
-export function journeysFrom(design: Design, source: string): Journey[] {
-  return [...design.journeys.values()].filter((journey) => journey.source === source);
-}
 
 /**
  * Returns the ID of the node that an item's position is relative to: its container, or the node that it's pinned to.
@@ -130,4 +127,9 @@ export function undeletableItems(design: Design): ReadonlySet<string> {
     for (const ancestor of ancestorsOf(design, anchor)) ids.add(ancestor);
   }
   return ids;
+}
+
+/** Returns undefined if the node doesn't exist or its type is unknown. */
+export function kindOfNode<Kind>({ nodes }: Pick<Design, "nodes">, catalog: ReadonlyMap<string, Kind>, id: string): Kind | undefined {
+  return catalog.get(nodes.get(id)?.kind ?? "");
 }

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
 import type { SettingRange } from "./document.ts";
 import { idRule, isValidId } from "./ids.ts";
@@ -74,8 +75,7 @@ function boundedNumber(range: Range, input: "number" | "integer") {
     ),
     v.metadata({
       input,
-      ...(minimum === undefined ? {} : { minimum }),
-      ...(maximum === undefined ? {} : { maximum }),
+      ...definedFields({ minimum, maximum }),
     }),
   );
 }

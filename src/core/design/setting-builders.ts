@@ -130,7 +130,7 @@ export function optionalQuantity(description: QuantityDescription) {
  * enclosing schema fills it in. `typicalValue` is the default if no other setting is set.
  */
 export function derivedQuantity(
-  description: QuantityDescription & { readonly typicalValue: number; readonly orNone?: false },
+  description: QuantityDescription & { readonly typicalValue: number },
 ) {
   return v.pipe(
     v.optional(numberWithin(description)),

@@ -1,3 +1,5 @@
+import evidenceLabels from "./evidence-labels.json" with { type: "json" };
+import { capitalize } from "#src/core/util/format.ts";
 import {
   formatBytes,
   formatDurationMs,
@@ -29,83 +31,7 @@ export function formatEvidenceValue(name: string, value: number | string | null)
 }
 
 /** Labels for keys that don't read well as text. The keys appear in JSON output, so they can't be renamed. */
-const labelsByKey: Readonly<Record<string, string>> = {
-  aftermathMs: "Time to stabilize",
-  answeredRatio: "Availability",
-  availability: "Availability (outages only)",
-  answersInHour: "Responses per hour",
-  answersPerSecond: "Responses",
-  arrivalsWithoutPerSecond: "Arrivals without cache",
-  askedPerSecond: "Offered load",
-  askedUtilization: "Offered utilization",
-  availabilityOfWeakest: "Lowest component availability",
-  availabilityTogether: "Combined availability",
-  availabilityWithoutIt: "Availability without component",
-  bestMistakenShare: "Lowest false positive rate",
-  busiestOverMean: "Max-to-mean load ratio",
-  bytesNow: "Current size",
-  bytesThen: "Projected size",
-  calleeMaySpendMs: "Max downstream time",
-  callsInCirclePerSecond: "Calls in cycle",
-  clientsThatCallIt: "Calling clients",
-  copies: "Replicas",
-  daysTo80Percent: "Days until 80% full",
-  downMs: "Downtime",
-  factorTolerated: "Max load increase",
-  failuresNotJudged: "Failure modes not checked",
-  fittingTimeoutMs: "Suggested timeout",
-  freeServersBehind: "Free origin capacity",
-  fullAfterMs: "Time to saturation",
-  fullestUtilizationWithout: "Highest utilization if removed",
-  headroomBehind: "Downstream headroom",
-  hitRatioThatFits: "Achievable hit ratio",
-  hottestOverMean: "Hottest-to-mean load ratio",
-  instancesAtMost: "Max instances",
-  instancesAway: "Instances offline",
-  keptMs: "Retention",
-  latencyWithoutAnswerMs: "Latency if unresponsive",
-  latencyWithoutMs: "Latency if removed",
-  longestAnswerMs: "Max response time",
-  lossMs: "Data loss window",
-  lostInAnHourWithoutConsumers: "Messages lost in a 1-hour consumer outage",
-  lostPerSecond: "Messages lost",
-  lostRatio: "Message loss rate",
-  messageCopies: "Message replicas",
-  messagesHeldBack: "Message backlog",
-  mistakenShare: "False positive rate",
-  monthlyCostNow: "Current monthly cost",
-  monthlyCostThen: "Projected monthly cost",
-  mostAttemptsPerRequest: "Max attempts per request",
-  mostWithinOneWindow: "Max requests per window",
-  oneP99Ms: "Single-shard p99",
-  parts: "Components",
-  partsInCircle: "Components in cycle",
-  partsWaitedFor: "Synchronous dependencies",
-  partsWithoutReason: "Components without a rationale",
-  queryMsThatFills: "Query time at saturation",
-  refusedPerSecond: "Rejected",
-  refusedShare: "Rejection rate",
-  requestsConcernedPerSecond: "Affected requests",
-  shardKind: "Shard type",
-  shardsAsked: "Shards queried",
-  shareHeldUp: "Traffic blocked",
-  shareRefused: "Rejection rate",
-  shareRejected: "Rejection rate",
-  shareThatAsks: "Requests affected",
-  shareThatEndsThere: "Requests misrouted",
-  statedHitRatio: "Configured hit ratio",
-  stores: "Data stores",
-  takeoverMs: "Failover time",
-  timeToCollapseSeconds: "Mean time to collapse",
-  unlimitedEntries: "Entry points without a rate limit",
-  unstoredWrites: "Unflushed writes",
-  usersOver: "Users over the limit",
-  usualMsP99: "Normal p99 latency",
-  utilizationAtHalfTheHits: "Utilization at half the hit ratio",
-  utilizationOfOne: "Utilization without sharding",
-  utilizationWithout: "Utilization without cache",
-  writesOfEachPerSecond: "Writes per instance",
-};
+const labelsByKey: Readonly<Record<string, string>> = evidenceLabels;
 
 /** Converts a key to a label without its unit: "arrivalsPerSecond" becomes "Arrivals". */
 export function formatEvidenceLabel(name: string): string {
@@ -117,5 +43,5 @@ export function formatEvidenceLabel(name: string): string {
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .toLowerCase()
     .replace(/\bshare\b/, "percentage");
-  return label.charAt(0).toUpperCase() + label.slice(1);
+  return capitalize(label);
 }

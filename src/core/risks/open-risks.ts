@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
@@ -76,7 +77,7 @@ export function isOverload(risk: Risk): boolean {
 }
 
 export function formatRiskCount(count: number): string {
-  return `${formatCount(count)} ${count === 1 ? "risk" : "risks"}`;
+  return formatCountOf(count, "risk");
 }
 
 function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {

@@ -1,3 +1,5 @@
+import { postOrder } from "./graph.ts";
+import { definedFields } from "./collections.ts";
 import { expect, test, vi } from "vitest";
 import { getOrCreate, groupBy, maxBy, minBy, sum, sumBy } from "./collections.ts";
 import { reachableFrom } from "./graph.ts";
@@ -41,4 +43,13 @@ test("brackets a root after the given number of steps", () => {
 test("finds an integer threshold, or the bound if it's out of range", () => {
   expect([0, 4, 99].map((threshold) => firstInteger(1, 9, (value) => value >= threshold))).toEqual([1, 4, 9]);
   expect([0, 4, 99].map((threshold) => lastInteger(1, 9, (value) => value <= threshold))).toEqual([1, 4, 9]);
+});
+
+test("lists successors first, even in a cycle or a long chain", () => {
+  expect(postOrder([0, 1], (vertex) => [[1, 2], [2], [0]][vertex] ?? [])).toEqual([2, 1, 0]);
+  expect(postOrder([0], (vertex) => (vertex < 20_000 ? [vertex + 1] : []))[0]).toBe(20_000);
+});
+
+test("omits undefined fields, but keeps other falsy values", () => {
+  expect(definedFields({ a: undefined, b: null, c: 0 })).toStrictEqual({ b: null, c: 0 });
 });

@@ -3,7 +3,6 @@ import { once } from "./once.ts";
 // These are created lazily, because loading the locale data takes longer than analyzing a small design.
 const graphemeSegmenter = once(() => new Intl.Segmenter("en", { granularity: "grapheme" }));
 const wordSegmenter = once(() => new Intl.Segmenter("en", { granularity: "word" }));
-const listFormatter = once(() => new Intl.ListFormat("en-US", { type: "conjunction" }));
 
 /** Yields each grapheme cluster, such as a letter with its accents or a flag emoji. */
 export function* graphemesOf(text: string): Generator<string, void, undefined> {
@@ -16,5 +15,6 @@ export function segmentWords(text: string): readonly string[] {
 }
 
 export function joinWithAnd(items: Iterable<string>): string {
-  return listFormatter().format(items);
+  const names = [...items];
+return names.length <= 2 ? names.join(" and ") : `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}`;
 }

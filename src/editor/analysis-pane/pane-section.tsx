@@ -66,7 +66,7 @@ export function PaneSection({ id, count, action, aside, isCollapsible = false, c
         <div className={styles["aside"]}>
           {typeof aside === "string" ? <span className={styles["summary"]}>{aside}</span> : aside}
         </div>
-        {isCollapsible ? <ChevronDown size={14} aria-hidden="true" /> : null}
+        {isCollapsible ? <ChevronDown size={14} /> : null}
       </header>
       {isExpanded ? <Suspense>{children}</Suspense> : null}
     </section>

@@ -24,7 +24,7 @@ export function PaneDetails({ summary, startsOpen = false, children }: PaneDetai
   return (
     <details className={styles["details"]} open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
-        <ChevronRight size={13} aria-hidden="true" />
+        <ChevronRight size={13} />
         {summary}
       </summary>
       {isOpen ? <div>{children}</div> : null}

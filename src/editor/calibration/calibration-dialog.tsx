@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { FileUp, Plus } from "lucide-react";
 import { type ClipboardEvent, type JSX, useMemo, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
@@ -83,7 +84,7 @@ function MeasurementsDialog(props: CalibrationDialogProps & { readonly initialTa
   const fitRequest = useMemo(() => {
     const measurements = rows
       .filter((row) => !isBlank(row))
-      .map(({ measurement }) => ({ ...(instances !== undefined && { instances }), ...measurement }));
+      .map(({ measurement }) => ({ ...definedFields({ instances }), ...measurement }));
     const isValid = measurements.length > 0 && inputError === null;
     return isValid ? { design: withoutImages(design), target, measurements, adjust } : null;
   }, [design, target, rows, instances, adjust, inputError]);

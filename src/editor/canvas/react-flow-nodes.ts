@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
@@ -133,7 +134,7 @@ function baseNodeProps(record: DesignNode | Annotation, selected: boolean, size:
   return {
     id: record.id,
     position: record.position ?? { x: 0, y: 0 },
-    ...(parentId === undefined ? {} : { parentId }),
+    ...definedFields({ parentId }),
     selected,
     ...(record.locked === true ? { draggable: false } : {}),
     width,

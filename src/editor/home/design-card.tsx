@@ -76,7 +76,7 @@ export function DesignCard({ design, load, entries, renaming, isLatest = false }
 function Verdict({ verdict }: { readonly verdict: ShortVerdict | null }) {
   return (
     <p className={styles["verdict"]} data-tone={verdict?.tone}>
-      {verdict === null || verdict.tone === "plain" ? null : <TriangleAlert aria-hidden="true" />}
+      {verdict === null || verdict.tone === "plain" ? null : <TriangleAlert />}
       {verdict?.text ?? "\u00a0"}
     </p>
   );

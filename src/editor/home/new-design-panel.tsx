@@ -52,7 +52,7 @@ export function NewDesignPanel({ onAdd, onStartDrill, onOpenFile, onProblem, onS
       </section>
       <FailureDrillSection onStartDrill={onStartDrill} onProblem={onProblem} />
       <button type="button" className={styles["drop"]} onClick={onOpenFile}>
-        <Download aria-hidden="true" />
+        <Download />
         <strong>Drop a file or folder anywhere</strong>
         <span>Import {mainImportFormats}, or a Plimsoll file</span>
       </button>

@@ -1,3 +1,5 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 
 export type DesignOrder = "changed" | "name";
@@ -5,19 +7,11 @@ export type DesignOrder = "changed" | "name";
 const key = "plimsoll.design-order";
 
 export function readSortOrder(): DesignOrder {
-  try {
-    return localStorage.getItem(key) === "name" ? "name" : "changed";
-  } catch {
-    return "changed";
-  }
+  return readStoredText(key) === "name" ? "name" : "changed";
 }
 
 export function persistSortOrder(order: DesignOrder): void {
-  try {
-    localStorage.setItem(key, order);
-  } catch {
-    // If storage is blocked, the sort order resets on reload.
-  }
+  writeStoredText(key, order);
 }
 
 /** Sorts by last modified (newest first) or by name in natural order, so "Shop 2" precedes "Shop 10". */

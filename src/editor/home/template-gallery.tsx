@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -109,7 +110,7 @@ function Gallery({ searchKey, onChoose, onProblem }: TemplateGalleryProps) {
           placeholder="Search templates"
           value={query}
           onChange={setQuery}
-          {...(searchKey === undefined ? {} : { hintKey: searchKey })}
+          {...definedFields({ hintKey: searchKey })}
         />
         <fieldset className={gallery["groups"]} disabled={isSearching} aria-label="Template category">
           {[null, ...groups].map((group) => (

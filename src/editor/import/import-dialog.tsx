@@ -114,7 +114,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
             onSelect={setSelectedId}
           >
             <p className={styles["merge"]}>
-              <FilePlus2 size={14} aria-hidden="true" />
+              <FilePlus2 size={14} />
               <span>
                 Drop or{" "}
                 <button type="button" onClick={onChooseFiles}>
@@ -185,7 +185,7 @@ function FormatIcon({ folder }: { readonly folder: string }) {
   const url = useLogoUrl(logoNodes.get(folder), catalog.get("service"));
   return (
     <span className={styles["icon"]}>
-      {url === null ? <FileCode2 size={22} aria-hidden="true" /> : <img src={url} alt="" width={27} height={27} />}
+      {url === null ? <FileCode2 size={22} /> : <img src={url} alt="" width={27} height={27} />}
     </span>
   );
 }

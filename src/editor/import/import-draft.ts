@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
@@ -94,7 +95,7 @@ export function createImportDraft({ engine, openDesign, ...initial }: ImportDraf
     fallbackNotice: string | null,
   ): Promise<void> {
     const merged = [...new Map([...files, ...added].map((file) => [file.path, file])).values()];
-    const request = { files: merged, openDesign: openDesign(), ...(page !== undefined && { page }) };
+    const request = { files: merged, openDesign: openDesign(), ...definedFields({ page }) };
     const response = await engine.call("read", request);
     if (!response.ok) return setState({ notice: describeWorkerFailure(response.problem) });
     const [summary] = response.value.flatMap((outcome) => (outcome.type === "graph" ? [outcome.summary] : []));

@@ -153,7 +153,7 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
         </Section>
       )}
       <p className={styles["privacy"]}>
-        <Lock size={13} aria-hidden="true" />
+        <Lock size={13} />
         Read in this browser. Passwords and keys are not stored.
       </p>
     </>

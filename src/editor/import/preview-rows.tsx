@@ -87,7 +87,7 @@ export function ChoiceMenu({ row: { title, options, selected }, isHighlighted, o
         >
           {isGuess && <GuessMark />}
           <span className={chipStyles["text"]}>{selected}</span>
-          <ChevronDown size={12} aria-hidden="true" />
+          <ChevronDown size={12} />
         </button>
       }
     />

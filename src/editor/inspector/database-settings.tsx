@@ -48,7 +48,7 @@ export function DatabaseSettings({ design, node, kind, form }: DatabaseSettingsP
       aria-keyshortcuts="Shift+E"
       onClick={() => toggleExpanded(session, node.id)}
     >
-      {isExpanded ? <Minimize2 size={12} aria-hidden="true" /> : <Maximize2 size={12} aria-hidden="true" />}
+      {isExpanded ? <Minimize2 size={12} /> : <Maximize2 size={12} />}
       {isExpanded ? "Collapse shards" : "Expand shards"}
     </button>
   );

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type JSX, useState } from "react";
 import {
   asDistribution,
@@ -82,7 +83,7 @@ export function DistributionSelect({
       label={label}
       value={typeof value === "string" ? value : (Object.keys(value ?? {})[0] ?? "")}
       options={[{ value: "", label: placeholder === "mixed" ? placeholder : "From variability" }, ...families]}
-      {...(error === undefined ? {} : { error })}
+      {...definedFields({ error })}
       onChange={(family) => onChoose(initialValue(family))}
     />
   );

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type JSX, Suspense, useEffect, useRef } from "react";
 import type { Measurement, MeasurementTarget } from "#src/core/design/measurements.ts";
 import { calibrationPortSlice, showCalibration } from "#src/editor/shared/calibration-port.ts";
@@ -39,7 +40,7 @@ export function MeasurementsGroup({ target, measurements = [] }: MeasurementsGro
   return (
     <InspectorGroup
       title={title}
-      summary={count === 0 ? "None" : count === 1 ? "1 load" : `${count} loads`}
+      summary={count === 0 ? "None" : formatQuantity(count, "load")}
       isHeldOpen={request !== null}
     >
       <div ref={content} className={styles["section"]}>

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Boxes, Copy, Trash2 } from "lucide-react";
 import type { JSX, ReactNode } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
@@ -156,9 +157,9 @@ function ActionButton({ id, icon, label }: { readonly id: string; readonly icon:
 
 function formatSelectionCounts(nodeCount: number, edges: number, annotations: number): readonly string[] {
   return [
-    nodeCount === 0 ? "" : nodeCount === 1 ? "1 component" : `${nodeCount} components`,
-    edges === 0 ? "" : edges === 1 ? "1 connection" : `${edges} connections`,
-    annotations === 0 ? "" : annotations === 1 ? "1 annotation" : `${annotations} annotations`,
+    nodeCount === 0 ? "" : formatQuantity(nodeCount, "component"),
+    edges === 0 ? "" : formatQuantity(edges, "connection"),
+    annotations === 0 ? "" : formatQuantity(annotations, "annotation"),
   ].filter((label) => label !== "");
 }
 

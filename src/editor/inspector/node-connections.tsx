@@ -45,7 +45,7 @@ function ConnectionItem({ edge, label, isIncoming }: ConnectionItemProps) {
   return (
     <li>
       <button type="button" onClick={() => session.select([], [edge.id])}>
-        {isIncoming ? <ArrowLeft size={14} aria-hidden="true" /> : <ArrowRight size={14} aria-hidden="true" />}
+        {isIncoming ? <ArrowLeft size={14} /> : <ArrowRight size={14} />}
         <span>{label}</span>
         <span className={styles["quiet"]}>{formatRate(callsPerSecond)}</span>
       </button>

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { MoveHorizontal } from "lucide-react";
 import { useContext } from "react";
 import type { SettingRange } from "#src/core/design/document.ts";
@@ -84,7 +85,7 @@ function Bounds({ bounds, range, onRangeChange, onRemove }: BoundsProps) {
   const unitLabel = fieldUnit(unit).unit;
   const fieldProps = {
     integer,
-    ...(unitLabel === undefined ? {} : { unit: unitLabel }),
+    ...definedFields({ unit: unitLabel }),
     stepFrom: toDisplayUnit(likely, unit),
   };
   const likelyText = formatNumber(toDisplayUnit(likely, unit), { digits: 6 });

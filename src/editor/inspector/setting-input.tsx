@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { Check, RotateCcw } from "lucide-react";
 import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { JsonValue } from "#src/core/design/document.ts";
@@ -218,7 +219,7 @@ function Control({ form, field, value, placeholder, error, segments, onChoose, o
             { value: "", label: placeholder },
             ...(field.choices ?? []).map((choice) => ({ value: choice.value, label: choice.title })),
           ]}
-          {...(error === undefined ? {} : { error })}
+          {...definedFields({ error })}
           onChange={(selected) => onChoose(selected === "" ? undefined : selected)}
         />
       );
@@ -227,7 +228,7 @@ function Control({ form, field, value, placeholder, error, segments, onChoose, o
         <SwitchField
           label={label}
           checked={value === undefined ? field.defaultValue === true : value !== false}
-          {...(error === undefined ? {} : { hint: error })}
+          {...definedFields({ hint: error })}
           onChange={onChoose}
         />
       );

@@ -1,3 +1,5 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect, useState } from "react";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -72,13 +74,7 @@ const hintKey = "plimsoll.next-part-hint";
 
 /** Returns true only on the first call in this browser. */
 function consumeHint(): boolean {
-  try {
-    if (localStorage.getItem(hintKey) !== null) return false;
-    localStorage.setItem(hintKey, "shown");
-    return true;
-  } catch {
-    return false;
-  }
+  return readStoredText(hintKey) === null && writeStoredText(hintKey, "shown");
 }
 
 /** How long typing must pause before screen readers announce the preview. */

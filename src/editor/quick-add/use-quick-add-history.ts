@@ -1,3 +1,4 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { useRef } from "react";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 
@@ -36,11 +37,6 @@ export function useQuickAddHistory(): QuickAddHistory {
 }
 
 function parseEntries(savedJson: string): readonly string[] {
-  try {
-    const entries: unknown = JSON.parse(savedJson);
+  const entries = parseJsonOrNull(savedJson);
     return Array.isArray(entries) ? entries.filter((entry) => typeof entry === "string") : [];
-  } catch {
-    // No history is saved yet.
-    return [];
-  }
 }

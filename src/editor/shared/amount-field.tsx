@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { fieldUnit, formatInLargerUnit, toDisplayUnit, toFileUnit } from "./amount-units.ts";
@@ -24,7 +25,7 @@ export function AmountField({ field, value, placeholder, hasStepper = false, onW
       placeholder={placeholder}
       hasStepper={hasStepper}
       integer={input === "integer"}
-      {...(unit === undefined ? {} : { unit })}
+      {...definedFields({ unit })}
       // A placeholder such as "4 GB" or "none" takes no unit.
       isUnitHidden={value === null && (fileUnit === "bytes" ? defaultValue !== null : placeholder === "none")}
       {...(minimum === undefined ? {} : { min: toDisplayUnit(minimum, fileUnit) })}

@@ -1,14 +1,14 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
+
 /** Stores the IDs of the designs in which the user closed the analysis pane, newest first. */
 const key = "plimsoll.closed-panes";
 const maxEntries = 500;
 
 function readAll(): readonly unknown[] {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(key) ?? "[]");
+  const stored = parseJsonOrNull(readStoredText(key));
     return Array.isArray(stored) ? stored : [];
-  } catch {
-    return [];
-  }
 }
 
 export function isPaneClosedIn(designId: string): boolean {
@@ -18,9 +18,5 @@ export function isPaneClosedIn(designId: string): boolean {
 /** Sets whether the analysis pane stays closed in a design, instead of opening by itself. */
 export function setPaneClosedIn(designId: string, isClosed: boolean): void {
   const others = readAll().filter((id) => id !== designId);
-  try {
-    localStorage.setItem(key, JSON.stringify((isClosed ? [designId, ...others] : others).slice(0, maxEntries)));
-  } catch {
-    // If storage is unavailable, the pane opens by itself the next time.
-  }
+  writeStoredText(key, JSON.stringify((isClosed ? [designId, ...others] : others).slice(0, maxEntries)));
 }

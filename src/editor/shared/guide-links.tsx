@@ -25,7 +25,7 @@ export function GuideLinks({ pick, onFollow }: GuideLinksProps) {
               openGuidePage(session, id);
             }}
           >
-            <BookOpen size={14} aria-hidden="true" />
+            <BookOpen size={14} />
             {title}
           </button>
         </li>

@@ -1,3 +1,4 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
@@ -87,11 +88,7 @@ export function choosePaneOpen(isOpen: boolean): void {
 }
 
 function saveLayout(isRightFolded: boolean): void {
-  try {
-    localStorage.setItem(key, JSON.stringify({ ...layoutStore().getState(), isRightFolded }));
-  } catch {
-    // If storage is unavailable, the layout lasts until the page reloads.
-  }
+  writeStoredText(key, JSON.stringify({ ...layoutStore().getState(), isRightFolded }));
 }
 
 /** Calls the listener whenever the analysis pane opens or closes. Returns an unsubscribe function. */

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { revealAnalysisPane } from "./pane-layout.ts";
@@ -38,13 +39,13 @@ export function showSettings(
   setting?: string,
 ): void {
   session.select(table === "nodes" ? [id] : [], table === "edges" ? [id] : []);
-  uiStore(session).set(settingsRequestSlice, { table, id, ...(setting !== undefined && { setting }) });
+  uiStore(session).set(settingsRequestSlice, { table, id, ...definedFields({ setting }) });
   revealInspector(session);
 }
 
 export function showDesignSettings(session: Session, setting?: string): void {
   session.select([], []);
-  uiStore(session).set(settingsRequestSlice, { table: "design", ...(setting !== undefined && { setting }) });
+  uiStore(session).set(settingsRequestSlice, { table: "design", ...definedFields({ setting }) });
   revealInspector(session);
 }
 

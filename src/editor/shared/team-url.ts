@@ -1,3 +1,5 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect, useState } from "react";
 
 const key = "plimsoll.team-address";
@@ -7,19 +9,11 @@ export const isLocalhost = /^(?:(?:.*\.)?localhost|127\.[\d.]+|\[::1\])$/.test(l
 
 /** Returns the team URL as the user entered it, or an empty string if it isn't set. */
 export function readTeamUrl(): string {
-  try {
-    return localStorage.getItem(key) ?? "";
-  } catch {
-    return "";
-  }
+  return readStoredText(key) ?? "";
 }
 
 export function persistTeamUrl(url: string): void {
-  try {
-    localStorage.setItem(key, url);
-  } catch {
-    // If storage is blocked, the URL is lost when the dialog closes.
-  }
+  writeStoredText(key, url);
 }
 
 /**

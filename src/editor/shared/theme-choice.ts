@@ -1,3 +1,5 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useSyncExternalStore } from "react";
 import { applyTheme, type ThemeChoice } from "../widgets/theme.ts";
 
@@ -7,12 +9,8 @@ const listeners = new Set<() => void>();
 let current: ThemeChoice | null = null;
 
 function read(): ThemeChoice {
-  try {
-    const stored = localStorage.getItem(key);
+  const stored = readStoredText(key);
     return stored === "light" || stored === "dark" ? stored : "system";
-  } catch {
-    return "system";
-  }
 }
 
 export function themeChoice(): ThemeChoice {
@@ -22,12 +20,7 @@ export function themeChoice(): ThemeChoice {
 
 export function chooseTheme(choice: ThemeChoice): void {
   current = choice;
-  try {
-    if (choice === "system") localStorage.removeItem(key);
-    else localStorage.setItem(key, choice);
-  } catch {
-    // If storage is unavailable, the theme lasts until the page reloads.
-  }
+  writeStoredText(key, choice === "system" ? null : choice);
   applyTheme(choice);
   for (const listener of listeners) listener();
 }

@@ -84,7 +84,7 @@ function WhatIfStatus() {
   if (description === "" || isPlayerShown) return null;
   return (
     <div className={styles["status"]} role="status">
-      <Zap size={14} aria-hidden="true" />
+      <Zap size={14} />
       <span>What if: {description}</span>
       <IconButton label="Clear what-if" size="small" icon={<X />} onClick={() => session.setWhatIfEffects([])} />
     </div>

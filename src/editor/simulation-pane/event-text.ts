@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
@@ -89,7 +90,7 @@ function describeEvent(design: Design, event: SimulationLogEntry): string {
     case "down":
       return amount === 0
         ? `${target} is down`
-        : `${formatCount(amount)} ${amount === 1 ? "instance" : "instances"} of ${target} down`;
+        : `${formatCountOf(amount, "instance")} of ${target} down`;
     case "up":
       return `${target} recovered`;
     case "slow":

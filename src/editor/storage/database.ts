@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { Dexie, type EntityTable, type Table } from "dexie";
 
 import { databaseName } from "./database-name.ts";
@@ -87,8 +88,7 @@ export class PlimsollDatabase extends Dexie {
     // With strict durability, a commit completes only after the data is on disk. This adds about 5 ms per save.
     super(databaseName, {
       chromeTransactionDurability: "strict",
-      ...(indexedDB === undefined ? {} : { indexedDB }),
-      ...(keyRange === undefined ? {} : { IDBKeyRange: keyRange }),
+      ...definedFields({ indexedDB, IDBKeyRange: keyRange }),
     });
     // Never change a released schema version. Each version lists only its additions, so that any older database can
     // upgrade.

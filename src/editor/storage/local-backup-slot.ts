@@ -1,3 +1,4 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 
@@ -71,7 +72,7 @@ export function decodeSlot(bytes: Uint8Array<ArrayBuffer>): BackupSlot | null {
   const section = decodeSection(bytes, designHeaderPattern);
   if (section === null) return null;
   const metadataEnd = section.text.indexOf("\n");
-  const slot = parseSlot(parse(section.text.slice(0, metadataEnd)), section.text.slice(metadataEnd + 1));
+  const slot = parseSlot(parseJsonOrNull(section.text.slice(0, metadataEnd)), section.text.slice(metadataEnd + 1));
   if (slot === null || slot.copy.text === null) return slot;
   const rest = decodeSection(bytes.subarray(section.end), editingHeaderPattern);
   // If the two sections' serial numbers differ, the editing state is left over from an earlier, longer write.
@@ -135,13 +136,6 @@ function isCount(value: unknown): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
 }
 
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
 
 function decode(bytes: Uint8Array<ArrayBuffer>): string | null {
   try {

@@ -5,18 +5,13 @@ interface EmptyStateProps {
   readonly title: string;
   /** Suggests the user's next step. */
   readonly children?: ReactNode;
-  readonly icon?: ReactNode;
   readonly actions?: ReactNode;
 }
 
-export function EmptyState({ title, children, icon, actions }: EmptyStateProps) {
+export function EmptyState({ title, children, actions }: EmptyStateProps) {
   return (
     <div className={styles["empty"]}>
-      {icon === undefined ? null : (
-        <span className={styles["icon"]} aria-hidden="true">
-          {icon}
-        </span>
-      )}
+      
       <p className={styles["title"]}>{title}</p>
       {children === undefined ? null : <div className={styles["words"]}>{children}</div>}
       {actions === undefined ? null : <div className={styles["actions"]}>{actions}</div>}

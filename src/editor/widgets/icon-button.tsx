@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ReactNode } from "react";
 import { Button, type ButtonProps } from "./button.tsx";
 import { Tooltip } from "./tooltip.tsx";
@@ -12,7 +13,7 @@ interface IconButtonProps extends Omit<ButtonProps, "children" | "aria-label"> {
 
 export function IconButton({ label, icon, shortcut, tooltipSide, variant = "quiet", ...rest }: IconButtonProps) {
   return (
-    <Tooltip content={label} shortcut={shortcut} {...(tooltipSide === undefined ? {} : { side: tooltipSide })}>
+    <Tooltip content={label} shortcut={shortcut} {...definedFields({ side: tooltipSide })}>
       <Button
         aria-label={label}
         aria-keyshortcuts={shortcut?.replace("Ctrl", "Control")}

@@ -1,3 +1,5 @@
+import { writeStoredText } from "./stored-text.ts";
+import { readStoredText } from "./stored-text.ts";
 import { useSyncExternalStore } from "react";
 
 /** An on/off preference that's persisted on this device. */
@@ -12,23 +14,14 @@ export function createPersistentToggle(key: string, isOnByDefault: boolean, nonD
   const listeners = new Set<() => void>();
   let isChanged: boolean | null = null;
   function read(): boolean {
-    try {
-      isChanged ??= localStorage.getItem(key) === nonDefaultValue;
-    } catch {
-      isChanged = false;
-    }
+    isChanged ??= readStoredText(key) === nonDefaultValue;
     return isChanged;
   }
   return {
     isOn: () => read() !== isOnByDefault,
     toggle() {
       isChanged = !read();
-      try {
-        if (isChanged) localStorage.setItem(key, nonDefaultValue);
-        else localStorage.removeItem(key);
-      } catch {
-        // If storage is unavailable, the value lasts until the page reloads.
-      }
+      writeStoredText(key, isChanged ? nonDefaultValue : null);
       for (const listener of listeners) listener();
     },
     subscribe(listener) {

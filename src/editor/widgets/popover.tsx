@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { Popover as Primitive } from "radix-ui";
 import type { ReactNode } from "react";
 import styles from "./popover.module.css";
@@ -31,8 +32,8 @@ export function Popover({
   return (
     <Primitive.Root
       modal={false}
-      {...(open === undefined ? {} : { open })}
-      {...(onOpenChange === undefined ? {} : { onOpenChange })}
+      {...definedFields({ open })}
+      {...definedFields({ onOpenChange })}
     >
       {trigger === undefined ? null : <Primitive.Trigger asChild>{trigger}</Primitive.Trigger>}
       {anchor === undefined ? null : <Primitive.Anchor asChild>{anchor}</Primitive.Anchor>}

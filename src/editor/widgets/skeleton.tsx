@@ -1,14 +1,12 @@
 import styles from "./skeleton.module.css";
 
 interface SkeletonProps {
-  readonly width?: number | string;
-  /** The height in pixels. */
-  readonly height?: number;
+  
   readonly lines?: number;
 }
 
 /** A loading placeholder. It has no animation, so that an idle screen stays still. */
-export function Skeleton({ width = "100%", height = 12, lines = 1 }: SkeletonProps) {
+export function Skeleton({  lines = 1 }: SkeletonProps) {
   return (
     <span className={styles["lines"]} aria-hidden="true">
       {Array.from({ length: lines }, (_, line) => (
@@ -16,7 +14,7 @@ export function Skeleton({ width = "100%", height = 12, lines = 1 }: SkeletonPro
           // biome-ignore lint/suspicious/noArrayIndexKey: the lines are identical and are never reordered.
           key={line}
           className={styles["line"]}
-          style={{ width: line > 0 && line === lines - 1 ? "60%" : width, height }}
+          style={{ width: line > 0 && line === lines - 1 ? "60%" : "100%", height: 12 }}
         />
       ))}
     </span>

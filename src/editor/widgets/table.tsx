@@ -57,7 +57,7 @@ function HeaderCell<Row>({
       ) : (
         <button type="button" className={styles["sort"]} onClick={onSort}>
           {column.header}
-          {direction === "ascending" ? <ArrowUp aria-hidden="true" /> : <ArrowDown aria-hidden="true" />}
+          {direction === "ascending" ? <ArrowUp /> : <ArrowDown />}
         </button>
       )}
     </th>

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -94,7 +95,7 @@ function readGraphs(
     if (file !== undefined) used.add(file);
     return file;
   };
-  const options = { profiles, ...(page !== undefined && { page }) };
+  const options = { profiles, ...definedFields({ page }) };
   const graphs: ImportedGraph[] = [];
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);

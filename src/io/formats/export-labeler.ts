@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import {
   type EdgeAppearance,
   type EdgeRouting,
@@ -32,7 +33,7 @@ export interface EdgeLabel {
  */
 export function createExportLabeler(design: Design, catalog: Catalog, report: AnalysisReport | null) {
   const index = indexReports(report);
-  const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
+  const kindOf = (id: string) => kindOfNode(design, catalog, id);
   return {
     labelNode(node: DesignNode): NodeLabel {
       const kind = kindOf(node.id);

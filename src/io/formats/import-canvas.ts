@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type DesignReadResult, readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
@@ -104,7 +105,7 @@ export function importCanvas(drawing: ExportedDrawing, kinds: KindDirectory): De
         ...(added && { guessed: added.isGuessed ? { kind: "name" } : {} }),
         ...(added?.product !== undefined && { product: added.product }),
         ...(added && shape.component.description && { reason: shape.component.description }),
-        ...(parent !== undefined && { parent }),
+        ...definedFields({ parent }),
         position: relativePosition(parent, shape.box),
         ...(kinds.isContainer(kind) && { size: { width, height } }),
       };

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
@@ -116,7 +117,7 @@ function withTiming(node: DesignNode, timing: Timing): DesignNode {
       ),
     ),
     latencyMs: round(Math.max(serviceMs, servedMs)),
-    ...(variability !== undefined && { variability }),
+    ...definedFields({ variability }),
     ...(concurrency !== slots && { concurrency: Math.min(concurrency, maxConcurrency) }),
     // Some types are priced by their concurrency, and requests that wait need no more cores.
     ...(concurrency !== slots && pricedByConcurrency(node, slots) && { cpusPerInstance: cpusPerInstance ?? slots }),

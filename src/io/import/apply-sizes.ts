@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
@@ -72,9 +73,7 @@ function withCounts(node: DesignNode, sizes: ImportedSizes): DesignNode {
   const base = isFactorTooHigh ? withValidSettings(node, { instances, [factorKey ?? ""]: instances }) : node;
   const amounts = {
     at: noRange,
-    ...(instances !== undefined && { instances }),
-    ...(shards !== undefined && { shards }),
-    ...(standbys !== undefined && { standbys }),
+    ...definedFields({ instances, shards, standbys }),
     ...(readReplicas > 0 && { replicas: { count: readReplicas, purpose: "read" as const } }),
   };
   return withAmounts(base, amounts, null, () => {});

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -118,8 +119,7 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
     id,
     kind,
     name: toLabel(component.name),
-    ...(product !== undefined && { product }),
-    ...(parent !== undefined && { parent }),
+    ...definedFields({ product, parent }),
     ...(description && { reason: description.slice(0, limits.textFieldLength) }),
     guessed: isGuessed ? { kind: "name" } : {},
     from: formatOrigin(key, at, layer.mainFile),

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -55,7 +56,7 @@ export function mergeEdges(
       const targetGroup = mine.settings?.["targetGroup"];
       edges.set(id, {
         ...bare,
-        settings: { ...kept, ...(targetGroup !== undefined && { targetGroup }), ...edge.settings },
+        settings: { ...kept, ...definedFields({ targetGroup }), ...edge.settings },
       });
     } else {
       const base = isOwn(mine) ? importedFactsOf(mine) : null;

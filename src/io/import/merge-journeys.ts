@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
@@ -57,7 +58,7 @@ export function mergeJourneys(
     const next: Journey = {
       ...fields,
       ...(latencyTargets && { latencyTargets }),
-      ...(availabilityTarget !== undefined && { availabilityTarget }),
+      ...definedFields({ availabilityTarget }),
       id,
       name: toLabel(name),
       source: sourceOf(journey),

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOfKind } from "#src/core/appearance/products-of.ts";
 import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
@@ -35,7 +36,7 @@ export function resolveKind(component: ImportedComponent): ResolvedKind {
   const kind = declared ?? chooseKind(hints, named, fallback, component.name) ?? "undecided";
   const product = hints.flatMap(({ products }) => products).find((entry) => runs(kind, entry))?.spelling;
   const isGuessed = declared === null && fallback === null && hints.length === 0;
-  return { kind, ...(product !== undefined && { product }), isGuessed };
+  return { kind, ...definedFields({ product }), isGuessed };
 }
 
 function componentKind(kind: string | null | undefined): string | null {

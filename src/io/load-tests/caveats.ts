@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import type { LoadTestCaveat, LoadTestCaveatCode, LoadTestConclusion, LoadTestReading } from "./load-test.ts";
 import { firstKnown, type RawReading, type RawRun } from "./raw-run.ts";
@@ -69,7 +70,7 @@ export function findCaveats(
   if (Number.isNaN(rate) && !has("no-rate", "joined-runs"))
     add("no-rate", "The file has no readable times or request rate, so the load is unknown.", "rate", "capacity");
   if (samples > 0 && samples < 1000) {
-    const subject = `The latency comes from only ${formatCount(samples)} ${samples === 1 ? "request" : "requests"}`;
+    const subject = `The latency comes from only ${formatCountOf(samples, "request")}`;
     if (samples < 5) add("few-samples", `${subject}, too few for any conclusion.`, "rate", "latency", "tail");
     else if (samples < 100) add("few-samples", `${subject}, too few for p95 and p99.`, "tail");
     else if (latency.p99 !== null) add("few-samples", `${subject}, so p99 is a rough estimate.`);

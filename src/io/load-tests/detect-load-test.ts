@@ -1,4 +1,3 @@
-export const loadTestFileTypes: readonly string[] = ".csv .tsv .jtl .xml .json .jsonl .ndjson .log .txt".split(" ");
 
 export const maxLoadTestBytes = 200_000_000;
 

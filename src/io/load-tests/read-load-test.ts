@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { descending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
@@ -104,7 +105,7 @@ export function readLoadTest(
     });
   } catch (error) {
     if (!(error instanceof LoadTestError)) throw error;
-    return fail({ message: error.message, ...(error.line !== undefined && { line: error.line }) });
+    return fail({ message: error.message, ...definedFields({ line: error.line }) });
   }
 }
 

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset, productsOf } from "#src/core/appearance/products-of.ts";
 import type { Design, DesignNode, Journey, Settings } from "#src/core/design/document.ts";
@@ -115,7 +116,7 @@ function writeMention(
   const typed =
     [textOf(plain, type), textOf(inQuotes, type)].find((text) => kindOf(text) === kind) ?? textOf(inQuotes, type);
   const own = Object.fromEntries(written.map(([key]) => [key, settings[key] ?? null]));
-  const read = { id, name, settings: own, ...(node.parent !== undefined && { parent: node.parent }) };
+  const read = { id, name, settings: own, ...definedFields({ parent: node.parent }) };
   if (isExplicit) return { typed, untyped: null, read: { ...read, kind } };
   const named = product === null ? kindOf(textOf(plain)) : null;
   if (named !== null && plain !== inQuotes && !isGroup) {

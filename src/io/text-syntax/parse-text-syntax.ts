@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { Cursor } from "./cursor.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
@@ -192,7 +193,7 @@ class TextSyntaxParser {
     const index =
       this.#nodes.push({
         ...component,
-        ...(groupIndex === undefined ? {} : { parentIndex: groupIndex }),
+        ...definedFields({ parentIndex: groupIndex }),
         isGroup: false,
       }) - 1;
     chain.add(index, this.#isFallback);

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { Draft } from "./design-draft.ts";
@@ -111,8 +112,8 @@ function flowOf(component: ParsedNode, kind: string): Omit<CallOptions, "text"> 
   const { timeoutMs, retries, fraction } = resolvePercentage(component, kind);
   if ((timeoutMs ?? retries ?? fraction) === undefined) return null;
   return {
-    settings: { ...(timeoutMs !== undefined && { timeoutMs }), ...(retries !== undefined && { retries }) },
-    ...(fraction !== undefined && { fraction }),
+    settings: { ...definedFields({ timeoutMs, retries }) },
+    ...definedFields({ fraction }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
@@ -30,7 +31,7 @@ export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { r
   // For a third-party service, a typed availability is the vendor's SLA, not the user's SLO.
   if (role === "external") [availability, sla] = [undefined, sla ?? availability];
   const { availability: _availability, ...others } = resolved;
-  return { ...others, ...(availability !== undefined && { availability }), ...(sla !== undefined && { sla }) };
+  return { ...others, ...definedFields({ availability, sla }) };
 }
 
 /** A setting and its value. The key is undefined if the component type has no matching setting. */

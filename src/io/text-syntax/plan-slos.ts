@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -61,6 +62,6 @@ function withSlos(journey: Journey, { latencyTargets, availability }: Amounts): 
     ...(latencyTargets !== undefined && {
       latencyTargets: [...byPercentile.values()].slice(0, limits.latencyTargetsPerJourney),
     }),
-    ...(availability !== undefined && { availabilityTarget: availability }),
+    ...definedFields({ availabilityTarget: availability }),
   };
 }

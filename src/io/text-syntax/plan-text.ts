@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
@@ -148,8 +149,7 @@ function positionNewNodes(draft: Draft, added: ReadonlySet<string>, { center, vi
   const { positions, sizes } = placeNewNodes(draft.design, added, {
     isContainer: kindDirectory.isContainer,
     isAsync: createAsyncCheck(draft),
-    ...(center === undefined ? {} : { center }),
-    ...(viewport === undefined ? {} : { viewport }),
+    ...definedFields({ center, viewport }),
   });
   for (const id of new Set([...positions.keys(), ...sizes.keys()])) {
     const placed = {

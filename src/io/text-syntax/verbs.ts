@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Cursor } from "./cursor.ts";
 import type { ArrowMeaning } from "./parsed-text.ts";
 import type { ArrowToken } from "./statement-chain.ts";
@@ -69,7 +70,7 @@ export function matchVerb(cursor: Cursor): { readonly token: ArrowToken; readonl
   const at = { from: cursor.offset + 1, to: cursor.offset + whole.length };
   const keepsSubject = /^(?:and|then)$/i.test(joiner ?? "");
   return {
-    token: { at, meaning, isBackward, keepsSubject, ...(label !== undefined && { label }) },
+    token: { at, meaning, isBackward, keepsSubject, ...definedFields({ label }) },
     isJoined: joiner !== undefined,
   };
 }

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
@@ -134,7 +135,7 @@ function writeTargetGroups(design: Design): ReadonlyMap<string, string> {
     const group = String(userSettings(edge)["targetGroup"] ?? "").trim();
     const isOverridden = edge.guessed === undefined && isGuessed(inferred.edges.get(edge.id) ?? edge, "targetGroup");
     if (group === "" && !isOverridden) continue;
-    const key = targetGroupKey(catalog.get(design.nodes.get(edge.source)?.kind ?? ""), group, edge.target);
+    const key = targetGroupKey(kindOfNode(design, catalog, edge.source), group, edge.target);
     const names = namesByCaller.get(edge.source) ?? new Map<string, string>();
     const name = names.get(key) ?? takeGroupName(group || edge.target, new Set(names.values()));
     namesByCaller.set(edge.source, names.set(key, name));

@@ -1,16 +1,14 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import type { OutgoingCall, VisitContext } from "#src/core/component-api/visit-context.ts";
+import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 
 interface VisitOptions {
   readonly operation?: "read" | "write";
   readonly outcome?: "hit" | "miss" | null;
-  readonly outgoing?: readonly OutgoingCall[];
+  readonly hasOutgoingCalls?: boolean;
 }
 
-const defaultOutgoingCalls: readonly OutgoingCall[] = [
-  { edgeId: "e1", targetId: "behind", targetRole: "server", weight: 1 },
-];
+
 
 /**
  * Returns the steps that a component type runs for one request, as a string such as `serve(route hash)` or `serve()
@@ -26,11 +24,10 @@ export function recordVisit(kind: ComponentKind, raw: unknown, visit: VisitOptio
   const format = (program: Program): string => names.get(program) ?? formatProgram(program, format);
   const context: Omit<VisitContext<unknown>, "settings"> = {
     operation: visit.operation ?? "read",
-    journeyId: "journey",
     outcome: visit.outcome ?? null,
     hitRatio: null,
     refreshRatio: null,
-    outgoing: visit.outgoing ?? defaultOutgoingCalls,
+    hasOutgoingCalls: visit.hasOutgoingCalls ?? true,
     serve: (after, subrequests = 1, work = 1, needed = subrequests) =>
       createPlaceholder(
         `serve(${after === undefined ? "" : format(after)})${subrequests === 1 ? "" : ` in ${subrequests} subrequests`}${needed === subrequests ? "" : `, ${needed} awaited`}${work === 1 ? "" : ` at ${Number(work.toPrecision(4))} times the work`}`,

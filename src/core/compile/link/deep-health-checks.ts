@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
@@ -24,11 +25,7 @@ export function checkedDependencies({ outgoing, edges }: ResolvedDesign, edge: R
         call.mode === "synchronous" && !call.optional && call.quorum === null && call.target.kind.role !== "cache",
     );
   };
-  const found = new Set(requiredCalls(edge));
-  // Set iteration also visits elements that are added during the loop.
-  for (const call of found)
-    if (call.target.kind.role === "router") for (const next of requiredCalls(call)) found.add(next);
-  return [...found];
+  return [...reachableFrom(requiredCalls(edge), (call) => (call.target.kind.role === "router" ? requiredCalls(call) : []))];
 }
 
 /**

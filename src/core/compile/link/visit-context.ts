@@ -45,16 +45,10 @@ export function visitContext(
   const applicable = applicableEdges(edges, plan);
   return {
     operation: plan.operation,
-    journeyId: plan.journeyId,
     outcome,
     hitRatio: node.hitRatio,
     refreshRatio: refreshRatioOf(node),
-    outgoing: applicable.map((edge) => ({
-      edgeId: edge.edge.id,
-      targetId: edge.target.node.id,
-      targetRole: edge.target.kind.role,
-      weight: edge.weight,
-    })),
+    hasOutgoingCalls: applicable.length > 0,
     serve: (after, instances, work, needed) => serve(node, servers, request, after, instances, work, needed),
     callsInOrder: () => afterAdmissionChecks(edges, plan, planCallsInOrder),
     routeToOne: (policy) => routeToOne(applicable, policy, plan),

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { distanceOf } from "./network-distance.ts";
@@ -13,7 +14,7 @@ const primariesByDesign = new WeakMap<Design, ReadonlyMap<string, DesignNode>>()
 export function primariesOfReplicas(design: Design, catalog: Catalog): ReadonlyMap<string, DesignNode> {
   const cached = primariesByDesign.get(design);
   if (cached !== undefined) return cached;
-  const roleOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "")?.role ?? "server";
+  const roleOf = (id: string) => kindOfNode(design, catalog, id)?.role ?? "server";
   const upstream = new Map<string, string>();
   for (const { source, target, settings, drawnOnly } of design.edges.values()) {
     if (drawnOnly === true || roleOf(target) !== "replica" || upstream.has(target)) continue;

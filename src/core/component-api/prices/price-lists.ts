@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type PricedResource, type PriceListName, pricedResources } from "#src/core/design/prices.ts";
 import { aws } from "./aws.ts";
 import { azure } from "./azure.ts";
@@ -30,7 +31,7 @@ function medianOf(resource: PricedResource): Price {
   const unverifiedProviders = known.filter(({ confidence }) => confidence === "estimate").map(({ title }) => title);
   return {
     value: median.value,
-    ...(median.tiers !== undefined && { tiers: median.tiers }),
+    ...definedFields({ tiers: median.tiers }),
     region: "any",
     date: median.date,
     source: `Median of AWS, Google Cloud, and Azure, taken from ${median.title}: ${median.source}${unverifiedProviders.length === 0 || median.confidence === "estimate" ? "" : ` Unverified: ${unverifiedProviders.join(" and ")}.`}`,

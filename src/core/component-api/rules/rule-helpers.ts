@@ -1,3 +1,4 @@
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
 
@@ -23,7 +24,5 @@ export function formatQuantity(count: number, singular: string, plural = `${sing
 export function formatNameList(names: readonly string[], shown = 3): string {
   const rest = names.length - shown;
   if (rest > 1) return `${names.slice(0, shown).join(", ")}, and ${rest} others`;
-  return names.length < 2
-    ? names.join("")
-    : `${names.slice(0, -1).join(", ")}${names.length > 2 ? "," : ""} and ${names.at(-1)}`;
+  return joinWithAnd(names);
 }

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { Annotation, Command, Design, DesignNode, Position } from "../document.ts";
 import { quote, ValidationErrorList } from "../file/validation-error.ts";
@@ -38,7 +39,7 @@ export const groupItems: Command<GroupItemsArgs> = (design, { ids, container, ki
   const { x, y, width, height } = withContainerPadding(boundingBoxOf(itemBoxes));
   const node: DesignNode = {
     ...container,
-    ...(parent === undefined ? {} : { parent }),
+    ...definedFields({ parent }),
     position: { x: x - origin.x, y: y - origin.y },
     size: { width, height },
   };

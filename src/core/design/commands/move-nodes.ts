@@ -1,3 +1,4 @@
+import { itemBoxesOf } from "../frame-contents.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Position } from "../document.ts";
@@ -87,13 +88,8 @@ interface Item {
 type DesignOf = Parameters<typeof alignItems>[0];
 
 function outermostBoxes(design: DesignOf, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
-  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
   const selected = new Set(ids);
-  const boxes = new Map([
-    ...nodeBoxes,
-    ...containers.map(({ id, box }) => [id, box] as const),
-    ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
-  ]);
+const boxes = itemBoxesOf(design, (kind) => kinds.isContainer(kind));
   return [...selected].flatMap((id) => {
     const box = boxes.get(id);
     const isInside = ancestorsOf(design, id).some((ancestor) => selected.has(ancestor));

@@ -1,3 +1,4 @@
+import { itemBoxesOf } from "../frame-contents.ts";
 import { ascending, descending, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode, Position } from "../document.ts";
@@ -78,12 +79,7 @@ export const resizeAndAdopt: Command<ResizeArgs & { readonly kinds: KindDirector
 };
 
 function boxesOf(design: Design, kinds: KindDirectory): ReadonlyMap<string, Box> {
-  const { nodeBoxes, containers, annotations } = sceneOf(design, (kind) => kinds.isContainer(kind));
-  return new Map([
-    ...nodeBoxes,
-    ...containers.map(({ id, box }) => [id, box] as const),
-    ...annotations.map(({ annotation, box }) => [annotation.id, box] as const),
-  ]);
+  return itemBoxesOf(design, (kind) => kinds.isContainer(kind));
 }
 
 function findContainerAt(

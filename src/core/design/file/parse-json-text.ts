@@ -1,3 +1,4 @@
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { createScanner, getLocation, type Node, type ParseError, parseTree, visit } from "jsonc-parser";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Problem } from "../document.ts";
@@ -294,12 +295,6 @@ function lineStarts(text: string): readonly number[] {
 }
 
 function lineAndColumn(starts: readonly number[], offset: number): TextPosition {
-  let low = 0;
-  let high = starts.length;
-  while (high - low > 1) {
-    const middle = (low + high) >> 1;
-    if ((starts[middle] ?? 0) <= offset) low = middle;
-    else high = middle;
-  }
+  const low = lastInteger(0, starts.length - 1, (index) => (starts[index] ?? 0) <= offset);
   return { line: low + 1, column: offset - (starts[low] ?? 0) + 1 };
 }

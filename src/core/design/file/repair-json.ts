@@ -1,3 +1,5 @@
+import { lastInteger } from "#src/core/util/numbers.ts";
+
 /** Builds a string from pieces of a source string and maps output offsets back to source offsets. */
 class RewrittenText {
   readonly #source: string;
@@ -34,14 +36,7 @@ class RewrittenText {
   }
 
   sourceOffset(offset: number): number {
-    let low = 0;
-    let high = this.#jumps.length;
-    while (high - low > 1) {
-      const middle = (low + high) >> 1;
-      if ((this.#jumps[middle]?.at ?? 0) <= offset) low = middle;
-      else high = middle;
-    }
-    const jump = this.#jumps[low];
+    const jump = this.#jumps[lastInteger(0, this.#jumps.length - 1, (index) => (this.#jumps[index]?.at ?? 0) <= offset)];
     return jump === undefined ? offset : Math.min(this.#source.length, jump.source + offset - jump.at);
   }
 }

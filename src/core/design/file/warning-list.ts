@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { limits } from "../limits.ts";
 import type { Path } from "./validation-error.ts";
 
@@ -33,5 +34,5 @@ export class WarningList {
 }
 
 function formatOccurrences(count: number): string {
-  return count === 1 ? "1 more occurrence" : `${count} more occurrences`;
+  return formatQuantity(count, "more occurrence");
 }

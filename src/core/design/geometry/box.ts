@@ -39,3 +39,8 @@ export function distanceBetween(from: Position, to: Position): number {
 export function manhattanDistance(from: Position, to: Position): number {
   return Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
 }
+
+/** Returns the length of a route whose segments are horizontal or vertical. */
+export function routeLength(points: readonly Position[]): number {
+  return points.reduce((length, point, index) => length + manhattanDistance(points[Math.max(0, index - 1)] ?? point, point), 0);
+}

@@ -103,7 +103,7 @@ export function roundedPath(points: readonly Position[], radius = 12): string {
       path += `L${text(corner.x)} ${text(corner.y)}`;
       continue;
     }
-    const cornerRadius = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
+    const cornerRadius = Math.min(radius, manhattanDistance(before, corner) / 2, manhattanDistance(corner, after) / 2);
     const enter = toward(corner, before, cornerRadius);
     const leave = toward(corner, after, cornerRadius);
     path += `L${text(enter.x)} ${text(enter.y)}Q${text(corner.x)} ${text(corner.y)} ${text(leave.x)} ${text(leave.y)}`;
@@ -111,12 +111,9 @@ export function roundedPath(points: readonly Position[], radius = 12): string {
   return path;
 }
 
-function distance(from: Position, to: Position): number {
-  return manhattanDistance(from, to);
-}
 
 function toward(from: Position, to: Position, by: number): Position {
-  const total = distance(from, to);
+  const total = manhattanDistance(from, to);
   if (total === 0) return from;
   return { x: from.x + ((to.x - from.x) / total) * by, y: from.y + ((to.y - from.y) / total) * by };
 }

@@ -1,3 +1,4 @@
+import { routeLength } from "./box.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
 import { centerOf } from "./box.ts";
@@ -101,7 +102,7 @@ function chooseLanes(
     if (lane !== null) continue;
     const costOf = (at: number): number => {
       const points = pointsOf(chosen.with(index, at), exitAxis, ends);
-      return countCrossings(points, ends, obstacles) * crossingPenalty + lengthOf(points);
+      return countCrossings(points, ends, obstacles) * crossingPenalty + routeLength(points);
     };
     const costs = choicesAt(index).map((at) => ({ at, cost: costOf(at) }));
     const best = costs.reduce((cheapest, choice) => (choice.cost < cheapest.cost ? choice : cheapest));
@@ -152,9 +153,3 @@ function inset({ x, y, width, height }: Box): Box {
   return { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
 }
 
-function lengthOf(points: readonly Position[]): number {
-  return points.reduce((sum, { x, y }, index) => {
-    const before = points[index - 1];
-    return before === undefined ? 0 : sum + Math.abs(x - before.x) + Math.abs(y - before.y);
-  }, 0);
-}

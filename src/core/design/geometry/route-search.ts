@@ -1,3 +1,4 @@
+import { routeLength } from "./box.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
@@ -148,7 +149,7 @@ function cheapest(
   let bestCost = Number.POSITIVE_INFINITY;
   for (const points of candidates) {
     const turning = points[1]?.x ?? middle;
-    const baseCost = lengthOf(points) + points.length * 12 + Math.abs(turning - middle) * 0.2;
+    const baseCost = routeLength(points) + points.length * 12 + Math.abs(turning - middle) * 0.2;
     if (baseCost >= bestCost) continue;
     const cost = countCrossings(points, view) * 2000 + baseCost;
     if (cost < bestCost - 1e-9) {
@@ -159,15 +160,6 @@ function cheapest(
   return best;
 }
 
-function lengthOf(points: readonly Position[]): number {
-  let sum = 0;
-  for (let index = 1; index < points.length; index++) {
-    const from = points[index - 1];
-    const to = points[index];
-    if (from !== undefined && to !== undefined) sum += Math.abs(to.x - from.x) + Math.abs(to.y - from.y);
-  }
-  return sum;
-}
 
 /** Counts how often a route's segments intersect a box, including a small margin. */
 function countCrossings(points: readonly Position[], view: RoutingView): number {

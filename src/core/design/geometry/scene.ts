@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
@@ -53,7 +54,7 @@ export function sceneOf(design: Design, isContainer: (kind: string) => boolean):
     if (at !== null && annotation.type !== "arrow") {
       const image = placed.images.get(annotation.image ?? "");
       const box = annotationBox(annotation, at);
-      boxedAnnotations.set(annotation.id, { annotation, box, ...(image === undefined ? {} : { image }) });
+      boxedAnnotations.set(annotation.id, { annotation, box, ...definedFields({ image }) });
     }
   }
   const allNodeBoxes = new Map([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);

@@ -1,3 +1,4 @@
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { graphemesOf, segmentWords } from "#src/core/util/intl-text.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
 import { type FontWeight, textWidth } from "./text-width.ts";
@@ -105,11 +106,5 @@ export function truncateToWidth(text: string, font: FontSpec, width: number): st
   if (fits(text)) return text;
   const chars = anywhere(text);
   const truncateTo = (charCount: number): string => `${chars.slice(0, charCount).join("").trimEnd()}…`;
-  let [low, high] = [0, chars.length - 1];
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    if (fits(truncateTo(middle))) low = middle;
-    else high = middle - 1;
-  }
-  return truncateTo(low);
+  return truncateTo(lastInteger(0, chars.length - 1, (count) => fits(truncateTo(count))));
 }

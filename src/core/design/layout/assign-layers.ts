@@ -1,3 +1,5 @@
+import { postOrder } from "#src/core/util/graph.ts";
+
 /**
  * Groups items into layers by longest path, so that each item comes after its predecessors. Skips the arcs that close a
  * cycle. Each layer retains the input order. Takes linear time.
@@ -27,25 +29,6 @@ export function assignLayers<Item>(items: readonly Item[], arcs: Iterable<readon
   return layers;
 }
 
-/** Uses an explicit stack, because recursion would overflow on a long chain. */
 function reversePostorder<Item>(roots: readonly Item[], next: ReadonlyMap<Item, readonly Item[]>): readonly Item[] {
-  const seen = new Set<Item>();
-  const finished: Item[] = [];
-  for (const root of roots) {
-    if (seen.has(root)) continue;
-    seen.add(root);
-    const path = [{ item: root, index: 0 }];
-    for (let top = path.at(-1); top !== undefined; top = path.at(-1)) {
-      const target = next.get(top.item)?.[top.index];
-      top.index += 1;
-      if (target === undefined) {
-        finished.push(top.item);
-        path.pop();
-      } else if (!seen.has(target)) {
-        seen.add(target);
-        path.push({ item: target, index: 0 });
-      }
-    }
-  }
-  return finished.reverse();
+  return postOrder(roots, (item) => next.get(item) ?? []).reverse();
 }

@@ -1,3 +1,4 @@
+import { manhattanDistance } from "../geometry/box.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
@@ -32,7 +33,7 @@ export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<stri
   const pairs = drawn.flatMap((one) =>
     drawn
       .filter((other) => other !== one)
-      .sort((first, second) => distance(one, first) - distance(one, second))
+      .sort((first, second) => manhattanDistance(one, first) - manhattanDistance(one, second))
       .slice(0, neighborCount)
       .flatMap((other) => (["x", "y"] as const).map((axis) => preserveOrder(one, other, axis, tolerance[axis]))),
   );
@@ -70,6 +71,3 @@ function preserveOrder(one: DrawnCard, other: DrawnCard, axis: Axis, tolerance: 
   return { first: first.card.low, second: second.card.low, axis, before, level, after };
 }
 
-function distance(one: Position, other: Position): number {
-  return Math.abs(one.x - other.x) + Math.abs(one.y - other.y);
-}

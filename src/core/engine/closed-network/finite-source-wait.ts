@@ -1,3 +1,4 @@
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import { type ArrivalTail, waitMomentsFromTail } from "../queueing/arrival-tail.ts";
 import { erlangC } from "../queueing/erlang-formulas.ts";
@@ -81,12 +82,7 @@ function sourceWeights(servers: number, sources: number, maxCount: number, logOf
   const factorAt = (n: number): number => (offered * (sources - n + 1)) / Math.min(n, servers);
   // `factorAt(n)` is P(length n) / P(length n − 1). It decreases, so the most likely length is the last n at which it's
   // at least 1.
-  let mode = 0;
-  for (let high = maxCount; mode < high; ) {
-    const middle = Math.ceil((mode + high) / 2);
-    if (factorAt(middle) >= 1) mode = middle;
-    else high = middle - 1;
-  }
+  const mode = lastInteger(0, maxCount, (count) => factorAt(count) >= 1);
   const values = [1];
   for (let n = mode, weight = 1; n > 0 && weight >= NEGLIGIBLE; n--) {
     weight /= factorAt(n);

@@ -1,3 +1,4 @@
+import { postOrder } from "#src/core/util/graph.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import { callsOf, forEachStep } from "./program-walk.ts";
 
@@ -11,22 +12,7 @@ export function calleesFirst(
   start: number,
   known?: ReadonlyMap<number, unknown>,
 ): readonly number[] {
-  const ordered: number[] = [];
-  const seen = new Set<number>([start]);
-  const path = [{ routine: start, targets: syncCallees(model, start), next: 0 }];
-  for (let frame = path.at(-1); frame !== undefined; frame = path.at(-1)) {
-    const target = frame.targets[frame.next];
-    if (target === undefined) {
-      ordered.push(frame.routine);
-      path.pop();
-      continue;
-    }
-    frame.next += 1;
-    if (seen.has(target) || known?.has(target) === true) continue;
-    seen.add(target);
-    path.push({ routine: target, targets: syncCallees(model, target), next: 0 });
-  }
-  return ordered;
+  return postOrder([start], (routine) => syncCallees(model, routine).filter((callee) => known?.has(callee) !== true));
 }
 
 function syncCallees(model: AnalysisModel, routine: number): readonly number[] {

@@ -1,3 +1,4 @@
+import { postOrder } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ComplexVector, Transform } from "../model/latency-distribution.ts";
 import {
@@ -64,24 +65,7 @@ function nestingOf(inner: readonly (NestedTransform | null)[]): Nesting {
 
 /** Lists the nested transforms to precompute (checkpoints), deepest first. */
 function collectCheckpoints(nesting: Nesting): readonly Transform[] {
-  const ordered: Transform[] = [];
-  const seen = new Set<Transform>();
-  const path: { readonly transform: Transform | null; readonly below: readonly NestedTransform[]; next: number }[] = [
-    { transform: null, below: nesting.checkpoints, next: 0 },
-  ];
-  for (let frame = path.at(-1); frame !== undefined; frame = path.at(-1)) {
-    const below = frame.below[frame.next];
-    if (below === undefined) {
-      if (frame.transform !== null) ordered.push(frame.transform);
-      path.pop();
-      continue;
-    }
-    frame.next += 1;
-    if (seen.has(below)) continue;
-    seen.add(below);
-    path.push({ transform: below, below: below.nesting?.checkpoints ?? [], next: 0 });
-  }
-  return ordered;
+  return postOrder<NestedTransform>(nesting.checkpoints, (checkpoint) => checkpoint.nesting?.checkpoints ?? []);
 }
 
 let isEvaluatingCheckpoints = false;

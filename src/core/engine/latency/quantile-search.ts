@@ -1,3 +1,4 @@
+import { firstInteger } from "#src/core/util/numbers.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { TailSampler } from "./tail-sampler.ts";
 
@@ -73,14 +74,7 @@ export class QuantileSearch {
    * jumps if none does.
    */
   private firstAtomWithin(targetTail: number): number {
-    let low = 0;
-    let high = this.atoms.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.tailFrom(middle) <= targetTail) high = middle;
-      else low = middle + 1;
-    }
-    return low;
+    return firstInteger(0, this.atoms.length, (index) => this.tailFrom(index) <= targetTail);
   }
 
   private tailFrom(index: number): number {

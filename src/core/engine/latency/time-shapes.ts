@@ -1,3 +1,4 @@
+import { bisect } from "#src/core/util/numbers.ts";
 import type { LogNormalSegment, TimeShape } from "../model/time-shape.ts";
 import { MAX_LEVEL, normalLevel, normalTail } from "./standard-normal.ts";
 
@@ -32,10 +33,10 @@ export function uniformShape(variability: number): TimeShape {
 export function paretoShape(variability: number, max: number): TimeShape {
   const meanAt = (logRange: number, exponent: number) => max * paretoMoment(logRange, exponent, 1);
   const exponentAt = (logRange: number) =>
-    Math.exp(bisect(-MAX_LOG_EXPONENT, MAX_LOG_EXPONENT, (log) => meanAt(logRange, Math.exp(log)) > 1));
+    Math.exp(findCrossing(-MAX_LOG_EXPONENT, MAX_LOG_EXPONENT, (log) => meanAt(logRange, Math.exp(log)) > 1));
   const variabilityAt = (logRange: number, exponent: number) =>
     Math.sqrt(Math.max(0, paretoMoment(logRange, exponent, 2) / paretoMoment(logRange, exponent, 1) ** 2 - 1));
-  const logRange = bisect(
+  const logRange = findCrossing(
     Math.log(max),
     Math.log(max) + MAX_LOG_RANGE,
     (range) => meanAt(range, Math.exp(-MAX_LOG_EXPONENT)) > 1 && variabilityAt(range, exponentAt(range)) < variability,
@@ -52,14 +53,8 @@ function paretoMoment(logRange: number, exponent: number, order: number): number
 }
 
 /** Returns the largest value in the range for which `isBelow` is true. */
-function bisect(from: number, to: number, isBelow: (value: number) => boolean): number {
-  let [low, high] = [from, to];
-  for (let step = 0; step < 50; step++) {
-    const middle = (low + high) / 2;
-    if (isBelow(middle)) low = middle;
-    else high = middle;
-  }
-  return low;
+function findCrossing(from: number, to: number, isBelow: (value: number) => boolean): number {
+  return bisect(from, to, 50, isBelow).low;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { firstInteger } from "#src/core/util/numbers.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { smoothDistribution } from "../latency/smooth-distribution.ts";
 import type { ComplexVector, LatencyDistribution } from "../model/latency-distribution.ts";
@@ -48,13 +49,7 @@ function stagesTail(expected: number, logRatio: number, queueLimit: number): num
     return logRatio < 0 ? Math.exp(logRatio * count) * fraction : fraction;
   };
   const growth = (count: number): number => ((expected / (count + 1)) * stageTail(count + 1)) / stageTail(count);
-  let low = 0;
-  let high = queueLimit - 1;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (growth(middle) >= 1) low = middle + 1;
-    else high = middle;
-  }
+  const low = firstInteger(0, queueLimit - 1, (count) => !(growth(count) >= 1));
   let probability = poissonProbability(low, expected);
   let sum = probability * stageTail(low);
   for (let i = low + 1, term = probability; i < queueLimit; i += 1) {

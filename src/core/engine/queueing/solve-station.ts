@@ -36,8 +36,6 @@ export interface StationLoad {
   readonly shares?: readonly number[] | undefined;
   /** Max length of each queue (or of the shared queue), or null if unbounded. Requests beyond it are rejected. */
   readonly queueLimit: number | null;
-  /** Maximum servers per queue for an exact M/PH/c solution. The default of 16 takes 1 ms, and 32 takes 10 ms. */
-  readonly maxServersExact?: number;
   /** `first-come` (the default) queues requests. `processor-sharing` runs them all, at full speed up to `servers`. */
   readonly discipline?: Station["discipline"];
   /**

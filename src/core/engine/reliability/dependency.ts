@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 
@@ -155,17 +156,13 @@ export class DependencyGraph {
 
 /** Lists the distinct terms of a dependency, operands first. Doesn't look inside a term that `isIncluded` rejects. */
 export function termsOf(root: Dependency, isIncluded: (term: Dependency) => boolean = () => true): Dependency[] {
-  const found = new Set(isIncluded(root) ? [root] : []);
-  // Set iteration also visits the terms that are added during the loop.
-  for (const term of found) for (const operand of term.of) if (isIncluded(operand)) found.add(operand);
+  const found = reachableFrom(isIncluded(root) ? [root] : [], (term) => term.of.filter((operand) => isIncluded(operand)));
   return [...found].sort((first, second) => first.id - second.id);
 }
 
 /** Lists the terms that are all up whenever the dependency is. */
 export function requiredTermsOf(root: Dependency): readonly Dependency[] {
-  const found = new Set([root]);
-  for (const term of found) if (term.op === "all") for (const operand of term.of) found.add(operand);
-  return [...found];
+  return [...reachableFrom([root], (term) => (term.op === "all" ? term.of : []))];
 }
 
 /**

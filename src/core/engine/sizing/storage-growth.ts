@@ -1,3 +1,5 @@
+import { bisect } from "#src/core/util/numbers.ts";
+
 const daysPerYear = 365;
 /** Forecasts are limited to 100 years. */
 const maxDays = 100 * daysPerYear;
@@ -43,12 +45,7 @@ export function daysUntilStored(growth: StorageGrowth, bytes: number): number | 
     low = high;
     high = Math.min(maxDays, 2 * high);
   }
-  for (let step = 0; step < steps; step++) {
-    const middle = (low + high) / 2;
-    if (storedAfter(growth, middle) < bytes) low = middle;
-    else high = middle;
-  }
-  return high;
+  return bisect(low, high, steps, (days) => storedAfter(growth, days) < bytes).high;
 }
 
 /**

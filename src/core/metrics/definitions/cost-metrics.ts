@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
@@ -283,7 +284,7 @@ function formatMissingItems(lines: readonly CostLine[]): string {
   const missing = lines.filter(({ monthlyCost }) => monthlyCost === null).length;
   return missing === 0
     ? ""
-    : `, excluding ${missing} ${missing === 1 ? "item" : "items"} with an unknown size or price`;
+    : `, excluding ${formatQuantity(missing, "item")} with an unknown size or price`;
 }
 
 function priceAssumptions(design: Design, lines: readonly CostLine[]): Explanation["assumptions"] {

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
@@ -39,7 +40,7 @@ const latencyMetric = (
   short?: string,
 ): MetricDefinition<JourneyReport> => ({
   title,
-  ...(short === undefined ? {} : { shortTitle: short }),
+  ...definedFields({ shortTitle: short }),
   unit: "time",
   read: ({ latencyMs }) => latencyMs[percentile],
   formula: ({ analyticLatencyMs }) =>

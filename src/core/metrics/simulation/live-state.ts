@@ -1,3 +1,4 @@
+import { firstInteger } from "#src/core/util/numbers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
@@ -91,14 +92,7 @@ function pointIndexAt(points: readonly SeriesPoint[], atMs: number): number {
 
 /** Returns the length of the prefix that satisfies the predicate, by binary search. */
 function countWhile<Item>(sorted: readonly Item[], isIncluded: (item: Item) => boolean): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isIncluded(sorted[middle] as Item)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstInteger(0, sorted.length, (index) => !isIncluded(sorted[index] as Item));
 }
 
 /** Returns the components at a point. `downSince` has the failure time in seconds of each node that's down. */

@@ -1,3 +1,4 @@
+import { routeLength } from "#src/core/design/geometry/box.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { manhattanDistance } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
@@ -48,14 +49,13 @@ export function positionDot(
 
 /** Returns the point at a fraction of a polyline's length. */
 export function pointAlong(points: readonly Position[], progress: number): Position | null {
-  let length = 0;
-  for (let index = 1; index < points.length; index += 1) length += segmentLength(points, index);
-  let remaining = clamp(progress, 0, 1) * length;
+  let remaining = clamp(progress, 0, 1) * routeLength(points);
   for (let index = 1; index < points.length; index += 1) {
     const from = points[index - 1];
     const to = points[index];
-    const size = segmentLength(points, index);
+    
     if (from === undefined || to === undefined) return null;
+const size = manhattanDistance(from, to);
     if (remaining <= size && size > 0) {
       return { x: from.x + ((to.x - from.x) * remaining) / size, y: from.y + ((to.y - from.y) * remaining) / size };
     }
@@ -64,8 +64,3 @@ export function pointAlong(points: readonly Position[], progress: number): Posit
   return points.at(-1) ?? null;
 }
 
-function segmentLength(points: readonly Position[], index: number): number {
-  const from = points[index - 1];
-  const to = points[index];
-  return from === undefined || to === undefined ? 0 : manhattanDistance(from, to);
-}

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
@@ -72,8 +73,7 @@ export function planDesignRun(
     scenario,
     whatIf,
     intervalMs: Math.max(options.intervalMs ?? intervalMsFor(maxSeconds), (maxSeconds * 1000) / MAX_POINTS),
-    ...(tracedRequests !== undefined && { tracedRequests }),
-    ...(mayEmptyCaches !== undefined && { mayEmptyCaches }),
+    ...definedFields({ tracedRequests, mayEmptyCaches }),
   });
   if (!planned.ok) return planned;
   return succeed({ ...planned.value, design, catalog, scenario, whatIf });

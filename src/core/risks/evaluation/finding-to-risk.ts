@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import {
   budgetShare,
   defaultAvailabilityTarget,
@@ -61,8 +62,7 @@ export function findingToRisk(
       ...(isOverload ? settingsToConfirm(assumption) : []),
     ],
     fix: finding.fix === undefined || editsReplicaSet(finding.fix) ? null : finding.fix,
-    ...(finding.singlePointOfFailure !== undefined && { singlePointOfFailure: finding.singlePointOfFailure }),
-    ...(finding.outageUnderLoad !== undefined && { outageUnderLoad: finding.outageUnderLoad }),
+    ...definedFields({ singlePointOfFailure: finding.singlePointOfFailure, outageUnderLoad: finding.outageUnderLoad }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import { conditionLabels } from "#src/core/assumptions/guessed-traffic.ts";
 import { userValueOf } from "#src/core/assumptions/user-value.ts";
@@ -51,7 +52,7 @@ export function DefaultValueField({ design, assumption }: DefaultValueFieldProps
           placeholder={formatNumber(toDisplayUnit(defaultValue, unit), { digits: 4 })}
           stepFrom={toDisplayUnit(defaultValue, unit)}
           integer={input === "integer"}
-          {...(displayUnit !== undefined && { unit: displayUnit })}
+          {...definedFields({ unit: displayUnit })}
           {...(minimum !== undefined && { min: toDisplayUnit(minimum, unit) })}
           {...(maximum !== undefined && { max: toDisplayUnit(maximum, unit) })}
           onCommit={(amount) => save(toFileUnit(amount, unit))}

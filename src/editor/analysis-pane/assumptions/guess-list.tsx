@@ -89,7 +89,7 @@ function Subject({ design, guess: { type, record, subject } }: GuessProps) {
   if (edge === undefined) return isolateRtl(subject);
   return (
     <>
-      <bdi>{nodeName(design, edge.source)}</bdi> <ArrowRight size={11} aria-hidden="true" />
+      <bdi>{nodeName(design, edge.source)}</bdi> <ArrowRight size={11} />
       <VisuallyHidden>to</VisuallyHidden> <bdi>{nodeName(design, edge.target)}</bdi>
     </>
   );

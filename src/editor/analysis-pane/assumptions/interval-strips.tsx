@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   formatSensitivityTitle,
   formatSensitivityValue,
@@ -47,7 +48,7 @@ export function IntervalStrips({ design, sensitivity, selectedIndex, onSelect }:
       </ul>
       {hiddenCount === 0 ? null : (
         <p className={styles["note"]}>
-          {hiddenCount === 1 ? "1 other metric varies" : `${formatCount(hiddenCount)} other metrics vary`} by less than{" "}
+          {formatCountOf(hiddenCount, "other metric varies", "other metrics vary")} by less than{" "}
           {formatPercent(minSpread)}.
         </p>
       )}

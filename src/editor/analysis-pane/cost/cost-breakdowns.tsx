@@ -51,7 +51,7 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
                 className={styles["component"]}
                 onClick={() => (of === "node" ? session.select([id], []) : session.select([], [id]))}
               >
-                {of === "edge" ? <MoveRight size={16} aria-hidden="true" /> : null}
+                {of === "edge" ? <MoveRight size={16} /> : null}
                 <ComponentLabel
                   id={of === "node" ? id : ""}
                   name={name}

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { X } from "lucide-react";
 import { memo, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -107,7 +108,7 @@ export function OpenRisks() {
 }
 
 function searchTextOf(design: Design, { severity, title, nodes }: Risk): string {
-  const category = catalog.get(design.nodes.get(nodes[0] ?? "")?.kind ?? "")?.category;
+  const category = kindOfNode(design, catalog, nodes[0] ?? "")?.category;
   const names = nodes.map((id) => nodeName(design, id));
   return [severity, title, ...names, category === undefined ? "" : categoryTitles[category]].join("\n").toLowerCase();
 }

@@ -28,7 +28,7 @@ export function RiskRow({ severity, title, summary, onClick }: RiskRowProps) {
     >
       <SeverityBadge severity={severity} /> <span className={styles["title"]}>{isolateRtl(title)}</span>
       {summary === undefined ? null : <span className={styles["summary"]}> {isolateRtl(summary)}</span>}
-      <ChevronRight size={14} aria-hidden="true" />
+      <ChevronRight size={14} />
     </button>
   );
 }

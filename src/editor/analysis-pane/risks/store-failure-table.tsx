@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -130,5 +131,5 @@ function formatLostWrites(lostWrites: number | null): string {
   if (lostWrites === 0) return "0 writes";
   if (lostWrites < 1) return "< 1 write";
   const count = Math.round(lostWrites);
-  return `${formatCount(count)} ${count === 1 ? "write" : "writes"}`;
+  return formatCountOf(count, "write");
 }

@@ -72,7 +72,7 @@ export function CapacityResult({ plan }: { readonly plan: InstancePlan }) {
       )}
       {plan.stuck.map(({ node, utilization, reason }) => (
         <div key={node} className={styles["problem"]}>
-          <CircleAlert size={15} aria-hidden="true" />
+          <CircleAlert size={15} />
           <div>
             <h4>
               {nodeName(design, node)} stays{" "}
@@ -84,7 +84,7 @@ export function CapacityResult({ plan }: { readonly plan: InstancePlan }) {
       ))}
       {missed.map((target) => (
         <div key={`${target.journey} ${target.percentile} ${target.ms}`} className={styles["problem"]}>
-          <CircleAlert size={15} aria-hidden="true" />
+          <CircleAlert size={15} />
           <div>
             <h4>{formatPlannedSlo(design, target)} misses its SLO</h4>
             <p>{describeSloMiss(design, target)}</p>
@@ -105,7 +105,7 @@ function BeforeAfter({ before, after }: { readonly before: string; readonly afte
   return (
     <span className={styles["fromTo"]}>
       <span className={styles["quiet"]}>{before}</span>
-      <ArrowRight size={12} aria-hidden="true" />
+      <ArrowRight size={12} />
       <VisuallyHidden> to </VisuallyHidden>
       {after}
     </span>

@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -21,7 +22,7 @@ export function PlanStatus({ status, text, progress = null, stepCount = 0, onCan
     <div className={styles["status"]} data-status={status}>
       <p>
         <span role="status">{text}</span>
-        {isRunning && stepCount > 0 ? ` ${formatCount(stepCount)} ${stepCount === 1 ? "step" : "steps"} so far` : null}
+        {isRunning && stepCount > 0 ? ` ${formatCountOf(stepCount, "step")} so far` : null}
       </p>
       {status === "ready" ? null : (
         <Button size="small" onClick={isRunning ? onCancel : onRestart}>

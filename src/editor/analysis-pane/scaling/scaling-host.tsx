@@ -60,7 +60,7 @@ function PreviewBar({ session, preview }: { readonly session: Session; readonly 
   return (
     <div className={styles["frame"]}>
       <section className={styles["bar"]} aria-label="Scaling plan preview" data-over-drawing>
-        <Eye size={15} aria-hidden="true" />
+        <Eye size={15} />
         <b>Preview</b>
         <span className={styles["title"]} title={preview.title}>
           {preview.title}

@@ -73,7 +73,7 @@ export function ScalingSteps() {
 function StopNote({ title, bottleneck, reason, ruledOut }: StopText) {
   return (
     <div className={styles["problem"]}>
-      <CircleAlert size={15} aria-hidden="true" />
+      <CircleAlert size={15} />
       <div>
         <h4>{title}</h4>
         <p>

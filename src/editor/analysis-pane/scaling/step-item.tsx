@@ -51,7 +51,7 @@ export function StepItem({ step, index, isCurrent }: StepItemProps) {
           <button type="button" aria-expanded={isCurrent} onClick={toggle}>
             {text.title}
           </button>
-          <ChevronDown size={14} aria-hidden="true" />
+          <ChevronDown size={14} />
         </h4>
         <p className={styles["facts"]}>
           <span>{text.date === null ? text.loadRange : `${text.loadRange}, needed ${text.date}`}</span>

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { callOrderOf } from "#src/core/design/commands/parallel-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -19,7 +20,7 @@ export interface NumberedCall {
  * request to one target in no fixed order.
  */
 export function numberCalls(design: Design, source: string): readonly NumberedCall[] {
-  const role = catalog.get(design.nodes.get(source)?.kind ?? "")?.role;
+  const role = kindOfNode(design, catalog, source)?.role;
   const calls = callsFrom(design, source);
   if (calls.length < 2 || role === "router" || role === "broker") return [];
   const orders = unique(calls.map((edge) => callOrderOf(design, edge))).sort((first, second) => first - second);

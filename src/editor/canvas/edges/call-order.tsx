@@ -1,3 +1,4 @@
+import { routeLength } from "#src/core/design/geometry/box.ts";
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Position } from "#src/core/design/document.ts";
@@ -65,10 +66,7 @@ function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] })
  * the connection handle.
  */
 function callNumberPosition(points: readonly Position[], offset: number): Position | null {
-  const length = points.reduce((sum, { x, y }, index) => {
-    const before = points[index - 1];
-    return before === undefined ? 0 : sum + Math.abs(x - before.x) + Math.abs(y - before.y);
-  }, 0);
+  const length = routeLength(points);
   const position = length === 0 ? null : pointAlong(points, Math.min(0.5, offset / length));
   const [first, second] = points;
   if (position === null || offset < length / 2 || first === undefined || second === undefined) return position;

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 
@@ -14,7 +15,7 @@ const operationsByKind: Readonly<Record<string, readonly string[]>> = {
 
 /** Suggests labels for an edge based on the kinds of its source and target. */
 export function suggestEdgeLabels(design: Design, { source, target }: DesignEdge): readonly string[] {
-  const kindOf = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "");
+  const kindOf = (id: string) => kindOfNode(design, catalog, id);
   const [from, to] = [kindOf(source), kindOf(target)];
   if (to?.role === "broker") return ["publish"];
   if (from?.role === "broker") return ["consume"];

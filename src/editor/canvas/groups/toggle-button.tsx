@@ -27,7 +27,7 @@ export function ToggleButton({ id, isCollapsed, className, onToggle }: ToggleBut
         focusItem(id);
       }}
     >
-      {isCollapsed ? <Maximize2 aria-hidden="true" /> : <Minimize2 aria-hidden="true" />}
+      {isCollapsed ? <Maximize2 /> : <Minimize2 />}
     </button>
   );
 }

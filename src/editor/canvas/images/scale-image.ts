@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
 
@@ -135,7 +136,7 @@ function rasterize({ source }: DecodedImage, { width, height }: Size): Raster {
   context.drawImage(source, 0, 0, width, height);
   const encode = (type: string, quality?: number) =>
     "convertToBlob" in canvas
-      ? canvas.convertToBlob({ type, ...(quality === undefined ? {} : { quality }) })
+      ? canvas.convertToBlob({ type, ...definedFields({ quality }) })
       : new Promise<Blob>((resolve, reject) => {
           canvas.toBlob(
             (blob) => (blob === null ? reject(new Error("The browser couldn't encode the image.")) : resolve(blob)),

@@ -84,7 +84,7 @@ export function SlideList({ slides, currentIndex, onShow, onMoved }: SlideListPr
                 title="Drag to reorder"
                 onPointerDown={(event) => drag(event, slideIndex)}
               >
-                <GripVertical size={16} aria-hidden="true" />
+                <GripVertical size={16} />
               </span>
             ) : null}
             <button

@@ -66,7 +66,7 @@ export function ShardColumnView({ column, topology, layout }: ShardColumnViewPro
       )}
       {isHot ? (
         <span className={styles["hotTag"]}>
-          <Flame size={12} aria-hidden="true" />
+          <Flame size={12} />
           Hot shard
         </span>
       ) : null}

@@ -117,7 +117,7 @@ export function ShardDiagram({ id, selected = false, riskIcon, nameEditor }: Exp
         </ul>
       </div>
       <p className={styles["footer"]}>
-        {failure === null ? null : <Info size={13} aria-hidden="true" />}
+        {failure === null ? null : <Info size={13} />}
         <span>{failure}</span>
         {replicasPerShard === 0 ? null : <span>Replicas also apply writes.</span>}
       </p>

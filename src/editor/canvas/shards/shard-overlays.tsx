@@ -73,7 +73,7 @@ function ExpandButton({ id }: { readonly id: string }): JSX.Element | null {
           focusItem(id);
         }}
       >
-        <Maximize2 size={12} aria-hidden="true" />
+        <Maximize2 size={12} />
         Expand
       </button>
     </CanvasPortal>
@@ -89,7 +89,7 @@ function DropHint(): JSX.Element | null {
     <CanvasPortal>
       <div className={styles["dropTarget"]} style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
         <span style={{ scale: unitsPerPixel }}>
-          <Plus size={12} aria-hidden="true" />
+          <Plus size={12} />
           {drop.label}
         </span>
       </div>

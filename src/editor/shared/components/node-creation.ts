@@ -1,3 +1,5 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
@@ -31,14 +33,10 @@ export function draggedKindOf({ types }: DataTransfer): string | undefined {
 
 /** Parses drag data, which is untrusted. Returns null unless it names a component type in the catalog. */
 export function parseDragData(text: string): ComponentChoice | null {
-  try {
-    const value: unknown = JSON.parse(text);
+  const value = parseJsonOrNull(text);
     if (!isPlainRecord(value) || typeof value["kind"] !== "string" || !catalog.has(value["kind"])) return null;
     const { kind, preset } = value;
     return typeof preset === "string" ? { kind, preset } : { kind };
-  } catch {
-    return null;
-  }
 }
 
 /** Returns the component that the next canvas click places, or null if another tool is active. */
@@ -70,7 +68,7 @@ export function createNode(
     id,
     kind: component.kind,
     name: uniqueNodeName(design, componentTitle(component)),
-    ...(product === undefined ? {} : { product }),
+    ...definedFields({ product }),
     ...(parent === null ? {} : { parent }),
     position: { x: Math.round(position.x), y: Math.round(position.y) },
     ...(kindDirectory.isContainer(component.kind) ? { size: emptyContainerSize } : {}),

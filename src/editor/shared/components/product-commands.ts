@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsInName } from "#src/core/appearance/products-of.ts";
 import { renameNode, setProduct } from "#src/core/design/commands/node-commands.ts";
@@ -14,7 +15,7 @@ interface RenameArgs {
 /** Renames a component. If only the old name has a product, stores that product so that the logo stays. */
 export const renameKeepingProduct: Command<RenameArgs> = (design, { id, name, oldName }) => {
   const renamed = renameNode(design, { id, name });
-  const kind = catalog.get(design.nodes.get(id)?.kind ?? "");
+  const kind = kindOfNode(design, catalog, id);
   if (!renamed.ok || kind === undefined || productsInName(name, kind).length > 0) return renamed;
   const [product] = productsInName(oldName, kind);
   return product === undefined ? renamed : setProduct(renamed.value, { id, product });

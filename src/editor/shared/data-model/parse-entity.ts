@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Entity } from "#src/core/design/document.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
@@ -34,7 +35,7 @@ export function parseEntity(text: string): Result<Omit<Entity, "id" | "store">, 
 
 function toEntity(name: string, keys: readonly string[], fields: readonly string[]): Omit<Entity, "id" | "store"> {
   const key = keys.length > 1 ? `(${keys.join(", ")})` : keys[0];
-  return { name, ...(key !== undefined && { key }), ...(fields.length > 0 && { fields }) };
+  return { name, ...definedFields({ key }), ...(fields.length > 0 && { fields }) };
 }
 
 /** Splits at commas outside brackets, so that "price decimal(10, 2)" stays one field. */

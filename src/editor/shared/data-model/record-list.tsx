@@ -49,7 +49,7 @@ export function RecordList({ label, rows, addField, onDelete }: RecordListProps)
                 aria-expanded={row.id === openId}
                 onClick={() => setOpenId(row.id === openId ? null : row.id)}
               >
-                <ChevronRight size={14} aria-hidden="true" />
+                <ChevronRight size={14} />
                 <bdi translate="no">{row.title}</bdi>
               </button>
               {!isReadOnly && (

@@ -72,7 +72,7 @@ export function RiskCard({ risk, onCollapse }: RiskCardProps) {
       ) : (
         <button type="button" className={styles["title"]} aria-expanded="true" onClick={onCollapse}>
           {title}
-          <ChevronUp size={14} aria-hidden="true" />
+          <ChevronUp size={14} />
         </button>
       )}
       {isCompact ? (

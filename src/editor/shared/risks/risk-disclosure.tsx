@@ -8,7 +8,7 @@ export function RiskDisclosure({ title, children }: { readonly title: string; re
   return (
     <div className={styles["disclosure"]}>
       <button type="button" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        <ChevronRight size={13} aria-hidden="true" />
+        <ChevronRight size={13} />
         {title}
       </button>
       {isExpanded ? children : null}

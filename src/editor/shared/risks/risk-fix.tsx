@@ -66,7 +66,7 @@ export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixPr
   return (
     <>
       <p className={styles["fixTitle"]}>
-        <Wrench size={14} aria-hidden="true" />
+        <Wrench size={14} />
         <b>{isolateRtl(fix.title)}</b>
       </p>
       <div className={styles["preview"]} aria-busy={!isCurrent}>
@@ -110,7 +110,7 @@ export function RiskAdvice({ risk, note, children }: RiskAdviceProps) {
   return (
     <>
       <p className={styles["fixTitle"]}>
-        <Lightbulb size={14} aria-hidden="true" />
+        <Lightbulb size={14} />
         <span>{isolateRtl(risk.prevention)}</span>
       </p>
       {note === undefined ? null : <p className={styles["note"]}>{isolateRtl(note)}</p>}

@@ -88,7 +88,7 @@ function Step({ step }: { readonly step: ImpactStep }) {
   return (
     <li className={styles["step"]}>
       {node === undefined ? (
-        <Route size={15} aria-hidden="true" />
+        <Route size={15} />
       ) : (
         <ComponentTile kind={node.kind} node={node} size={20} />
       )}

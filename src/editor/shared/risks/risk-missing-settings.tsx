@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -51,6 +52,6 @@ function formatSettingTitle(design: Design, id: string, setting: string): string
     const title = edgeSettingFields.find(({ name }) => name === setting)?.title ?? setting;
     return `${title} from ${nodeName(design, edge.source)} to ${nodeName(design, edge.target)}`;
   }
-  const form = catalog.get(design.nodes.get(id)?.kind ?? "")?.form ?? [];
+  const form = kindOfNode(design, catalog, id)?.form ?? [];
   return `${form.find(({ name }) => name === setting)?.title ?? commonFieldTitles[setting] ?? setting} of ${nodeName(design, id)}`;
 }

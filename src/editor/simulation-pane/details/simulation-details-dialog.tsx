@@ -186,7 +186,7 @@ function RunHeadline() {
       ) : null}
       <header className={styles["headline"]} data-warning={isWarning}>
         <h3>
-          {isWarning ? <OctagonAlert size={18} aria-hidden="true" /> : null}
+          {isWarning ? <OctagonAlert size={18} /> : null}
           {title}
         </h3>
         <p>{detail}</p>

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -150,7 +151,7 @@ export function buildEffect(choice: EffectChoice, target?: string, forMs?: numbe
   const { type, amount, hasEnd } = effectChoices[choice];
   return {
     type,
-    ...(target !== undefined && { target }),
+    ...definedFields({ target }),
     ...(amount !== null && { amount: amount.defaultValue / amount.scale }),
     ...(forMs !== undefined && hasEnd && { forMs }),
   };
@@ -168,5 +169,5 @@ export function withChoice(
   const targets = findEffectTargets(design, kindOf, choice);
   const target = targets.find(({ id }) => id === effect.target) ?? targets[0];
   if (effectChoices[choice].targetType !== null && target === undefined) return null;
-  return { ...buildEffect(choice, target?.id, effect.forMs), ...(effect.atMs !== undefined && { atMs: effect.atMs }) };
+  return { ...buildEffect(choice, target?.id, effect.forMs), ...definedFields({ atMs: effect.atMs }) };
 }

@@ -6,42 +6,17 @@ import styles from "./gauge.module.css";
 interface GaugeProps {
   /** The fraction of capacity in use, which can exceed 1. Null if unknown. */
   readonly utilization: number | null;
-  /** The utilization target, from 0 to 1. */
-  readonly target?: number;
+  
   /** Overrides the state derived from utilization, for example with "failed". */
   readonly state?: GaugeState;
-  readonly size?: "medium" | "wide";
-  /** If set, screen readers announce the gauge as a meter. Otherwise, it's decorative. */
-  readonly label?: string;
+  
 }
 
-/** A utilization bar: gray up to the target, amber above it, and hatched red from 100%. */
-export function Gauge({ utilization, target = DEFAULT_UTILIZATION_TARGET, state, size = "medium", label }: GaugeProps) {
-  const displayedState = state ?? gaugeState(utilization, target);
+/** A decorative utilization bar: gray up to the target, amber above it, and hatched red from 100%. */
+export function Gauge({ utilization, state }: GaugeProps) {
+  const displayedState = state ?? gaugeState(utilization);
   const filled = utilization === null || Number.isNaN(utilization) ? 0 : clamp(utilization, 0, 1);
-  const className = classNames(styles["gauge"], styles[displayedState], size === "wide" && styles["wide"]);
-  const content = <span className={styles["fill"]} style={{ width: `${filled * 100}%` }} />;
-  if (label === undefined) {
-    return (
-      <span className={className} aria-hidden="true">
-        {content}
-      </span>
-    );
-  }
-  return (
-    // biome-ignore lint/a11y/useSemanticElements: a native <meter> can't be hatched.
-    <span
-      className={className}
-      role="meter"
-      aria-label={label}
-      aria-valuemin={0}
-      aria-valuemax={1}
-      aria-valuenow={filled}
-      aria-valuetext={`${formatUtilization(utilization)}, ${describeGaugeState(displayedState)}`}
-    >
-      {content}
-    </span>
-  );
+  return (<span className={classNames(styles["gauge"], styles[displayedState])} aria-hidden="true"><span className={styles["fill"]} style={{ width: `${filled * 100}%` }} /></span>);
 }
 
 /** A component's utilization status. The UI shows it with both a color and an icon, hatching, or text. */
@@ -57,14 +32,3 @@ export function gaugeState(utilization: number | null, target: number = DEFAULT_
   return utilization > target ? "near" : "ok";
 }
 
-const STATE_LABELS: Readonly<Record<GaugeState, string>> = {
-  ok: "within utilization target",
-  near: "above utilization target",
-  over: "overloaded",
-  failed: "failed",
-  unknown: "unknown",
-};
-
-function describeGaugeState(state: GaugeState): string {
-  return STATE_LABELS[state];
-}

@@ -43,7 +43,7 @@ export function Field({
       })}
       {hasNote ? (
         <div id={noteId} aria-live="polite" className={styles[error === undefined ? "hint" : "error"]}>
-          {error === undefined ? null : <CircleAlert aria-hidden="true" />}
+          {error === undefined ? null : <CircleAlert />}
           {error ?? hint}
         </div>
       ) : null}

@@ -1,3 +1,4 @@
+import { clamp } from "#src/core/util/numbers.ts";
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState } from "react";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import styles from "./slider.module.css";
@@ -18,9 +19,7 @@ interface SliderProps {
   readonly valueText?: string;
   /** Called on every change. */
   readonly onChange: (value: number) => void;
-  /** Called when a drag ends, and after each keyboard step. */
-  readonly onCommit?: (value: number) => void;
-  readonly disabled?: boolean;
+  
   /** Content that's drawn on the track, under the thumb. */
   readonly children?: ReactNode;
 }
@@ -36,8 +35,7 @@ export function Slider({
   nextValue = (from, direction, large) => from + direction * step * (large ? 10 : 1),
   valueText,
   onChange,
-  onCommit,
-  disabled = false,
+  
   children,
 }: SliderProps) {
   const track = useRef<HTMLDivElement>(null);
@@ -46,14 +44,14 @@ export function Slider({
   const range = { min, max, scale };
   const percent = `${positionOf(value, range) * 100}%`;
 
-  function clamp(raw: number): number {
-    return roundToDigits(Math.min(max, Math.max(min, raw)), 12);
+  function limit(raw: number): number {
+    return roundToDigits(clamp(raw, min, max), 12);
   }
 
   function valueAtPointer(event: PointerEvent): number {
     const box = track.current?.getBoundingClientRect();
     if (box === undefined || box.width === 0) return value;
-    return clamp(round(valueAt((event.clientX - box.left) / box.width, range)));
+    return limit(round(valueAt((event.clientX - box.left) / box.width, range)));
   }
 
   function moveTo(next: number): void {
@@ -85,18 +83,15 @@ export function Slider({
     }
     event.preventDefault();
     event.stopPropagation();
-    next = clamp(next);
-    moveTo(next);
-    onCommit?.(next);
+    moveTo(limit(next));
   }
 
   return (
     <div
       className={styles["slider"]}
       data-dragging={dragging}
-      aria-disabled={disabled}
       onPointerDown={(event) => {
-        if (event.button !== 0 || disabled) return;
+        if (event.button !== 0 ) return;
         event.preventDefault();
         event.currentTarget.setPointerCapture(event.pointerId);
         thumb.current?.focus();
@@ -106,15 +101,8 @@ export function Slider({
       onPointerMove={(event) => {
         if (dragging) moveTo(valueAtPointer(event));
       }}
-      onPointerUp={(event) => {
-        if (!dragging) return;
-        setDragging(false);
-        onCommit?.(valueAtPointer(event));
-      }}
-      onPointerCancel={() => {
-        setDragging(false);
-        onCommit?.(value);
-      }}
+      onPointerUp={() => setDragging(false)}
+onPointerCancel={() => setDragging(false)}
     >
       <div ref={track} className={styles["track"]}>
         <div className={styles["fill"]} style={{ width: percent }} />
@@ -122,7 +110,7 @@ export function Slider({
         <div
           ref={thumb}
           role="slider"
-          tabIndex={disabled ? -1 : 0}
+          tabIndex={0}
           className={styles["thumb"]}
           style={{ left: percent }}
           aria-label={label}
@@ -130,7 +118,6 @@ export function Slider({
           aria-valuemax={max}
           aria-valuenow={value}
           aria-valuetext={valueText}
-          aria-disabled={disabled}
           aria-orientation="horizontal"
           onKeyDown={onKeyDown}
         />

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { Boxes, Cable, Database, Hexagon, Zap } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import {
@@ -60,8 +61,7 @@ function NodeCard({ node }: { readonly node: SampleNode }) {
       <span className={styles["meter"]}>
         <Gauge
           utilization={node.utilization}
-          label={`Utilization of ${node.name}`}
-          {...(node.state === undefined ? {} : { state: node.state })}
+          {...definedFields({ state: node.state })}
         />
       </span>
       <span className={styles["foot"]}>

@@ -60,7 +60,7 @@ export function Feedback() {
       </Card>
       <Card title="Empty and error states">
         <EmptyState
-          icon={<PackageOpen />}
+          
           title="No journeys yet"
           actions={<Button variant="primary">Add journey</Button>}
         >

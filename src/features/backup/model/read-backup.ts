@@ -1,3 +1,4 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { type UnzipFileInfo, unzipSync } from "fflate";
 import { type Design, imageTypes, type Problem } from "#src/core/design/document.ts";
 import { extractImagesFromText, findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-refs.ts";
@@ -206,13 +207,6 @@ function readZipFiles(bytes: Uint8Array, paths: ReadonlySet<string>): readonly (
   }
 }
 
-function parseJsonOrNull(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
-}
 
 function reject(code: Problem["code"], message: string): Result<never, readonly Problem[]> {
   return fail([{ code, path: "$", message, expected: "a .plimsoll-backup.zip file" }]);

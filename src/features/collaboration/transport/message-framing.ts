@@ -1,3 +1,4 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { type Bytes, type Cipher, concatBytes, utf8 } from "./cipher.ts";
 
 /*
@@ -77,10 +78,6 @@ export function createUnpacker({ outer, inner }: RoomCiphers, context: string) {
 }
 
 function decodeLine(line: string, isInner: boolean): DecodedMessage[] {
-  try {
-    const value: unknown = line === "" ? null : JSON.parse(line);
+  const value = line === "" ? null : parseJsonOrNull(line);
     return Array.isArray(value) && typeof value[0] === "string" ? [{ channel: value[0], data: value[1], isInner }] : [];
-  } catch {
-    return [];
-  }
 }

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
 import { fromBase64 } from "#src/core/util/base64.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
@@ -158,7 +159,7 @@ export function joinRoom(ticket: RoomCredentials, options: RelayOptions = {}): E
         if (hasLeft || state.is !== "in" || state.others.length === 0) return;
         const encoded = encodeMessage(name, message);
         if (encoded.length > maxChunks * chunkBytes) throw new RangeError("Room messages can't exceed 32 MB.");
-        outbox.add({ line: encoded, isInner, ...(to === undefined ? {} : { to }) });
+        outbox.add({ line: encoded, isInner, ...definedFields({ to }) });
       },
       listen: (listener) =>
         messageListeners.add(({ channel, data, isInner }, from) => {

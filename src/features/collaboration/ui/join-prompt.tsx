@@ -27,7 +27,7 @@ export function JoinPrompt({ from, onJoin, onDecline }: JoinPromptProps) {
         onJoin(name.trim());
       }}
     >
-      <Users aria-hidden="true" />
+      <Users />
       <h1>
         <bdi>{from || "Someone"}</bdi> invited you to a design
       </h1>

@@ -39,7 +39,7 @@ export function ParticipantsBar({ collaboration }: { readonly collaboration: Col
             size="small"
             aria-label={connectionError === null ? "Participants" : "Participants: not connected"}
           >
-            {others.length === 0 && <Users size={16} aria-hidden="true" />}
+            {others.length === 0 && <Users size={16} />}
             {others.map((participant) => (
               <Avatar key={participant.number} participant={participant} />
             ))}

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -78,7 +79,7 @@ export function PageView({ page, onAdd }: PageViewProps) {
             aria-expanded={showsSources}
             onClick={() => setShowsSources(!showsSources)}
           >
-            {cited.length === 1 ? "1 source" : `${cited.length} sources`}
+            {formatQuantity(cited.length, "source")}
           </button>
         )}
         {next === undefined ? null : (

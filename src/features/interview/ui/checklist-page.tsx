@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { Check, CircleDashed, CircleHelp, Pencil } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { nodeName } from "#src/core/design/names.ts";
@@ -52,7 +53,7 @@ export function ChecklistPage({ context, whatIf, view, onViewChange }: DrillPage
       <section className={styles["content"]} aria-label={`Checklist for ${name}`}>
         <h3>
           {name}:{" "}
-          {open === 0 ? "no open questions" : open === 1 ? "1 open question" : `${formatCount(open)} open questions`}
+          {open === 0 ? "no open questions" : formatCountOf(open, "open question")}
         </h3>
         <p className={styles["note"]}>
           {totalOpen === null

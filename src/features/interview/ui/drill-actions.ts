@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
@@ -8,7 +9,7 @@ const keywords = ["failure", "drill", "interview", "outage", "runbook", "checkli
 
 function selectedFailableNode({ selectedNodes, design }: SessionState): string | null {
   const [selectedId, ...others] = selectedNodes;
-  const role = catalog.get(design.nodes.get(selectedId ?? "")?.kind ?? "")?.role;
+  const role = kindOfNode(design, catalog, selectedId ?? "")?.role;
   return selectedId !== undefined && others.length === 0 && role !== undefined && role !== "source" ? selectedId : null;
 }
 

@@ -239,7 +239,7 @@ function SaveGroup({ saves, group, renderRow }: SaveGroupProps) {
           setIsOpen(!isOpen);
         }}
       >
-        <ChevronRight aria-hidden="true" />
+        <ChevronRight />
       </button>
       {isOpen ? saves.map(renderRow) : null}
     </div>

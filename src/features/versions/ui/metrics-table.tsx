@@ -72,8 +72,8 @@ function Row({ row }: { readonly row: MetricComparison }) {
       </td>
       <td>
         <span className={classNames(styles["difference"], styles[verdict])}>
-          {verdict === "better" ? <Check aria-hidden="true" /> : null}
-          {verdict === "worse" ? <TriangleAlert aria-hidden="true" /> : null}
+          {verdict === "better" ? <Check /> : null}
+          {verdict === "worse" ? <TriangleAlert /> : null}
           {difference}
           {verdict === "better" || verdict === "worse" ? <VisuallyHidden>, {verdict}</VisuallyHidden> : null}
         </span>

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { limits } from "#src/core/design/limits.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { type Chart, type ChartNode, checkDepth } from "./chart.ts";
@@ -33,13 +34,11 @@ export function toGraph(chart: Chart): ImportedGraph {
         key,
         at,
         name: (node.name === "" && !isGroup ? key : node.name).slice(0, limits.labelLength),
-        ...(isGroup ? { isGroup, ...(kind !== undefined && { kind }) } : chooseTypeHints(evidence)),
+        ...(isGroup ? { isGroup, ...definedFields({ kind }) } : chooseTypeHints(evidence)),
         ...(parent !== undefined && { parent: parent.key }),
         ...(technology && { caption: technology.slice(0, limits.labelLength) }),
         ...(description && { description }),
-        ...(skipped !== undefined && { skipped }),
-        ...(sizes !== undefined && { sizes }),
-        ...(settings !== undefined && { settings }),
+        ...definedFields({ skipped, sizes, settings }),
       };
     });
   const { title, notes, warnings } = chart;

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
@@ -132,7 +133,7 @@ export function chooseTypeHints(evidence: TypeEvidence): Pick<ImportedComponent,
   const isVague = named === null || named === "service" || (named === "client" && !isDefinite && !isExternal);
   const isBrowserCode = isDeployed && kindOf(hints[0] ?? "") === "client";
   const fallbackKind = shapeKind === undefined && isVague && !isBrowserCode ? otherFallback : shapeFallback;
-  return { ...(hints.length > 0 && { hints }), ...(fallbackKind !== undefined && { fallbackKind }) };
+  return { ...(hints.length > 0 && { hints }), ...definedFields({ fallbackKind }) };
 }
 
 /** Returns the terms in a name that override its last noun, given the component's shape or owner. */

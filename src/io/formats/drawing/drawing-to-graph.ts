@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
@@ -170,7 +171,7 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
     ...clues,
     ...(details.length > 0 && { description: details.join("\n") }),
     ...(instances > 1 && !isGroup && { sizes: { instances } }),
-    ...(skipped !== undefined && { skipped }),
+    ...definedFields({ skipped }),
   };
 }
 

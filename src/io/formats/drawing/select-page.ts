@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
@@ -90,11 +91,8 @@ function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
   const seen = new Set<string>();
   const islands = components.flatMap(({ key: first }) => {
     if (seen.has(first)) return [];
-    const keys = new Set([first]);
-    for (const key of keys) {
-      seen.add(key);
-      for (const next of neighbors.get(key) ?? []) keys.add(next);
-    }
+    const keys = reachableFrom([first], (key) => neighbors.get(key));
+for (const key of keys) seen.add(key);
     return [{ keys, box: boundsOf([...keys].flatMap((key) => byKey.get(key) ?? [])) }];
   });
   const sources = new Set(connections.map(({ source }) => source));

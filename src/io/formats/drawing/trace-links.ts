@@ -1,3 +1,4 @@
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
@@ -59,11 +60,8 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
   for (const first of neighbors.keys()) {
     if (trunks.has(first)) continue;
     const trunk: Trunk = { ends: [], arrows: { source: [], target: [] }, tapped: [] };
-    const pieces = new Set([first]);
-    for (const piece of pieces) {
-      trunks.set(piece, trunk);
-      for (const next of neighbors.get(piece) ?? []) pieces.add(next);
-    }
+    const pieces = reachableFrom([first], (piece) => neighbors.get(piece));
+for (const piece of pieces) trunks.set(piece, trunk);
   }
   for (const wire of wires) {
     const own = trunks.get(wire);

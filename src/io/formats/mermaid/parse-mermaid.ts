@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { buildNodes } from "../../import/build-nodes.ts";
@@ -46,7 +47,7 @@ export function parseMermaid(text: string): ParsedText {
         ...(settings && { settings }),
         ...(reason && { reason }),
       },
-      ...(parentIndex !== undefined && { parentIndex }),
+      ...definedFields({ parentIndex }),
     };
   });
   const links = graph.connections.flatMap((connection): readonly Link[] => {

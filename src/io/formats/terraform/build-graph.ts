@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
@@ -56,8 +57,7 @@ export function buildGraph(references: References): ImportedGraph {
       caption: sizes.instanceClass ?? resource.type,
       sizes,
       ...(callsInOrder(outgoing.get(component) ?? []) && { settings: { passesTo: "in-order" } }),
-      ...(parent !== undefined && { parent }),
-      ...(skipped !== undefined && { skipped }),
+      ...definedFields({ parent, skipped }),
       ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
       ...(resource.at && { at: resource.at }),
     };

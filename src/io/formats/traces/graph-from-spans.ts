@@ -1,3 +1,5 @@
+import { definedFields } from "#src/core/util/collections.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type {
@@ -60,12 +62,11 @@ function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedCo
     key,
     name,
     ...type,
-    caption: countOf(
+    caption: formatCountOf(
       sumOf(visits.values(), (count) => count),
       "request",
     ),
-    ...(measured !== undefined && { measured }),
-    ...(at !== undefined && { at }),
+    ...definedFields({ measured, at }),
   };
 }
 
@@ -91,7 +92,7 @@ function connectClient(
     times.size === clientJourneyCount ? 1 : Object.fromEntries([...times.keys()].map((each) => [each.key, 1]));
   // The traces begin at the first server, so they don't include the network before it.
   const settings = { calls, networkMs: 0, ...workSetting(tally, times) };
-  return [{ ...measuredConnection(clientKey, key), settings, ...(at !== undefined && { at }) }];
+  return [{ ...measuredConnection(clientKey, key), settings, ...definedFields({ at }) }];
 }
 
 function connectionsOf(caller: ComponentTally): ImportedConnection[] {
@@ -101,7 +102,7 @@ function connectionsOf(caller: ComponentTally): ImportedConnection[] {
     ...(topics.size > 0 && {
       label: topics.size > maxTopicsInLabel ? `${topics.size} topics` : [...topics].join(", "),
     }),
-    ...(at !== undefined && { at }),
+    ...definedFields({ at }),
   }));
 }
 
@@ -109,9 +110,6 @@ function measuredConnection(source: string, target: string): ImportedConnection 
   return { key: `${source} -> ${target}`, source, target, evidence: "spans", isMeasured: true };
 }
 
-function countOf(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
-}
 
 function listWarnings(requests: number, rate: number | null, orphans: number, probes: number): ImportWarning[] {
   const sample =
@@ -121,7 +119,7 @@ function listWarnings(requests: number, rate: number | null, orphans: number, pr
   return [
     rate === null &&
       `${sample} give a request rate. Enter the rate, or import at least 20 traces that cover 10 seconds.`,
-    orphans > 0 && `The parent is missing for ${countOf(orphans, "span")}. Each counts as a separate request.`,
-    probes > 0 && `Skipped ${countOf(probes, "trace")} of health checks and metrics scrapes.`,
+    orphans > 0 && `The parent is missing for ${formatCountOf(orphans, "span")}. Each counts as a separate request.`,
+    probes > 0 && `Skipped ${formatCountOf(probes, "trace")} of health checks and metrics scrapes.`,
   ].flatMap((message) => (message === false ? [] : { message }));
 }

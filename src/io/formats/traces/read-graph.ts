@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { addTo, getOrCreate } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
@@ -72,7 +73,7 @@ function graphFromDependencies(
       name,
       ...describeService(name, { entries: [], isCalled, makesCalls: callCounts.size > 0, forwards }),
       ...(!isCalled && { entryPoint: `No other service calls ${name}` }),
-      ...(at !== undefined && { at }),
+      ...definedFields({ at }),
     };
   });
   const connections = [...services].flatMap(([name, { incomingCalls, callCounts }]) => {

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { tagOf } from "#src/core/appearance/card-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
@@ -146,7 +147,7 @@ function printCards(diagram: Diagram, count: number): PrintSvg | null {
       ...groups.map(({ id }) =>
         drawGroup(
           layout.groups.get(id),
-          design.nodes.get(id)?.name ?? catalog.get(design.nodes.get(id)?.kind ?? "")?.title ?? id,
+          design.nodes.get(id)?.name ?? kindOfNode(design, catalog, id)?.title ?? id,
         ),
       ),
       ...edges.map((edge) => {

@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -49,7 +50,7 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
     const names = design.journeys.filter(({ id }) => affected.has(id)).map(({ name }) => name);
     if (worst === undefined) return { ...noFallbackFinding(node, cache.readsPerSecond, names, settings), budgetImpact };
     const others = lost.length - 1;
-    const overloadedLabel = `${worst.node.name}${others === 0 ? "" : ` and ${formatCount(others)} ${others === 1 ? "other component" : "other components"}`}`;
+    const overloadedLabel = `${worst.node.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
     const { arrivalsPerSecond, capacityPerSecond, demandUtilization } = worst.without;
     return {
       title: `Losing all of ${node.name} overloads ${overloadedLabel}`,

@@ -1,3 +1,4 @@
+import shortestQueueTable from "./shortest-queue-table.json" with { type: "json" };
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
@@ -9,21 +10,7 @@ import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
  * confidence intervals range from 0.2% (ρ ≤ 0.7) to 1% (ρ = 0.95) of the mean delay. Values at ρ = 0.98 and 1 are
  * extrapolated.
  */
-const WAIT_EXPONENT: PolicyTable = {
-  utilizations: [0, 0.3, 0.5, 0.7, 0.8, 0.9, 0.95, 0.98, 1],
-  rows: [
-    { queues: 2, values: [1, 0.7739, 0.7099, 0.6864, 0.6882, 0.6994, 0.7089, 0.7162, 0.721] },
-    { queues: 3, values: [1, 0.855, 0.7986, 0.7893, 0.7979, 0.8164, 0.8334, 0.8377, 0.841] },
-    { queues: 4, values: [1, 0.906, 0.8643, 0.8638, 0.8832, 0.9226, 0.9351, 0.9472, 0.952] },
-    { queues: 5, values: [1, 0.9426, 0.9109, 0.9251, 0.9602, 1.0073, 1.0871, 1.0858, 1.094] },
-    { queues: 8, values: [1, 1.0063, 1.0081, 1.0589, 1.1192, 1.2174, 1.3258, 1.3776, 1.431] },
-    { queues: 10, values: [1, 1.0348, 1.0483, 1.1195, 1.1986, 1.3562, 1.4472, 1.5658, 1.629] },
-    { queues: 16, values: [1, 1.0751, 1.127, 1.2367, 1.3626, 1.603, 1.7988, 2.0231, 2.193] },
-    { queues: 32, values: [1, 1.14, 1.2443, 1.3894, 1.5665, 1.9822, 2.4747, 2.8594, 3.324] },
-    { queues: 64, values: [1, 1.2, 1.31, 1.549, 1.7279, 2.2909, 3.0731, 4.024, 5.078] },
-    { queues: 100, values: [1, 1.24, 1.35, 1.6653, 1.8623, 2.4279, 3.4213, 4.8456, 6.732] },
-  ],
-};
+const WAIT_EXPONENT: PolicyTable = shortestQueueTable;
 
 /**
  * The extra delay over one shared queue scales as c^(−0.42ρ²) for c servers per queue at utilization ρ. Fitted at c = 4

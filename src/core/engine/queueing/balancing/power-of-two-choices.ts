@@ -1,3 +1,4 @@
+import twoChoicesTable from "./two-choices-table.json" with { type: "json" };
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
 
 /**
@@ -9,21 +10,7 @@ import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
  * confidence intervals range from 0.05% (ρ ≤ 0.7) to 0.7% (ρ = 0.95) of the response time. The outer columns are
  * limits: N/(N − 1) in light traffic and 1 in heavy traffic.
  */
-const EXCESS: PolicyTable = {
-  utilizations: [0, 0.3, 0.5, 0.7, 0.8, 0.9, 0.95, 0.98, 1],
-  rows: [
-    { queues: 2, values: [2, 0.829, 0.6425, 0.6046, 0.6302, 0.7064, 0.7871, 0.8738, 1] },
-    { queues: 3, values: [1.5, 0.6634, 0.5182, 0.4967, 0.5261, 0.6143, 0.7126, 0.8117, 1] },
-    { queues: 4, values: [1.3333, 0.603, 0.4701, 0.4485, 0.4806, 0.5642, 0.6638, 0.7928, 1] },
-    { queues: 5, values: [1.25, 0.5717, 0.4438, 0.426, 0.4554, 0.5301, 0.628, 0.7567, 1] },
-    { queues: 8, values: [1.1429, 0.5274, 0.4134, 0.3946, 0.4105, 0.4707, 0.5593, 0.6973, 1] },
-    { queues: 10, values: [1.1111, 0.5178, 0.3984, 0.3792, 0.4003, 0.4569, 0.538, 0.6623, 1] },
-    { queues: 16, values: [1.0667, 0.5014, 0.3945, 0.3661, 0.3758, 0.4219, 0.4924, 0.6076, 1] },
-    { queues: 32, values: [1.0323, 0.4685, 0.3734, 0.3508, 0.3702, 0.4102, 0.4495, 0.5552, 1] },
-    { queues: 64, values: [1.0159, 0.466, 0.362, 0.343, 0.352, 0.378, 0.424, 0.49, 1] },
-    { queues: 100, values: [1.0101, 0.46, 0.357, 0.34, 0.346, 0.37, 0.414, 0.475, 1] },
-  ],
-};
+const EXCESS: PolicyTable = twoChoicesTable;
 
 /**
  * Mean queueing delay of power-of-two-choices balancing with single exponential servers, in service times: Σ ρ^(2^i −

@@ -1,3 +1,5 @@
+import { bisect } from "#src/core/util/numbers.ts";
+
 /**
  * Maximum servers plus queue slots. Callers handle larger queues, which almost never overflow below saturation under
  * power-of-two-choices balancing.
@@ -28,12 +30,6 @@ export function meanFieldBlockingTwoChoices(servers: number, utilization: number
     }
     return current;
   };
-  let low = 0;
-  let high = 1;
-  for (let step = 0; step < 60; step += 1) {
-    const middle = (low + high) / 2;
-    if (totalMass(middle) > 1) high = middle;
-    else low = middle;
-  }
+  const { low } = bisect(0, 1, 60, (middle) => !(totalMass(middle) > 1));
   return low * low;
 }

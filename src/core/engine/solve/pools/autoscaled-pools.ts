@@ -1,3 +1,4 @@
+import { firstInteger } from "#src/core/util/numbers.ts";
 import type { AnalysisModel, Station } from "#src/core/engine/model/analysis-model.ts";
 import type { StationState } from "../station-types.ts";
 
@@ -23,11 +24,6 @@ export function instancesOf(station: Station | undefined, { servers }: StationSt
 
 /** Returns the smallest instance count that satisfies a monotonic predicate, or the maximum if no count does. */
 export function findMinInstances(station: Station | undefined, predicate: (instances: number) => boolean): number {
-  let { minInstances: low = 1, maxInstances: high = 1 } = station?.autoscaling ?? {};
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (predicate(middle)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  const { minInstances = 1, maxInstances = 1 } = station?.autoscaling ?? {};
+return firstInteger(minInstances, maxInstances, predicate);
 }

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
@@ -33,7 +34,7 @@ export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, 
       kind: blueprintNode.kind,
       name:
         blueprintNode.name ?? (blueprintNode.preset === undefined ? option.title : productName(blueprintNode.preset)),
-      ...(product === undefined ? {} : { product }),
+      ...definedFields({ product }),
       ...(blueprintNode.parentIndex === undefined ? {} : { parent: idAt(blueprintNode.parentIndex) }),
       ...(Object.keys(settings).length === 0 ? {} : { settings }),
     };
@@ -42,7 +43,7 @@ export function buildOptionFragment(option: Option, blueprint: OptionBlueprint, 
     id: `call-${index + 1}`,
     source: idAt(from),
     target: idAt(to),
-    ...(settings === undefined ? {} : { settings }),
+    ...definedFields({ settings }),
   }));
   const draft: Design = {
     ...emptyDesign(""),

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { HintSet } from "../hints/hints.ts";
 import type { DeepDive } from "../questions/model-answer.ts";
 import type { Question } from "../questions/question.ts";
@@ -30,7 +31,7 @@ export const countLockedDeepDives = (question: Question, state: StepState): numb
   deepDivesOf(question).filter(({ id }) => isDeepDiveLocked(state, id)).length;
 
 export function startDeepDiveEvent({ id, title, prompt, curveball }: DeepDive): InterviewEventData {
-  return { type: "deep-dive-started", id, title, prompt, ...(curveball !== undefined && { curveball }) };
+  return { type: "deep-dive-started", id, title, prompt, ...definedFields({ curveball }) };
 }
 
 export function deepDiveHints({ id, hints }: DeepDive): HintSet {

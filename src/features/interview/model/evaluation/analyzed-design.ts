@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
@@ -135,4 +136,4 @@ export function slowestDependency(analyzed: AnalyzedDesign): string | null {
 export const connectedJourneys = (analyzed: AnalyzedDesign): readonly JourneyReport[] =>
   analyzed.report.journeys.filter(({ breakdown }) => breakdown.some(({ node }) => roleOf(analyzed, node) !== "source"));
 
-export const roleOf = ({ design }: AnalyzedDesign, id: string) => catalog.get(design.nodes.get(id)?.kind ?? "")?.role;
+export const roleOf = ({ design }: AnalyzedDesign, id: string) => kindOfNode(design, catalog, id)?.role;

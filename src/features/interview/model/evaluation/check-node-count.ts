@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
@@ -57,7 +58,7 @@ function findReachedNodes(
   const modes = new Map(report.edges.map(({ id, mode }) => [id, mode]));
   const activeIds = new Set(report.nodes.filter(({ arrivalsPerSecond }) => arrivalsPerSecond > 0).map(({ id }) => id));
   const edges = [...design.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true);
-  const isBroker = (id: string) => catalog.get(design.nodes.get(id)?.kind ?? "")?.role === "broker";
+  const isBroker = (id: string) => kindOfNode(design, catalog, id)?.role === "broker";
   const asyncIds = new Set<string>();
   const toVisit = edges
     .filter(({ id, source }) => syncIds.has(source) && (modes.get(id) === "asynchronous" || isBroker(source)))

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -29,7 +30,7 @@ function tracePath(design: Design, journey: string): JourneySteps | "missing" | 
   if (!routing.ok) return "invalid";
   const flow = routing.value.journeys.find(({ id }) => id === journey)?.flow;
   const isHandler = (id: string): boolean =>
-    !["source", "router"].includes(catalog.get(design.nodes.get(id)?.kind ?? "")?.role ?? "source");
+    !["source", "router"].includes(kindOfNode(design, catalog, id)?.role ?? "source");
   if (flow?.nodes.some(isHandler) !== true) return "missing";
   // A database's replica settings add connections that the diagram doesn't have.
   return journeySteps({ ...flow, edges: flow.edges.filter((id) => design.edges.has(id)) });

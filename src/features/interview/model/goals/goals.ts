@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
@@ -85,7 +86,7 @@ export function goalsToQuestion(design: Design, goals: readonly Goal[]): Questio
     .map(({ id, kind, name, settings }) => ({
       id,
       kind,
-      ...(name !== undefined && { name }),
+      ...definedFields({ name }),
       ...(settings && { settings }),
     }));
   const expects = goals.map((goal, index) => ({

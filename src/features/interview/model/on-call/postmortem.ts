@@ -1,3 +1,4 @@
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -88,7 +89,7 @@ export function buildPostmortem(ending: ExerciseEnding, history: IncidentHistory
   const metricName = ({ nodeId, metric }: { nodeId: string; metric: keyof typeof onCallMetricDisplays }) =>
     `${nodeName(design, nodeId)} ${onCallMetricDisplays[metric].title.toLowerCase()}`;
   const usefulReadings = readings.filter(({ nodeId, isAnomalous }) => isAnomalous && affected.includes(nodeId));
-  const checkCount = `${formatCount(readings.length)} ${readings.length === 1 ? "metric" : "metrics"}`;
+  const checkCount = formatCountOf(readings.length, "metric");
   const unneededRepairs = repairs
     .filter(({ target }) => target !== fault.target)
     .map(({ target }) => targetName(design, target));

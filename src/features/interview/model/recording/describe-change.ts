@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Change, TableChange } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { endpointName, entityName, nodeName } from "#src/core/design/names.ts";
@@ -46,7 +47,7 @@ function describeNodeChange(before: DesignNode, after: DesignNode): string {
   const instances = after.settings?.["instances"];
   if (before.name !== after.name) return `Renamed a component to ${name}`;
   if (typeof instances === "number" && instances !== before.settings?.["instances"])
-    return `Scaled ${name} to ${instances} ${instances === 1 ? "instance" : "instances"}`;
+    return `Scaled ${name} to ${formatQuantity(instances, "instance")}`;
   if (before.reason !== after.reason) return `Edited the rationale for ${name}`;
   return sameJson({ ...before, position: null }, { ...after, position: null }) ? `Moved ${name}` : `Changed ${name}`;
 }

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 
@@ -12,7 +13,7 @@ export function isJourneyConnected(design: Design, journey: string): boolean {
     return drawnOnly !== true && (!Array.isArray(only) || only.includes(journey));
   });
   for (const id of reached) {
-    const role = catalog.get(design.nodes.get(id ?? "")?.kind ?? "")?.role;
+    const role = kindOfNode(design, catalog, id ?? "")?.role;
     if (role !== undefined && role !== "source" && role !== "router") return true;
     for (const { source, target } of edges) if (source === id) reached.add(target);
   }

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { Level } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
@@ -43,7 +44,7 @@ export function assessCommunication(round: Round): readonly Assessment[] {
 export function assessHintUse({ events }: Recording, { hints }: Round, isAttempted: boolean): DraftItem {
   const reveal = eventsOf(events, "figures").find(({ shown }) => shown);
   const help = [
-    ...(hints.length === 0 ? [] : [`took ${hints.length} ${hints.length === 1 ? "hint" : "hints"}`]),
+    ...(hints.length === 0 ? [] : [`took ${formatQuantity(hints.length, "hint")}`]),
     ...(reveal === undefined ? [] : [`revealed the metrics in minute ${minuteOf(reveal.atMs)}`]),
   ];
   return {

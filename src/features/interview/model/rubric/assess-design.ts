@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { inSentence } from "#src/core/util/format.ts";
@@ -55,7 +56,7 @@ function assessCondition({ level }: Recording, round: Round, condition: Conditio
     supposed: result.supposed ?? [],
     when: appliesAtLevel(from, level) || sinceMs !== null ? since : `required at ${from} level`,
     isForfeited: isForfeited(round, id),
-    ...(cause !== undefined && { cause }),
+    ...definedFields({ cause }),
     ...(sinceMs !== null && { atMs: sinceMs }),
     ...(sinceMs === 0 && { standing: "given" }),
   };

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import type { Dimension } from "../questions/question.ts";
 import type { Assessment } from "../round/assessment.ts";
@@ -47,5 +48,5 @@ export function formatSources(items: readonly Assessment[]): string {
 export function formatTally(items: readonly Assessment[]): string {
   const assessed = items.filter(({ isMet }) => isMet !== null);
   const met = assessed.filter(({ isMet }) => isMet);
-  return `${met.length} of ${assessed.length} ${assessed.length === 1 ? "check" : "checks"} met`;
+  return `${met.length} of ${formatQuantity(assessed.length, "check")} met`;
 }

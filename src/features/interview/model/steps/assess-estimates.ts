@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";
 import { describeEstimateError, errorFactor, estimateUnitFormats, toleranceFactor } from "../round/estimates.ts";
@@ -36,7 +37,7 @@ export function assessEstimates(recording: Recording, round: Round, isAttempted:
       advice: "Ask for every input of an estimate, then write out the calculation one factor at a time.",
       cause: "estimates",
       at: [],
-      ...(atMs !== undefined && { atMs }),
+      ...definedFields({ atMs }),
     };
   });
   if (recording.steps === undefined || numbers.length === 0) return computed;

@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { type Topic, topics } from "../questions/question.ts";
@@ -35,7 +36,7 @@ export function assessTopics(recording: Recording, round: Round, isAttempted: bo
           : `${isLate ? `You asked only after ${before}. ` : ""}Answer: ${answer}`,
       advice: `Ask “${topicQuestions[topic]}” before ${before}.`,
       cause: "clarifying questions",
-      ...(atMs !== undefined && { atMs }),
+      ...definedFields({ atMs }),
     };
   });
   // Version 1 recordings have no typed questions.

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -61,7 +62,7 @@ function withGrowth(spec: Design): Design {
 
 /** If nothing saturates, the busiest data store is the hardest component to grow, but other answers are defensible. */
 function findBusiest({ report }: AnalyzedDesign, design: Design, isSketch: boolean): Bottleneck {
-  const isStore = (id: string) => catalog.get(design.nodes.get(ownerId(id))?.kind ?? "")?.role === "store";
+  const isStore = (id: string) => kindOfNode(design, catalog, ownerId(id))?.role === "store";
   const busiest = maxBy(
     report.nodes.filter(({ id }) => isStore(id)),
     (item) => item.arrivalsPerSecond,

@@ -157,7 +157,7 @@ function TopicsPanel({ log }: { readonly log: InterviewLog }): ReactElement {
             onFocus={() => setHoveredTopic(topic)}
             onClick={() => !sharedTopics.has(topic) && log.add({ type: "topic", topic })}
           >
-            {sharedTopics.has(topic) && <Check aria-hidden="true" />}
+            {sharedTopics.has(topic) && <Check />}
             {topicTitles[topic]}
           </button>
         ))}

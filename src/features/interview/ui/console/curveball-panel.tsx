@@ -43,7 +43,7 @@ function Curveballs({ console, onAction }: CurveballsProps): ReactElement | null
     const predictionText = asked && answered ? `Prediction: ${formatCandidateAnswer(asked, answered.value)}. ` : "";
     return (
       <div className={styles["ball"]}>
-        <Spline aria-hidden="true" />
+        <Spline />
         <b>{thrown.curveball.says}</b>
         <p role="status">
           {predictionText}
@@ -69,7 +69,7 @@ function Curveballs({ console, onAction }: CurveballsProps): ReactElement | null
   const [first, ...others] = [...test, ...remaining];
   const renderRow = (prepared: PreparedCurveball, more?: ReactNode): ReactElement => (
     <div key={prepared.curveball.id} className={styles["ball"]}>
-      <Spline aria-hidden="true" />
+      <Spline />
       <b>{prepared.curveball.says}</b>
       <p>{prepared.prediction.worked}</p>
       <Button

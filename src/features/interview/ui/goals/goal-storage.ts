@@ -1,3 +1,6 @@
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { createStore } from "zustand/vanilla";
 
 const keyPrefix = "plimsoll.goals.";
@@ -8,22 +11,12 @@ export const goalImportCount = createStore(() => 0);
 
 /** Returns a design's stored goals as JSON, or null if there are none. */
 export function loadGoalsJson(designId: string): string | null {
-  try {
-    return localStorage.getItem(keyOf(designId));
-  } catch {
-    return null;
-  }
+  return readStoredText(keyOf(designId));
 }
 
 /** Returns false if the browser can't store the goals. */
 export function persistGoals(designId: string, goals: readonly object[]): boolean {
-  try {
-    if (goals.length === 0) localStorage.removeItem(keyOf(designId));
-    else localStorage.setItem(keyOf(designId), JSON.stringify(goals));
-    return true;
-  } catch {
-    return false;
-  }
+  return writeStoredText(keyOf(designId), goals.length === 0 ? null : JSON.stringify(goals));
 }
 
 export function persistImportedGoals(designId: string, goals: readonly object[]): boolean {
@@ -36,12 +29,8 @@ export function persistImportedGoals(designId: string, goals: readonly object[])
 export function loadAllGoals(): ReadonlyMap<string, readonly unknown[]> {
   const all = new Map<string, readonly unknown[]>();
   for (const id of listDesignIds()) {
-    try {
-      const goals: unknown = JSON.parse(loadGoalsJson(id) ?? "");
+    const goals = parseJsonOrNull(loadGoalsJson(id) ?? "");
       if (Array.isArray(goals)) all.set(id, goals);
-    } catch {
-      // Skip a corrupt entry.
-    }
   }
   return all;
 }

@@ -1,3 +1,4 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { Minus, Plus, Wrench } from "lucide-react";
 import { useMemo } from "react";
 import { useStore } from "zustand";
@@ -29,7 +30,7 @@ export function OnCallActions({ onCall, view }: { readonly onCall: OnCall; reado
     return [...nodes, ...edges].map(({ id }) => ({ value: id, label: targetName(design, id) }));
   }, [design]);
   const target = options.find(({ value }) => value === selected)?.value ?? "";
-  const kind = catalog.get(design.nodes.get(target)?.kind ?? "");
+  const kind = kindOfNode(design, catalog, target);
   const isComponent = kind !== undefined && !kind.isContainer;
   const isOutOfService = view.disabledIds.includes(target);
   const { admittedTenths: tenths } = view;

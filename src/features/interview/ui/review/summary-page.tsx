@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ListChecks, MapPin, X } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
@@ -146,7 +147,7 @@ function NextSteps({
           >
             {unfinished === 0
               ? "Checklists finished"
-              : `Finish ${unfinished} ${unfinished === 1 ? "checklist" : "checklists"}`}
+              : `Finish ${formatQuantity(unfinished, "checklist")}`}
           </Button>
         )}
       </header>

@@ -1,3 +1,4 @@
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useStore } from "zustand";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { candidateName } from "../describe-interview.ts";
@@ -13,7 +14,7 @@ export function useRoomStatus({ store, log }: RemoteInterview): string {
   const others =
     coInterviewerCount === 0
       ? ""
-      : ` ${coInterviewerCount === 1 ? "1 other interviewer is" : `${coInterviewerCount} other interviewers are`} online.`;
+      : ` ${formatQuantity(coInterviewerCount, "other interviewer is", "other interviewers are")} online.`;
   if (membership.token === "") return `The timer starts when the candidate joins.${others}`;
   return `${name} is ${peerId === null ? "offline" : "online"}.${others}`;
 }

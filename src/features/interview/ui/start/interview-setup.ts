@@ -1,3 +1,5 @@
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { type Level, levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { type InterviewLength, interviewLengths } from "#src/features/interview/model/round/phases.ts";
@@ -23,19 +25,11 @@ export function loadPreferences(): SetupPreferences {
 }
 
 function readStored(): string {
-  try {
-    return localStorage.getItem(key) ?? "";
-  } catch {
-    return "";
-  }
+  return readStoredText(key) ?? "";
 }
 
 export function persistPreferences({ level, minutes }: SetupPreferences): void {
-  try {
-    localStorage.setItem(key, `${level} ${minutes}`);
-  } catch {
-    // If storage is unavailable, the next interview uses the defaults.
-  }
+  writeStoredText(key, `${level} ${minutes}`);
 }
 
 /** Returns the question's supported level that's closest to the requested level. */

@@ -59,7 +59,7 @@ function Coverage({ spec }: { readonly spec: Design }): ReactElement {
       <ul className={dataModelStyles["coverage"]}>
         {journeyCoverage(spec, { endpoints }).map(({ journey: { id, name = id }, endpoints: { length } }) => (
           <li key={id} data-covered={length > 0}>
-            {length > 0 ? <Check aria-hidden="true" /> : <Circle aria-hidden="true" />}
+            {length > 0 ? <Check /> : <Circle />}
             <span>{name}</span>{" "}
             <span className={styles["quiet"]}>
               {length > 0 ? formatQuantity(length, "endpoint") : "No endpoint yet"}

@@ -15,11 +15,11 @@ export function AssessmentList({ assessments }: { readonly assessments: readonly
         {computed.map(({ id, title, isMet, evidence, advice }) => (
           <li key={id} data-met={isMet}>
             {isMet === null ? (
-              <Minus aria-hidden="true" />
+              <Minus />
             ) : isMet ? (
-              <Check aria-hidden="true" />
+              <Check />
             ) : (
-              <X aria-hidden="true" />
+              <X />
             )}
             <div>
               <VisuallyHidden>{isMet === null ? "Not assessed: " : isMet ? "Met: " : "Not met: "}</VisuallyHidden>

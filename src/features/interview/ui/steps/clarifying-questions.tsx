@@ -1,3 +1,4 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import { type ReactElement, type SubmitEvent, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { limits } from "#src/core/design/limits.ts";
@@ -57,7 +58,7 @@ export function ClarifyingQuestions({ log }: { readonly log: InterviewLog }): Re
         type: "topic",
         topic,
         ...(question !== "" && { text: question }),
-        ...(taken !== undefined && { taken }),
+        ...definedFields({ taken }),
       });
       refitDiagram(session);
     }

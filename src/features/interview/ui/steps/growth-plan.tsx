@@ -54,7 +54,7 @@ export function GrowthPlan({ log, engine }: GrowthPlanProps): ReactElement {
           <ul className={styles["results"]}>
             {remarks.map(({ agrees, text }) => (
               <li key={text} data-met={agrees || undefined}>
-                {agrees ? <Check aria-hidden="true" /> : <Minus aria-hidden="true" />}
+                {agrees ? <Check /> : <Minus />}
                 {text}
               </li>
             ))}

@@ -51,7 +51,7 @@ export function PhaseRow({ log, canChangePhase }: { readonly log: InterviewLog; 
               }
             >
               <b>{phasePlans[phase].title}</b>
-              {round.locked.has(phase) && <Check aria-hidden="true" />}
+              {round.locked.has(phase) && <Check />}
               {isCurrent && !isHidden && ` · ${time}`}
               <span className={styles["track"]}>
                 <span style={{ width: `${isCurrent && isHidden ? 0 : Math.floor(100 * usedFraction(phase))}%` }} />
