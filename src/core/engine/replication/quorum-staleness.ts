@@ -1,4 +1,5 @@
-import { clamp } from "#src/core/util/numbers.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { bisect, clamp } from "#src/core/util/numbers.ts";
 import { tailProbability } from "../latency/tail-sampler.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { type Quorum, quorumsOverlap } from "./quorum-overlap.ts";
@@ -30,44 +31,62 @@ export function staleProbabilities(quorum: Quorum, messages: QuorumMessages, aft
   if (quorumsOverlap(quorum)) return afterMs.map(() => 0);
   const { replicas, writeQuorum, readQuorum } = quorum;
   const tables = new Map<LatencyDistribution, TailTable>();
-  const tableOf = (distribution: LatencyDistribution): TailTable => {
-    const table = tables.get(distribution) ?? new TailTable(distribution);
-    tables.set(distribution, table);
-    return table;
-  };
-  const writes = tableOf(messages.write).points();
-  const acks = tableOf(messages.ack).points();
+  const tableOf = (distribution: LatencyDistribution): TailTable =>
+    getOrCreate(tables, distribution, () => new TailTable(distribution));
+  const written = tableOf(messages.write);
   const reads = tableOf(messages.read).points();
   const responses = tableOf(messages.response).points();
-  const ackLatencies = sumsOf(writes, acks);
-  const readLatencies = sumsOf(reads, responses);
-  const written = tableOf(messages.write);
-  // For each sampled time and read latency, compute the fraction of responses that have arrived.
-  const times = Array.from({ length: INTEGRATION_POINTS }, (_, i) =>
-    quantileOf(readLatencies, (i + 1) / INTEGRATION_POINTS),
-  );
-  const respondedBy = times.map((time) => reads.map((read) => empiricalCdf(responses, time - read)));
+  const ackLatencies = sumsOf(written.points(), tableOf(messages.ack).points());
+  const commits = Array.from({ length: INTEGRATION_POINTS }, (_, i) => {
+    const level = orderStatisticLevel(writeQuorum, replicas, (i + 0.5) / INTEGRATION_POINTS);
+    return { ms: quantileOf(ackLatencies, level), unconfirmed: 1 - level };
+  });
+  const intervals = responsesByInterval(reads, responses).map((arrivals, k) => ({
+    arrivals,
+    othersAreLater: (1 - (k + 0.5) / INTEGRATION_POINTS) ** (replicas - readQuorum),
+  }));
+  const staleAt = (startMs: number, unconfirmed: number): number => {
+    if (written.tailAt(startMs) === 0) return 0;
+    const missed = reads.map((read) => Math.min(1, written.tailAt(startMs + read) / unconfirmed));
+    let staleResponses = 0;
+    let before = 0;
+    let probability = 0;
+    for (const { arrivals, othersAreLater } of intervals) {
+      for (const { read, fraction } of arrivals) staleResponses += fraction * (missed[read] ?? 0);
+      const now = (staleResponses / reads.length) ** readQuorum;
+      probability += (now - before) * othersAreLater;
+      before = now;
+    }
+    return probability;
+  };
   const choices = combinations(replicas - writeQuorum, readQuorum);
   return afterMs.map((after) => {
-    let stale = 0;
-    for (let i = 0; i < INTEGRATION_POINTS; i++) {
-      const level = orderStatisticLevel(writeQuorum, replicas, (i + 0.5) / INTEGRATION_POINTS);
-      const x = quantileOf(ackLatencies, level);
-      const unconfirmed = 1 - level;
-      const missed = reads.map((read) => Math.min(1, written.tailAt(x + after + read) / unconfirmed));
-      let before = 0;
-      let probability = 0;
-      for (const [k, ofRead] of respondedBy.entries()) {
-        let sum = 0;
-        for (const [index, fraction] of ofRead.entries()) sum += fraction * (missed[index] ?? 0);
-        const now = (sum / reads.length) ** readQuorum;
-        const later = 1 - (k + 0.5) / INTEGRATION_POINTS;
-        probability += (now - before) * later ** (replicas - readQuorum);
-        before = now;
-      }
-      stale += choices * probability;
-    }
+    const stale = sumBy(commits, ({ ms, unconfirmed }) => choices * staleAt(ms + after, unconfirmed));
     return Math.min(1, stale / INTEGRATION_POINTS);
+  });
+}
+
+/** The fraction of the responses that arrive in one interval, if the read latency has the index `read`. */
+interface Arrival {
+  readonly read: number;
+  readonly fraction: number;
+}
+
+/** Splits the response time of a read into equally likely intervals, and lists the responses that arrive in each. */
+function responsesByInterval(reads: readonly number[], responses: readonly number[]): readonly (readonly Arrival[])[] {
+  const latencies = sumsOf(reads, responses);
+  const arrived = reads.map(() => 0);
+  return Array.from({ length: INTEGRATION_POINTS }, (_, k) => {
+    const endMs = quantileOf(latencies, (k + 1) / INTEGRATION_POINTS);
+    const arrivals: Arrival[] = [];
+    reads.forEach((readMs, read) => {
+      const before = arrived[read] ?? 0;
+      let count = before;
+      while (count < responses.length && (responses[count] ?? 0) <= endMs - readMs) count++;
+      if (count > before) arrivals.push({ read, fraction: (count - before) / responses.length });
+      arrived[read] = count;
+    });
+    return arrivals;
   });
 }
 
@@ -93,7 +112,7 @@ class TailTable {
 
   tailAt(time: number): number {
     const { times, tails } = this;
-    const [first = 0] = times;
+    const first = times[0] ?? 0;
     if (time < first) return 1;
     const last = times[GRID] ?? 0;
     const i = Math.min(
@@ -141,17 +160,6 @@ function quantileOf(sorted: Float64Array, level: number): number {
   return sorted[i] ?? 0;
 }
 
-function empiricalCdf(points: readonly number[], time: number): number {
-  let low = 0;
-  let high = points.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((points[middle] ?? 0) <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low / points.length;
-}
-
 function combinations(n: number, k: number): number {
   let count = 1;
   for (let drawn = 0; drawn < k; drawn++) count *= (n - drawn) / (drawn + 1);
@@ -160,16 +168,11 @@ function combinations(n: number, k: number): number {
 
 /** Returns the p-quantile of the kth smallest of n uniform random numbers, found by bisection. */
 function orderStatisticLevel(k: number, n: number, p: number): number {
-  let low = 0;
-  let high = 1;
-  for (let step = 0; step < 50; step++) {
-    const middle = (low + high) / 2;
+  const coefficients = Array.from({ length: n + 1 }, (_, count) => combinations(n, count));
+  return bisect(0, 1, 50, (level) => {
     let atLeast = 0;
-    for (let count = k; count <= n; count++) {
-      atLeast += combinations(n, count) * middle ** count * (1 - middle) ** (n - count);
-    }
-    if (atLeast < p) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
+    for (let count = k; count <= n; count++)
+      atLeast += (coefficients[count] ?? 0) * level ** count * (1 - level) ** (n - count);
+    return atLeast < p;
+  }).middle;
 }
