@@ -5,6 +5,7 @@ import {
   normalizeLogWeights,
   type PopulationMetrics,
   throughputOf,
+  zeroMetrics,
 } from "./flow-equivalent-server.ts";
 
 const NEGLIGIBLE = 1e-14;
@@ -38,7 +39,7 @@ export function solveClosedPool(
       logs[population] =
         (logs[population - 1] ?? 0) + Math.log(arrivalRate / throughputOf(server[Math.min(population, last)]));
     }
-    const metrics = new Float64Array(server[0]?.length ?? 0);
+    const metrics = zeroMetrics(server[0]?.length ?? 0);
     normalizeLogWeights(logs).probabilities.forEach((probability, population) => {
       if (probability > NEGLIGIBLE)
         addMetrics(metrics, server[population] ?? interpolateMetrics(server, population), probability);

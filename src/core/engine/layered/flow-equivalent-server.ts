@@ -5,7 +5,7 @@ import type { LayeredStation, QueueGroup } from "./layered-station.ts";
  * ms. Three values per resource follow, all for its queued requests: their departure rate per ms, their mean number,
  * and the mean square of their delay times that rate. All are means, so they can be averaged by state probability.
  */
-export type PopulationMetrics = Float64Array;
+export type PopulationMetrics = number[];
 
 /**
  * A group of resources treated as one server whose speed depends on its request count (Chandy, Herzog, and Woo 1975).
@@ -20,7 +20,11 @@ export const MAX_POPULATION = 384;
 const NEGLIGIBLE = 1e-14;
 
 function createEmptyMetrics(stationCount: number): PopulationMetrics {
-  return new Float64Array(1 + 3 * stationCount);
+  return zeroMetrics(1 + 3 * stationCount);
+}
+
+export function zeroMetrics(length: number): PopulationMetrics {
+  return new Array<number>(length).fill(0);
 }
 
 export function throughputOf(metrics: PopulationMetrics | undefined): number {
@@ -31,8 +35,8 @@ export function queueLengthAt(metrics: PopulationMetrics, stationIndex: number):
   return metrics[2 + 3 * stationIndex] ?? 0;
 }
 
-export function queueMetricsAt(metrics: PopulationMetrics, stationIndex: number): Float64Array {
-  return metrics.subarray(1 + 3 * stationIndex, 4 + 3 * stationIndex);
+export function queueMetricsAt(metrics: PopulationMetrics, stationIndex: number): readonly number[] {
+  return metrics.slice(1 + 3 * stationIndex, 4 + 3 * stationIndex);
 }
 
 /**
@@ -47,10 +51,10 @@ export function addWaiting(
   weight = 1,
 ): void {
   if (waiting <= 0) return;
-  const sums = queueMetricsAt(metrics, stationIndex);
-  sums[0] = (sums[0] ?? 0) + weight * Math.min(1, waiting) * perMs;
-  sums[1] = (sums[1] ?? 0) + weight * waiting;
-  sums[2] = (sums[2] ?? 0) + (weight * waiting * (Math.max(1, waiting) + 1)) / perMs;
+  const first = 1 + 3 * stationIndex;
+  metrics[first] = (metrics[first] ?? 0) + weight * Math.min(1, waiting) * perMs;
+  metrics[first + 1] = (metrics[first + 1] ?? 0) + weight * waiting;
+  metrics[first + 2] = (metrics[first + 2] ?? 0) + (weight * waiting * (Math.max(1, waiting) + 1)) / perMs;
 }
 
 export function addMetrics(sum: PopulationMetrics, metrics: PopulationMetrics | undefined, weight: number): void {
@@ -65,7 +69,7 @@ export function addMetrics(sum: PopulationMetrics, metrics: PopulationMetrics | 
 export function interpolateMetrics(server: FlowEquivalentServer, population: number): PopulationMetrics {
   const below = Math.max(0, Math.min(Math.floor(population), server.length - 2));
   const fraction = population - below;
-  const metrics = new Float64Array(server[0]?.length ?? 0);
+  const metrics = zeroMetrics(server[0]?.length ?? 0);
   addMetrics(metrics, server[below], 1 - fraction);
   addMetrics(metrics, server[below + 1], fraction);
   if (fraction <= 1) return metrics;
@@ -111,22 +115,29 @@ export function buildQueueServer(
 export function convolve(first: FlowEquivalentServer, second: FlowEquivalentServer): FlowEquivalentServer {
   const scale = Math.min(throughputOf(first.at(-1)), throughputOf(second.at(-1)));
   const [firstWeights, secondWeights] = [weightsOf(first, scale), weightsOf(second, scale)];
+  const [firstQueuesAt, secondQueuesAt] = [firstQueueing(first), firstQueueing(second)];
   let previousTotal = 0;
   return buildFlowEquivalent(first.length - 1, (population) => {
     let total = 0;
     for (let inFirst = 0; inFirst <= population; inFirst++)
       total += (firstWeights[inFirst] ?? 0) * (secondWeights[population - inFirst] ?? 0);
-    const metrics = new Float64Array(first[0]?.length ?? 0);
+    const metrics = zeroMetrics(first[0]?.length ?? 0);
     for (let inFirst = 0; inFirst <= population; inFirst++) {
       const probability = ((firstWeights[inFirst] ?? 0) * (secondWeights[population - inFirst] ?? 0)) / total;
       if (probability < NEGLIGIBLE) continue;
-      addMetrics(metrics, first[inFirst], probability);
-      addMetrics(metrics, second[population - inFirst], probability);
+      if (inFirst >= firstQueuesAt) addMetrics(metrics, first[inFirst], probability);
+      if (population - inFirst >= secondQueuesAt) addMetrics(metrics, second[population - inFirst], probability);
     }
     metrics[0] = (scale * previousTotal) / total;
     previousTotal = total;
     return metrics;
   });
+}
+
+/** Returns the lowest request count at which a request queues. Below it, every metric but the throughput is 0. */
+function firstQueueing(server: FlowEquivalentServer): number {
+  const population = server.findIndex((metrics) => metrics.some((value, index) => index > 0 && value !== 0));
+  return population < 0 ? server.length : population;
 }
 
 /** Combines `count` identical, equally loaded resources into one metrics table. */

@@ -10,6 +10,7 @@ import {
   normalizeLogWeights,
   type PopulationMetrics,
   throughputOf,
+  zeroMetrics,
 } from "./flow-equivalent-server.ts";
 import type { SolvedPool } from "./pool-network.ts";
 
@@ -41,8 +42,9 @@ export interface OpenPoolSolution {
   readonly idleOddsRatio: number;
 }
 
-/** Number of refinement rounds for a pool with several queues. */
-const ITERATIONS = 16;
+/** Limit on refinement rounds for a pool with several queues. */
+const MAX_ROUNDS = 16;
+const ROUNDING = 1e-14;
 
 /**
  * Solves a pool of blocking servers with a fixed arrival rate. Its throughput at each request count comes from the
@@ -70,20 +72,22 @@ export function solveOpenPool(pool: SolvedPool, arrivals: PoolArrivals): OpenPoo
   let load = perMs / throughputOf(saturatedMetrics);
   let states = queueWeights;
   let others: Float64Array = Float64Array.of(1);
-  for (let round = 0; round < (queues === 1 ? 1 : ITERATIONS); round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     others = power(aggregateQueuedStates(queueWeights, load, arrivals), queues - 1);
     states = queueWeights.map(
       (weight, count) =>
         weight * others.reduce((sum, otherWeight, n) => sum + otherWeight * (populationWeights[count + n] ?? 0), 0),
     );
-    if (queues > 1 && (states[maxPerQueue - 1] ?? 0) > 0)
-      load = Math.min(load, (states[maxPerQueue] ?? 0) / (states[maxPerQueue - 1] ?? 0));
+    const belowSaturation = states[maxPerQueue - 1] ?? 0;
+    const nextLoad = (states[maxPerQueue] ?? 0) / belowSaturation;
+    if (!(queues > 1 && belowSaturation > 0 && nextLoad < load * (1 - ROUNDING))) break;
+    load = nextLoad;
   }
   const weights = convolveWeights(aggregateQueuedStates(queueWeights, load, arrivals), others).map(
     (weight, n) => weight * (populationWeights[n] ?? 0),
   );
   const total = weights.reduce((sum, weight) => sum + weight, 0);
-  const metrics = new Float64Array(saturatedMetrics.length);
+  const metrics = zeroMetrics(saturatedMetrics.length);
   for (const [population, weight] of weights.entries()) addMetrics(metrics, server[population], weight / total);
   // If the pool saturates at a fractional request count, the state just below that count is treated as partly
   // saturated.

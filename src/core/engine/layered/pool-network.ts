@@ -251,7 +251,7 @@ export class PoolNetwork {
       const metrics = interpolateMetrics(server, findPopulation(solved.busyServers, busy) ?? busy);
       const [flow = 0, waiting = 0, second = 0] = queueMetricsAt(uniformMetrics, stationIndex);
       const holdMs = busy / (visits * throughputOf(metrics));
-      if (waiting > 0) queueMetricsAt(metrics, stationIndex).set([flow / holdMs, waiting, second * holdMs]);
+      if (waiting > 0) metrics.splice(1 + 3 * stationIndex, 3, flow / holdMs, waiting, second * holdMs);
       return metrics;
     });
   }

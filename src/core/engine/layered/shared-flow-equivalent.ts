@@ -7,6 +7,7 @@ import {
   normalizeLogWeights,
   type PopulationMetrics,
   throughputOf,
+  zeroMetrics,
 } from "./flow-equivalent-server.ts";
 
 /** Larger pools are too slow to solve because the cost is quadratic in pool size. */
@@ -47,7 +48,7 @@ export function buildSharedServer(
       );
     });
     const { probabilities, logTotal } = normalizeLogWeights(logs);
-    const metrics = new Float64Array(shared[0]?.length ?? 0);
+    const metrics = zeroMetrics(shared[0]?.length ?? 0);
     probabilities.forEach((probability, atShared) => {
       if (probability < NEGLIGIBLE) return;
       addMetrics(metrics, own[inPool - atShared], probability);
@@ -68,7 +69,7 @@ export function buildSharedServer(
       const logArrivalRate = logAt(inPool, population - atPool) - logAt(inPool, population - atPool + 1);
       logs[atPool] = (logs[atPool - 1] ?? 0) + logArrivalRate - logDepartureRate(atPool);
     }
-    const metrics = new Float64Array(shared[0]?.length ?? 0);
+    const metrics = zeroMetrics(shared[0]?.length ?? 0);
     let rate = 0;
     normalizeLogWeights(logs).probabilities.forEach((probability, atPool) => {
       const perMs = Math.exp(logDepartureRate(atPool));

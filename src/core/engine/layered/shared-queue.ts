@@ -91,7 +91,7 @@ export class SharedQueue {
       second +=
         (probability * (departures * (departures + 1) + openAhead * (1 + openAhead / (n + 1)))) / this.servers ** 2;
     });
-    return Float64Array.of(1, waitProbability, mean, second);
+    return [1, waitProbability, mean, second];
   }
 
   /**

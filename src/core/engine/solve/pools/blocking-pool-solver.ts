@@ -3,6 +3,7 @@ import { type OpenPoolSolution, type PoolArrivals, solveOpenPool } from "#src/co
 import { PoolNetwork, type SolvedPool } from "#src/core/engine/layered/pool-network.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { scaledStation } from "#src/core/engine/sizing/autoscaling.ts";
+import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { mixWeighted } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { queueGroupsOf } from "../queue-groups.ts";
@@ -44,6 +45,8 @@ const MAX_DOWNSTREAM_WAIT = 1e-3;
 
 /** Caches each pool's last solution, which depends on load only if the pool shares stations with other callers. */
 const lastSolved = new WeakMap<WorkerPool, CachedSolution>();
+/** Shares solutions between models, because most changes to a design leave most of its pools as they are. */
+const recentlySolved = new GenerationalCache<CachedSolution>(32);
 
 /**
  * Computes queueing delays for worker pools whose servers block on downstream calls. Each pool takes three steps:
@@ -226,8 +229,12 @@ function solveCached(pool: WorkerPool, { root, parallelWait }: PoolProblem): Cac
   const key = JSON.stringify(root);
   const last = lastSolved.get(pool);
   if (last?.key === key) return last;
-  const network = new PoolNetwork(root, parallelWait);
-  const solved = { key, network, solved: network.solve(root) };
+  const solve = (): CachedSolution => {
+    const network = new PoolNetwork(root, parallelWait);
+    return { key, network, solved: network.solve(root) };
+  };
+  // The key doesn't describe parallel calls.
+  const solved = pool.hasForks ? solve() : recentlySolved.getOrCreate(key, solve);
   lastSolved.set(pool, solved);
   return solved;
 }

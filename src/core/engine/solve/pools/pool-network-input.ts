@@ -90,9 +90,11 @@ export function buildPoolProblem(
   return {
     root,
     stations,
-    parallelWait: pool.hasForks ? createParallelWaitFn(prepared, stations, traffic) : () => null,
+    parallelWait: pool.hasForks ? createParallelWaitFn(prepared, stations, traffic) : noParallelWait,
   };
 }
+
+const noParallelWait: ParallelWaitFn = () => null;
 
 /** Whether the parent pool's requests call the resource directly only after they've been through the nested pool. */
 function callsPoolFirst(

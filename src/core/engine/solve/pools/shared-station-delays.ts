@@ -1,6 +1,6 @@
 import type { OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
-import { addMetrics, type PopulationMetrics } from "#src/core/engine/layered/flow-equivalent-server.ts";
+import { addMetrics, type PopulationMetrics, zeroMetrics } from "#src/core/engine/layered/flow-equivalent-server.ts";
 import type { LayeredStation } from "#src/core/engine/layered/layered-station.ts";
 import { SharedQueue } from "#src/core/engine/layered/shared-queue.ts";
 import { MIN_VARIABILITY_FACTOR } from "#src/core/engine/layered/variability-factors.ts";
@@ -90,7 +90,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
   const metricsByCaller = [...callerFlows.keys(), -1].map((index) => mixAcrossQueues(layeredStation, solved, index));
   const accuracy = isBlocking || Math.abs(scv - 1) > 0.1 ? twoMomentLayeredAccuracy : layeredAccuracy;
   const stateForRates = (rates: readonly number[]): StationState => {
-    const metrics = new Float64Array(4);
+    const metrics = zeroMetrics(4);
     for (const [index, rate] of rates.entries()) addMetrics(metrics, metricsByCaller[index], rate);
     const wait = waitFromMetrics(
       metrics,
@@ -188,7 +188,7 @@ function mixAcrossQueues(
   solved: readonly SharedQueue[],
   pool: number,
 ): PopulationMetrics {
-  const metrics = new Float64Array(4);
+  const metrics = zeroMetrics(4);
   for (const [index, { fraction, count }] of queueGroups.entries())
     addMetrics(metrics, solved[index]?.waitMetricsFor(pool), fraction * count);
   return metrics.map((value, index) => value * serviceMs ** Math.max(0, index - 1));
