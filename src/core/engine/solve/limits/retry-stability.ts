@@ -107,10 +107,13 @@ export const MAX_EJECTION_LOSS = 0.01;
  * The result is an upper bound, because random fluctuations can start a storm earlier. Yields after each solution, and
  * returns null if no call retries on timeout.
  */
-export function* searchRetryStability(prepared: PreparedModel): Generator<undefined, RetryStability | null, undefined> {
+export function* searchRetryStability(
+  prepared: PreparedModel,
+  limit = findMaxLoad(prepared),
+  safeLoads = retrySafeLoads(prepared),
+): Generator<undefined, RetryStability | null, undefined> {
   const worst = computeMaxRetryFlows(prepared);
-  const limit = findMaxLoad(prepared);
-  const safe = Math.min(...retrySafeLoads(prepared).values());
+  const safe = Math.min(...safeLoads.values());
   if (worst === null || limit === null || !Number.isFinite(safe)) return null;
   let work = 0;
   const failureAt = (load: number): Pick<RetryStability, "nodes" | "ejectedNode"> | null => {
@@ -150,6 +153,7 @@ export function* searchRetryStability(prepared: PreparedModel): Generator<undefi
  * (Beyer et al. 2016, Site Reliability Engineering, ch. 22). It's 1 without retries.
  */
 export function retryAmplification(prepared: PreparedModel): readonly number[] {
+  if (prepared.model.calls.every(({ retries }) => retries === 0)) return prepared.model.journeys.map(() => 1);
   const model = {
     ...prepared.model,
     journeys: prepared.model.journeys.map((journey) => ({ ...journey, ratePerSecond: 1 })),

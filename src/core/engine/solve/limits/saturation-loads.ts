@@ -152,14 +152,21 @@ function stationSaturationLoads(prepared: PreparedModel): {
       const blockingStations = new Set(
         [...dependencies.blockingStations].filter((other) => !innerPools.includes(other)),
       );
-      const load = blockingSaturationLoad(capacityAt, station, { ...dependencies, blockingStations }, loads);
+      const idleCapacity = capacityAt(0);
+      const load = blockingSaturationLoad(
+        capacityAt,
+        idleCapacity,
+        station,
+        { ...dependencies, blockingStations },
+        loads,
+      );
       loads[station] = load;
       for (const other of innerPools) loads[other] = Math.max(load, loads[other] ?? load);
       const others = [...dependencies.nonBlockingStations, ...dependencies.blockingStations].filter(
         (other) => other !== station,
       );
       const downstream = others.map((other) => ({ station: other, load: loads[other] ?? Number.POSITIVE_INFINITY }));
-      uncontended.set(station, { load: capacityAt(0), downstream });
+      uncontended.set(station, { load: idleCapacity, downstream });
     }
   }
   return { loads, uncontended };
@@ -227,15 +234,16 @@ function autoscaledPoolCapacity(
 /**
  * Finds the load at which a pool that blocks on calls saturates. Its capacity is servers / (peak rate × mean blocking
  * time). Blocking time grows with load, without bound as a callee saturates, so capacity equals load at only one point.
- * Uses false position with bisection.
+ * Uses the secant method, and bisects if two steps don't halve the error.
  */
 function blockingSaturationLoad(
   capacityAt: (load: number) => number,
+  idleCapacity: number,
   station: number,
   dependencies: StepDependencies,
   loads: readonly number[],
 ): number {
-  let high = capacityAt(0);
+  let high = idleCapacity;
   for (const other of dependencies.nonBlockingStations) high = Math.min(high, loads[other] ?? high);
   for (const other of dependencies.blockingStations) {
     const otherLoad = loads[other] ?? high;
@@ -243,25 +251,20 @@ function blockingSaturationLoad(
   }
   if (!Number.isFinite(high)) return Number.POSITIVE_INFINITY;
   let low = 0;
-  let lowResidual = capacityAt(0) - low;
-  let highResidual = capacityAt(high) - high;
-  if (highResidual > 0) return high;
+  let previous = { load: low, excess: idleCapacity };
+  let last = { load: high, excess: capacityAt(high) - high };
+  if (last.excess >= 0) return high;
+  let isSlow = false;
   for (let step = 0; step < MAX_ITERATIONS && high - low > TOLERANCE * high; step++) {
-    const secantGuess =
-      Number.isFinite(lowResidual) && step % 3 !== 2
-        ? low + ((high - low) * lowResidual) / (lowResidual - highResidual)
-        : Number.NaN;
-    const guess = secantGuess > low && secantGuess < high ? secantGuess : (low + high) / 2;
-    const value = capacityAt(guess) - guess;
-    if (value === 0) return guess;
-    if (value > 0) {
-      low = guess;
-      lowResidual = value;
-    } else {
-      high = guess;
-      highResidual = value;
-    }
-    if (Math.abs(value) <= TOLERANCE * guess) return guess;
+    const secant = last.load - (last.excess * (last.load - previous.load)) / (last.excess - previous.excess);
+    const load: number = !isSlow && secant > low && secant < high ? secant : (low + high) / 2;
+    const excess: number = capacityAt(load) - load;
+    if (Math.abs(excess) <= TOLERANCE * load) return load;
+    if (excess > 0) low = load;
+    else high = load;
+    isSlow = Math.abs(excess) > Math.abs(previous.excess) / 2;
+    previous = last;
+    last = { load, excess };
   }
   return high;
 }

@@ -11,9 +11,6 @@ const MIN_LOAD = 1e-6;
 const MAX_LOAD = 1e6;
 /** Allows for rounding error in a tail probability. */
 const SLACK = 1e-9;
-/** The search narrows its load interval to this fraction of the tolerance before the final bisection. */
-const BRACKET_TOLERANCE_FRACTION = 0.25;
-const MAX_ITERATIONS = 60;
 /** The highest fraction of the saturation load that the search evaluates. */
 export const BELOW_SATURATION = 1 - TOLERANCE / 2;
 
@@ -38,34 +35,46 @@ export function findMaxLoadWithinSlos(prepared: PreparedModel): number | null {
 /** Generator version of `findMaxLoadWithinSlos` that yields between model solutions. */
 export function* searchMaxLoadWithinSlos(
   prepared: PreparedModel,
+  limit = findMaxLoad(prepared),
 ): Generator<undefined, LatencyLimit | null, undefined> {
   if (!prepared.model.journeys.some(({ latencyTargets }) => latencyTargets.length > 0)) return null;
-  const limit = findMaxLoad(prepared);
   const upperLimit = limit ?? MAX_LOAD;
-  const top = upperLimit * BELOW_SATURATION;
-  const bracket = new Bracket(prepared, MIN_LOAD * upperLimit, upperLimit);
-  if (bracket.isMet(top)) return limit === null ? null : { load: limit, journey: null };
-  for (let step = 0; step < MAX_ITERATIONS && !bracket.isNarrow(); step++) {
-    yield;
-    bracket.isMet(bracket.propose());
-  }
+  const minLoad = MIN_LOAD * upperLimit;
+  const bracket = new Bracket(prepared, upperLimit);
+  if (bracket.isMet(upperLimit * BELOW_SATURATION)) return limit === null ? null : { load: limit, journey: null };
   yield;
-  if (!bracket.isAnyMet && !bracket.isMet(MIN_LOAD * upperLimit))
+  if (!bracket.isMet(middleOf(minLoad, upperLimit)) && !bracket.isMet(minLoad))
     return { load: 0, journey: bracket.violating[0] ?? null };
-  // Finish with plain bisection so that the result doesn't depend on earlier guesses. Most steps need no new solution.
-  let met = MIN_LOAD * upperLimit;
-  let missed = upperLimit;
-  while (missed - met > TOLERANCE * missed) {
-    const middle = met < missed / 8 ? Math.sqrt(met * missed) : (met + missed) / 2;
-    if (bracket.isMet(middle)) met = middle;
-    else missed = middle;
+  for (;;) {
+    yield;
+    const estimate = bracket.estimate();
+    const [below, above] = gridPointsAround(estimate, minLoad, upperLimit);
+    const nearestFirst = estimate - below < above - estimate ? [below, above] : [above, below];
+    const next = nearestFirst.find((load) => bracket.contains(load));
+    if (next === undefined) return { load: below, journey: bracket.violating[0] ?? null };
+    bracket.isMet(next);
   }
-  return { load: met, journey: bracket.violating[0] ?? null };
+}
+
+function middleOf(low: number, high: number): number {
+  return low < high / 8 ? Math.sqrt(low * high) : (low + high) / 2;
+}
+
+/**
+ * Returns the interval around `load` that bisection would end with. The search evaluates only the ends of such
+ * intervals, so its result doesn't depend on its estimates.
+ */
+function gridPointsAround(load: number, low: number, high: number): readonly [below: number, above: number] {
+  while (high - low > TOLERANCE * high) {
+    const middle = middleOf(low, high);
+    if (middle <= load) low = middle;
+    else high = middle;
+  }
+  return [low, high];
 }
 
 /** An interval of loads: all SLOs are met at its lower end, and one is missed at its upper end. */
 class Bracket {
-  isAnyMet = false;
   /** The model, restricted to the nodes that can affect the violating journeys. */
   private prepared: PreparedModel;
   /**
@@ -73,58 +82,52 @@ class Bracket {
    * again.
    */
   violating: readonly number[];
-  private met: number;
+  private readonly limit: number;
+  private met = 0;
   private missed: number;
-  private metExcess: number | null = null;
-  private missedExcess: number | null = null;
-  private previousWidth = Number.POSITIVE_INFINITY;
+  private readonly samples: { readonly load: number; readonly excess: number }[] = [];
 
-  constructor(prepared: PreparedModel, met: number, missed: number) {
+  constructor(prepared: PreparedModel, limit: number) {
     this.prepared = prepared;
     this.violating = prepared.model.journeys.map((_, journey) => journey);
-    this.met = met;
-    this.missed = missed;
+    this.limit = limit;
+    this.missed = limit;
   }
 
-  isNarrow(): boolean {
-    return this.missed - this.met <= BRACKET_TOLERANCE_FRACTION * TOLERANCE * this.missed;
+  contains(load: number): boolean {
+    return load > this.met && load < this.missed;
   }
 
-  /** Returns true if all SLOs are met at `load`. Solves the model only if `load` is inside the interval. */
+  /** Solves the model at a load inside the interval, which becomes one of its ends. */
   isMet(load: number): boolean {
-    if (this.isAnyMet && load <= this.met) return true;
-    if (this.missedExcess !== null && load >= this.missed) return false;
-    const excesses = excessesAt(this.prepared, load, this.violating, this.missedExcess === null);
+    const excesses = excessesAt(this.prepared, load, this.violating, this.samples.length === 0);
     const excess = Math.max(...excesses.values());
+    this.samples.push({ load, excess });
     if (excess <= 0) {
-      this.isAnyMet = true;
       this.met = load;
-      this.metExcess = excess;
-    } else {
-      const violating = this.violating.filter((journey) => (excesses.get(journey) ?? 0) > 0);
-      if (violating.length < this.violating.length) this.prepared = restrictToJourneys(this.prepared, violating);
-      this.violating = violating;
-      this.missed = load;
-      this.missedExcess = excess;
+      return true;
     }
-    return excess <= 0;
+    const violating = this.violating.filter((journey) => (excesses.get(journey) ?? 0) > 0);
+    if (violating.length < this.violating.length) this.prepared = restrictToJourneys(this.prepared, violating);
+    this.violating = violating;
+    this.missed = load;
+    return false;
   }
 
   /**
-   * Picks the next load by interpolating the log fraction of slow requests (false position), avoiding the interval's
-   * ends. Bisects if progress is slow.
+   * Estimates where an SLO is first missed, by the secant method on the log fraction of slow requests. If that makes
+   * slow progress, it bisects the headroom instead, because latency changes fastest near saturation.
    */
-  propose(): number {
-    const { met, missed, metExcess, missedExcess } = this;
-    const width = missed - met;
-    const isSlow = width > 0.5 * this.previousWidth;
-    this.previousWidth = width;
-    const middle = met < missed / 8 ? Math.sqrt(met * missed) : (met + missed) / 2;
-    if (isSlow || metExcess === null || missedExcess === null) return middle;
-    if (!Number.isFinite(metExcess) || !Number.isFinite(missedExcess)) return middle;
-    const secantGuess = met + (width * metExcess) / (metExcess - missedExcess);
-    const margin = 0.4 * BRACKET_TOLERANCE_FRACTION * TOLERANCE * missed;
-    return Math.min(missed - margin, Math.max(met + margin, secantGuess));
+  estimate(): number {
+    const { met, missed, limit, samples } = this;
+    const [best, second] = samples.toSorted((a, b) => Math.abs(a.excess) - Math.abs(b.excess));
+    if (best !== undefined && second !== undefined && samples.length > 2) {
+      const secant = best.load - (best.excess * (best.load - second.load)) / (best.excess - second.excess);
+      const isImproving = samples.slice(0, -2).every(({ excess }) => Math.abs(best.excess) < Math.abs(excess) / 2);
+      if ((isImproving || samples.length === 3) && this.contains(secant)) return secant;
+    }
+    if (missed < limit / 2) return middleOf(met, missed);
+    return limit - Math.max((limit - met) / 16, middleOf(limit - missed, limit - met));
   }
 }
 
