@@ -13,7 +13,7 @@ import { Loops } from "./resolve/loops.ts";
 import { modeledDesign, remapErrorPaths } from "./resolve/modeled-design.ts";
 import { findCallErrors, findRateErrors } from "./resolve/rate-errors.ts";
 import { withReplicaSets } from "./resolve/replica-sets.ts";
-import { resolveCaches } from "./resolve/resolve-caches.ts";
+import { resolveCaches, withCacheContent } from "./resolve/resolve-caches.ts";
 import { resolveDesign } from "./resolve/resolve-design.ts";
 import { type Catalog, type ResolvedDesign, type ResolvedNode, resolveNodes } from "./resolve/resolved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
@@ -43,7 +43,7 @@ function compileModeled(
   if (!nodes.ok) return nodes;
   const withNodes = (resolvedNodes: readonly ResolvedNode[]): ResolvedDesign =>
     routeAroundFailures(withProxySettings(resolveDesign(state.design, catalog, resolvedNodes), solver), state);
-  const declared = withNodes(withReplicaSets(state.design, catalog, nodes.value));
+  const declared = withNodes(withReplicaSets(state.design, catalog, nodes.value).map(withCacheContent));
   const errors = [...findRateErrors(design), ...findCallErrors(design), ...findEdgeErrors(declared)];
   if (errors.length > 0) return fail(errors);
   const resolved = resolveCaches(declared, withNodes, (candidate) => readRates(link(candidate, state, solver)));

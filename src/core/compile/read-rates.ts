@@ -7,9 +7,9 @@ import type { CompiledDesign } from "./compiled-design.ts";
 /** Returns reads per second at 1× load, by node index, without computing any queueing. */
 export function readRates({ model, unreachable }: CompiledDesign): readonly number[] {
   const rates = new Array<number>(model.nodeIds.length).fill(0);
-  // Return zeros if there is an infinite call loop. The simulator reports that error later.
-  if (!findCallLoops(model).ok) return rates;
   const graph = buildRoutineGraph(model);
+  // Return zeros if there is an infinite call loop. The simulator reports that error later.
+  if (!findCallLoops(model, graph).ok) return rates;
   const { visits } = solveTraffic(model, graph, staticOutcomes(model, graph), 1);
   model.routines.forEach(({ node, operation, calls = 1 }, index) => {
     if (operation === "read" && !unreachable.has(index))

@@ -1,7 +1,7 @@
 import type { Problem } from "#src/core/design/document.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
-import { buildRoutineGraph, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
+import { buildRoutineGraph, isCallLoop, type RoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne } from "#src/core/engine/flow/visit-ratios.ts";
 import type { AnalysisModel } from "#src/core/engine/model/analysis-model.ts";
 import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
@@ -75,8 +75,7 @@ function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<n
   const conditions = once(() => staticOutcomes(model, graph));
   const hopsFrom = new Map<number, Hop[]>();
   for (const members of graph.components) {
-    const [first = -1] = members;
-    if (members.length === 1 && graph.callees[first]?.includes(first) !== true) continue;
+    if (!isCallLoop(members, graph)) continue;
     if (isLoopGainBelowOne(members, callMultiplicities(model, members, conditions()))) continue;
     const inside = new Set(members);
     for (const caller of members.flatMap((member) => model.routines[member] ?? [])) {

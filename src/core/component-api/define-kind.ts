@@ -89,7 +89,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     throw new Error(`${definition.id}: ${error.path.join(".")}: ${error.message} Expected ${error.expected}.`);
   }
 
-  function memoize<Result extends object>(compute: (settings: v.InferOutput<Schema>) => Result) {
+  function memoize<Result>(compute: (settings: v.InferOutput<Schema>) => Result) {
     const results = new WeakMap<object, Result>();
     return (raw: unknown): Result => {
       const settings = parse(raw);
@@ -98,10 +98,8 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
   }
 
   /** Wraps an optional definition function. The wrapper returns null if the function is missing. */
-  const optionalGetter =
-    <Result>(compute: ((settings: v.InferOutput<Schema>) => Result | null) | undefined) =>
-    (raw: unknown): Result | null =>
-      compute?.(parse(raw)) ?? null;
+  const optionalGetter = <Result>(compute: ((settings: v.InferOutput<Schema>) => Result | null) | null | undefined) =>
+    compute == null ? () => null : memoize((settings) => compute(settings) ?? null);
 
   const failureModel = memoize((settings) => {
     const shard = applyReliabilitySettings(settings, definition.reliability(settings));
@@ -126,12 +124,12 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     check,
     resolve: memoize((settings) => Object.freeze({ ...settings })),
     cost: (raw, use) => definition.cost(parse(raw), use),
-    serving: (raw) => definition.serving?.(parse(raw)) ?? null,
+    serving: optionalGetter(definition.serving),
     visit: (raw, context) => definition.visit?.({ settings: parse(raw), ...context }) ?? null,
     hitRatio: optionalGetter(definition.hitRatio),
     content: optionalGetter(definition.content),
     hashedKeys: optionalGetter(definition.hashedKeys),
-    edges: (raw) => definition.edges?.(parse(raw)) ?? { incomingMode: "synchronous" },
+    edges: memoize((settings) => definition.edges?.(settings) ?? { incomingMode: "synchronous" }),
     routing: optionalGetter(definition.routing),
     detectionMs: optionalGetter(definition.detectionMs),
     returnMs: optionalGetter(definition.returnMs),

@@ -10,8 +10,18 @@ import type { ResolvedCache, ResolvedDesign, ResolvedEdge, ResolvedNode } from "
 const maxRounds = 8;
 const tolerance = 1e-9;
 
+/** Describes a cache without computing its hit ratio. */
+export function withCacheContent(node: ResolvedNode): ResolvedNode {
+  const content = node.kind.content(node.rawSettings);
+  return content === null ? node : { ...node, cache: uncomputedCache(content) };
+}
+
+function uncomputedCache(content: CacheConfig): ResolvedCache {
+  return { content, computed: null, behind: [], independentOf: [] };
+}
+
 /**
- * Computes the hit ratio of each cache.
+ * Computes the hit ratio of each cache that doesn't set one. The nodes must come from `withCacheContent`.
  *
  * If two caches have computed hit ratios and the same keys and skew, the downstream cache sees only the upstream
  * cache's misses (H. Che, Y. Tung, and Z. Wang, IEEE JSAC 2002). Other caches are treated as independent, because their
@@ -29,7 +39,7 @@ export function resolveCaches(
   readsPerSecond: (resolved: ResolvedDesign) => readonly number[],
 ): ResolvedDesign {
   const contents = resolved.nodes.map(({ kind, rawSettings }) => kind.content(rawSettings));
-  if (contents.every((content) => content === null)) return resolved;
+  if (contents.every((content) => content === null || !isComputed(content))) return resolved;
   const upstreamMisses = findUpstreamCacheMisses(resolved);
   const needsRates = contents.some((content) => content !== null && isComputed(content) && needsRate(content));
   let current = withNodes(applyCacheModels(resolved, contents, upstreamMisses, null));
@@ -88,7 +98,7 @@ function resolveCache(
   caches: ReadonlyMap<string, ResolvedCache>,
   solvedRate: number | null,
 ): ResolvedCache {
-  if (!isComputed(content)) return { content, computed: null, behind: [], independentOf: [] };
+  if (!isComputed(content)) return uncomputedCache(content);
   const sameKeyCaches = upstreamIds.filter((id) => {
     const other = caches.get(id);
     return (

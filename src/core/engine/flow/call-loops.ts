@@ -1,7 +1,8 @@
+import { once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import { staticOutcomes } from "./load-independent-outcomes.ts";
-import { buildRoutineGraph } from "./routine-graph.ts";
+import { buildRoutineGraph, isCallLoop } from "./routine-graph.ts";
 import { callMultiplicities, isLoopGainBelowOne, type Multiplicity } from "./visit-ratios.ts";
 
 /**
@@ -23,14 +24,15 @@ export interface CallLoop {
  * With M the matrix of mean calls between handlers and e the external rates, the request rates e(I − M)⁻¹ are finite if
  * the spectral radius of M is below 1 (Jackson 1957; Bolch et al. 2006, §7).
  */
-export function findCallLoops(model: AnalysisModel): Result<readonly CallLoop[], UnboundedCallLoop> {
-  const graph = buildRoutineGraph(model);
-  const conditions = staticOutcomes(model, graph);
+export function findCallLoops(
+  model: AnalysisModel,
+  graph = buildRoutineGraph(model),
+): Result<readonly CallLoop[], UnboundedCallLoop> {
+  const conditions = once(() => staticOutcomes(model, graph));
   const loops: CallLoop[] = [];
   for (const members of graph.components) {
-    const [first] = members;
-    if (first === undefined || (members.length === 1 && !(graph.callees[first] ?? []).includes(first))) continue;
-    const multiplicities = callMultiplicities(model, members, conditions);
+    if (!isCallLoop(members, graph)) continue;
+    const multiplicities = callMultiplicities(model, members, conditions());
     const nodeIds = heaviestCycle(members, multiplicities)
       .filter((routine) => model.routines[routine]?.edge === null)
       .map((routine) => nodeId(model, routine));

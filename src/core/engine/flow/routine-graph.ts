@@ -31,3 +31,8 @@ export function buildRoutineGraph(model: AnalysisModel): RoutineGraph {
   }
   return { callees, syncCallees, components: [...stronglyConnectedComponents(callees)].reverse() };
 }
+
+/** Whether the request handlers of one of `graph.components` call each other. */
+export function isCallLoop(members: readonly number[], graph: RoutineGraph): boolean {
+  return members.length > 1 || members.some((routine) => graph.callees[routine]?.includes(routine));
+}

@@ -3,7 +3,7 @@ import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { areOutcomesEqual, copyOutcomes, type OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow, splitCalls } from "./program-flow.ts";
 import { callsOf } from "./program-walk.ts";
-import type { RoutineGraph } from "./routine-graph.ts";
+import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
 import { stronglyConnectedComponents } from "./strongly-connected-components.ts";
 import type { Traffic } from "./traffic-equations.ts";
 
@@ -64,13 +64,14 @@ export function traceStreamOrigins(
   const exitWalk = new OriginWalk(model, outcomes, exits, { arrive: ignore, call: ignore });
   for (let componentIndex = graph.components.length - 1; componentIndex >= 0; componentIndex--) {
     const members = graph.components[componentIndex] ?? [];
-    sweepToConvergence(members, graph, () =>
+    const isLoop = isCallLoop(members, graph);
+    sweepToConvergence(() =>
       members.reduce((maxChange, routine) => {
         const program = model.routines[routine]?.program;
         const before = exits[routine] ?? entryMix;
         const after = program === undefined ? before : exitWalk.run(program, entryMix, 1).mix;
         exits[routine] = after;
-        return Math.max(maxChange, difference(before, after));
+        return isLoop ? Math.max(maxChange, difference(before, after)) : 0;
       }, 0),
     );
   }
@@ -100,7 +101,7 @@ function propagateOrigins(
         if (program !== undefined && rate > 0) walk.run(program, normalized(entries[routine]), rate);
       }
     };
-    sweepToConvergence(members, graph, () => {
+    const sweep = (): number => {
       const next = outer.map((entry) => new Map(entry));
       visitAll({
         arrive: ignore,
@@ -115,7 +116,8 @@ function propagateOrigins(
         entries[routine] = next[index] ?? new Map();
       });
       return maxChange;
-    });
+    };
+    if (isCallLoop(members, graph)) sweepToConvergence(sweep);
     visitAll({
       arrive: (station, mix, rate) => addTo(arrivals[station], mix, rate),
       call: (call, mix, rate) => {
@@ -161,11 +163,8 @@ function removeFeedback(into: readonly (readonly Inflow[])[]): Omit<StreamOrigin
   };
 }
 
-/** Calls `sweep` once, or until it converges if the request handlers form a call cycle. */
-function sweepToConvergence(members: readonly number[], graph: RoutineGraph, sweep: () => number): void {
-  const [only] = members;
-  const loops = members.length > 1 || (only !== undefined && (graph.callees[only] ?? []).includes(only));
-  for (let round = 0; round < (loops ? MAX_SWEEPS : 1); round++) if (sweep() <= TOLERANCE) return;
+function sweepToConvergence(sweep: () => number): void {
+  for (let round = 0; round < MAX_SWEEPS; round++) if (sweep() <= TOLERANCE) return;
 }
 
 interface OriginSink {

@@ -31,9 +31,9 @@ const STEPS_FOR_POOLS = 5e7;
  * more).
  */
 export function prepareModel(model: AnalysisModel): Result<PreparedModel, UnboundedCallLoop> {
-  const loops = findCallLoops(model);
-  if (!loops.ok) return loops;
   const graph = buildRoutineGraph(model);
+  const loops = findCallLoops(model, graph);
+  if (!loops.ok) return loops;
   const conditions = staticOutcomes(model, graph);
   const stations = collectStationUsage(model);
   const isBlockingStation = stations.map((usage) => usage.holds.length > 0);
