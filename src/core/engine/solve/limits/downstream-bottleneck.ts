@@ -55,11 +55,15 @@ export function sortByRootCause(saturationLoads: readonly SaturationLoad[]): rea
     if (rootCause !== entry)
       earliestLoad.set(rootCause.node, Math.min(earliestLoad.get(rootCause.node) ?? rootCause.load, entry.load));
   }
+  const causeLoadOf = (entry: SaturationLoad): number =>
+    earliestLoad.get(findRootCause(entry, byNode).node) ?? entry.load;
   return saturationLoads
     .map((entry) => ({ ...entry, load: Math.min(entry.load, earliestLoad.get(entry.node) ?? entry.load) }))
     .sort(
       (first, second) =>
-        first.load - second.load || Number(earliestLoad.has(second.node)) - Number(earliestLoad.has(first.node)),
+        first.load - second.load ||
+        causeLoadOf(first) - causeLoadOf(second) ||
+        Number(earliestLoad.has(second.node)) - Number(earliestLoad.has(first.node)),
     );
 }
 
