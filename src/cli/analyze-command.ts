@@ -127,7 +127,7 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
       `${name} ${index === 0 ? "saturates at" : "at"} ${formatMaxRateOf(saturatesAtPerSecond)}`,
   );
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
-  lines.push(...formatKeyAssumptionLines(state));
+  lines.push(...formatKeyAssumptionLines(state, report));
   const budget = formatBudgetStatus(design, report);
   lines.push(`${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`, "");
   lines.push(

@@ -6,13 +6,14 @@ import {
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { diffFindings, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Lists the assumptions that affect the verdict most, and where to set each one in the design file. */
-export function formatKeyAssumptionLines(state: SolvedState): readonly string[] {
+export function formatKeyAssumptionLines(state: SolvedState, refined: AnalysisReport): readonly string[] {
   const lines = findKeyAssumptions(state, true).flatMap((assumption) => {
-    const description = describeKeyAssumption(state.design, state.catalog, assumption);
+    const description = describeKeyAssumption(state.design, state.catalog, assumption, refined);
     if (description === null) return [];
     const location = assumption.of === "requirements" ? "the requirements" : `${assumption.of} "${assumption.id}"`;
     return `  ${description.title}, assumed ${description.value}. ${description.outcome} Set ${assumption.setting} in ${location}.`;

@@ -4,6 +4,7 @@ import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import {
   formatAvailability,
   formatDurationMs,
@@ -12,10 +13,11 @@ import {
   inSentence,
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import type { AssumedValue } from "./assumption-candidates.ts";
 import type { KeyAssumption } from "./key-assumptions.ts";
-import { allowanceUsedBy, type VerdictMetric } from "./verdict-metrics.ts";
+import { allowanceUsedBy, refinedValueOf, type VerdictMetric } from "./verdict-metrics.ts";
 
 export const keyAssumptionsTitle = "Key assumptions";
 
@@ -40,15 +42,33 @@ export interface KeyAssumptionText {
   readonly outcome: string;
 }
 
-/** Returns null if the assumption's component or connection no longer exists. */
+/**
+ * Trials use the formulas on both sides. If the user sees a refined metric, the comparison must start from that value:
+ * a latency keeps its ratio, and an error rate its difference.
+ */
+function alignWithReport(assumption: KeyAssumption, shown: AnalysisReport | null): KeyAssumption {
+  const { before, after } = assumption;
+  const refined = shown && refinedValueOf(before, shown);
+  if (refined === null || after === null) return assumption;
+  if (!Number.isFinite(refined)) return { ...assumption, after: null };
+  const value =
+    before.type === "wait" ? (after.value * refined) / before.value : clamp(after.value + refined - before.value, 0, 1);
+  return { ...assumption, before: { ...before, value: refined }, after: { ...after, value } };
+}
+
+/**
+ * Returns null if the assumption's component or connection no longer exists.
+ * @param shown the report that the user sees, if it's for the load at which the assumption was tested
+ */
 export function describeKeyAssumption(
   design: Design,
   catalog: Catalog,
   assumption: KeyAssumption,
+  shown: AnalysisReport | null = null,
 ): KeyAssumptionText | null {
   const field = assumptionField(design, catalog, assumption);
   if (field === undefined) return null;
-  const { of, id, value, tried, before, after } = assumption;
+  const { of, id, value, tried, before, after } = alignWithReport(assumption, shown);
   const outcome = (condition: string) =>
     after === null
       ? describeAffectedMetric(design, before)

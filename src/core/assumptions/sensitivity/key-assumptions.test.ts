@@ -140,3 +140,26 @@ test("affectedSubgraph includes journeys whose components share a machine with t
   });
   expect([...affectedSubgraph(state, ["api"]).journeys.keys()]).toEqual(["of-client", "of-other"]);
 });
+
+test("quotes the refined latency if a simulation replaced the analytic one", () => {
+  const { design, report } = solve(service(0.8));
+  const before = { type: "wait", journey: "j", percentile: 99, value: 100, bound: null } as const;
+  const assumption = {
+    of: "node",
+    id: "api",
+    setting: "variability",
+    value: 1,
+    tried: 2,
+    before,
+    after: { ...before, value: 300 },
+  } as const;
+  const journeys = report.journeys.map((journey) => ({
+    ...journey,
+    analyticLatencyMs: journey.latencyMs,
+    latencyMs: { ...journey.latencyMs, p99: 120 },
+  }));
+  expect(describeKeyAssumption(design, catalog, assumption, report)?.outcome).toMatch(/is 300\sms, not 100\sms/);
+  expect(describeKeyAssumption(design, catalog, assumption, { ...report, journeys })?.outcome).toMatch(
+    /is 360\sms, not 120\sms/,
+  );
+});

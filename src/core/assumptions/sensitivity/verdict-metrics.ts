@@ -44,6 +44,16 @@ export function selectVerdictMetrics(design: Design, report: AnalysisReport): re
   );
 }
 
+/** Returns a metric's value in `report` if a simulation refined it, or else null. */
+export function refinedValueOf(metric: VerdictMetric, report: AnalysisReport): number | null {
+  if (metric.type === "limit") return null;
+  const journey = report.journeys.find(({ id }) => id === metric.journey);
+  if (journey?.analyticLatencyMs === undefined) return null;
+  if (metric.type === "unanswered") return 1 - journey.answeredRatio;
+  const slo = journey.targets.find(({ percentile }) => percentile === metric.percentile);
+  return slo === undefined ? journey.latencyMs.p99 : (slo.actualMs ?? Number.POSITIVE_INFINITY);
+}
+
 function latencyMetricsOf({ id: journey, targets, latencyMs }: JourneyReport): readonly VerdictMetric[] {
   const latencies = targets.length > 0 ? targets : [{ percentile: 99, actualMs: latencyMs.p99, ms: null }];
   return latencies.flatMap(({ percentile, actualMs, ms }) =>

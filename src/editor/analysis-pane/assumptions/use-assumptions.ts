@@ -51,14 +51,18 @@ function statusOf(state: SessionState): Assumptions["status"] {
 }
 
 /**
- * Lists the values that the results depend on but the user didn't set. Nothing here depends on the load slider or on
- * positions, so neither causes a render.
+ * Lists the values that the results depend on but the user didn't set. Positions cause no render, and the load slider
+ * causes one only if it replaces a refined report.
  * @param mayAnalyze whether to start the background analysis of defaults
  */
 export function useAssumptions(mayAnalyze: boolean): Assumptions {
   const { store } = useSessionCommands();
   const revision = useSession((state) => state.modelRevision);
   const reportRevision = useSession((state) => (state.report === null ? null : state.reportRevision));
+  const isRefinedAtPeak = useSession(
+    ({ report }) =>
+      report?.load === 1 && report.journeys.some(({ analyticLatencyMs }) => analyticLatencyMs !== undefined),
+  );
   const status = useSession(statusOf);
   const result = useSession((state) => state.assumptions.result?.value);
   const analysis = status === "current" || status === "outdated" ? result : undefined;
@@ -68,13 +72,13 @@ export function useAssumptions(mayAnalyze: boolean): Assumptions {
     const { design, report } = store.getState();
     const verdictChanges = analysis?.verdictChanges ?? noChanges;
     const defaults = (analysis?.defaults ?? []).flatMap((value): readonly DescribedDefault[] => {
-      const text = describeKeyAssumption(design, catalog, value);
+      const text = describeKeyAssumption(design, catalog, value, isRefinedAtPeak ? report : null);
       const isDefault = text !== null && userValueOf(design, value) === undefined;
       return isDefault ? [{ ...value, key: `${value.of} ${value.id} ${value.setting}`, text }] : [];
     });
     const autoSized = report !== null && hasTraffic(design) ? listAutoSized(design, report) : [];
     return { design, verdictChanges, guesses: listGuesses(design, report, verdictChanges), defaults, autoSized };
-  }, [store, revision, reportRevision, analysis]);
+  }, [store, revision, reportRevision, isRefinedAtPeak, analysis]);
   const count = status === "pending" ? null : lists.guesses.length + lists.defaults.length + lists.autoSized.length;
   return { ...lists, status, count };
 }

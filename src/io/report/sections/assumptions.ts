@@ -12,7 +12,7 @@ import type { ReportContext, RowLimit } from "../report-context.ts";
 export function assumptionSection(context: ReportContext, limit: RowLimit): Blocks {
   const { design, catalog, report, keyAssumptions = [], verdictChanges = {}, scalingPlan } = context;
   if (report.journeys.length === 0) return [];
-  const defaults = keyAssumptions.flatMap((found) => describeKeyAssumption(design, catalog, found) ?? []);
+  const defaults = keyAssumptions.flatMap((found) => describeKeyAssumption(design, catalog, found, report) ?? []);
   const guesses = groupGuesses(reportGuesses(design, report, verdictChanges)).rows.toSorted(
     (a, b) => Number(b.changesVerdict) - Number(a.changesVerdict),
   );
