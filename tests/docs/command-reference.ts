@@ -37,7 +37,7 @@ export function formatCommandReference(program: Command): string {
       ...optionsOf(command)
         .filter((option) => isShared(optionEntry(option)))
         .map(({ long, mandatory }) => (mandatory ? long : `[${long}]`)),
-    ].filter((part) => part !== "");
+    ].filter((segment) => segment !== "");
     return [
       `### ${nameOf(command)}`,
       `${command.description().replace(/^./, (first) => first.toUpperCase())}.`,
