@@ -1,9 +1,9 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import * as v from "valibot";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { groupReliability, optionalOutageSettings } from "#src/core/component-api/outage-settings.ts";
 import { byDefinition, optionalQuantity, text } from "#src/core/design/setting-builders.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 
 const settings = v.object({
   purpose: text({

@@ -192,7 +192,9 @@ export function visit(context: VisitContext<CacheSettings>): Program {
       );
     }
     if (replicaCount === 1) return serveOrFetch(context, hitRatio);
-    return context.hasOutgoingCalls ?  context.serve(context.callsForOutcome(hitRatio), replicaCount, 1, 1) :  writeToReplicas(context, replicaCount);
+    return context.hasOutgoingCalls
+      ? context.serve(context.callsForOutcome(hitRatio), replicaCount, 1, 1)
+      : writeToReplicas(context, replicaCount);
   }
   const lookup = serveOrFetch(context, hitRatio);
   if (strategy !== "refresh-ahead") return lookup;

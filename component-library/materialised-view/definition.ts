@@ -96,7 +96,7 @@ export default defineKind({
     const { coveredRatio, maintenance, maintenanceWork } = context.settings;
     const covered = context.hitRatio ?? coveredRatio;
     if (context.operation === "read" || maintenance === "on-schedule") return serveOrFetch(context, covered);
-    const after = context.hasOutgoingCalls ?  context.callsForOutcome(covered) :  context.nothing();
+    const after = context.hasOutgoingCalls ? context.callsForOutcome(covered) : context.nothing();
     return context.serve(after, 1, maintenanceWork);
   },
   hitRatio: ({ coveredRatio }) => coveredRatio,

@@ -1,4 +1,3 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import * as v from "valibot";
 import { formatStandbys, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
@@ -9,7 +8,8 @@ import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-imp
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { defined, estimate } from "#src/core/design/setting-builders.ts";
-import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 
 export const settings = v.intersect([
   machineSettings(4, {

@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 
 export function serializeKind(kind: ComponentKind) {
   return {

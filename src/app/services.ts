@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { snoozeMs } from "#src/editor/session/backup-reminder.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -1,8 +1,8 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { formatGuessedTraffic, guessedTraffic } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { edgeAppearance, withHitRatio } from "./edge-appearance.ts";

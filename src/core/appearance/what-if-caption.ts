@@ -1,11 +1,10 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { baselineState } from "#src/core/compile/baseline-state.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyEffects, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { nodeCaption } from "./node-appearance.ts";
 
 /** Caches the design with the what-if applied, because every component's caption needs it. */

@@ -1,5 +1,3 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
-import { definedFields } from "#src/core/util/collections.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
@@ -12,9 +10,10 @@ import {
   type MeasurementTarget,
 } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
-import { maxBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareMeasurements, type MeasurementComparison } from "./compare-measurements.ts";
 import { intensityOf } from "./fit-capacity.ts";

@@ -1,6 +1,6 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { type Latencies, latencyKeys, type Measurement } from "#src/core/design/measurements.ts";
-import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 
 /** A measurement reduced to its load and the conclusions that it supports. */
 export interface MeasuredLoad {

@@ -1,7 +1,7 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ChangeLine, ChangeType } from "./design-change.ts";
 import type { MetricComparison } from "./metric-comparison.ts";
@@ -53,7 +53,7 @@ export function buildComparisonHeadline(
   return { summary: `${describeMaxThroughput(maxThroughput)}${formatCostSuffix(cost)}`, detail };
 }
 
-const formatComponentCount = (count: number): string => (formatQuantity(count, "component"));
+const formatComponentCount = (count: number): string => formatQuantity(count, "component");
 
 const isBelowPeak = ({ report }: ComparedVersion): boolean => report !== null && (maxLoadOf(report) ?? 1) < 1;
 

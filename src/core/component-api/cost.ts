@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { PricedResource } from "#src/core/design/prices.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { type CpuSettings, cpusOf } from "./cpu-settings.ts";
 import { hoursPerMonth } from "./prices/resources.ts";
 

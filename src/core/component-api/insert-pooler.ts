@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 
 /** Two instances, so that the pooler isn't a single point of failure. */
 const instances = 2;

@@ -12,8 +12,6 @@ export type Role =
   | "external" // Represents a third-party service.
   | "container"; // Groups other nodes.
 
-
-
 /**
  * Building blocks that a component type combines into its request handler. They already refer to the node's queues and
  * edges, so one type never depends on another.

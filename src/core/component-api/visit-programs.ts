@@ -57,7 +57,7 @@ export function routeUnlessRejected(
  * outgoing edges, control returns to the caller.
  */
 export function serveOrFetch(context: VisitContext<unknown>, hitRatio: number): Program {
-  return context.hasOutgoingCalls ?  context.serve(context.callsForOutcome(hitRatio)) :  context.serve();
+  return context.hasOutgoingCalls ? context.serve(context.callsForOutcome(hitRatio)) : context.serve();
 }
 
 /** Broker behavior: the caller waits only for the acknowledgment, and consumers receive the message asynchronously. */

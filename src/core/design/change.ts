@@ -1,5 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type DesignMetadata, metadataField } from "./design-metadata.ts";
 import type { Design, Requirements, Table, TableName } from "./document.ts";

@@ -1,5 +1,5 @@
 import { appendTo } from "#src/core/util/collections.ts";
-import type { Annotation, Design, DesignEdge, DesignNode, Journey, Position } from "./document.ts";
+import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
 
 /** Returns a container's direct children in file order. Pass null for the top level. */
 export function childrenOf(design: Design, container: string | null): DesignNode[] {
@@ -60,7 +60,6 @@ export function callsFrom(design: Design, source: string): DesignEdge[] {
 export function edgesTo(design: Design, target: string): DesignEdge[] {
   return [...design.edges.values()].filter((edge) => edge.target === target);
 }
-
 
 /**
  * Returns the ID of the node that an item's position is relative to: its container, or the node that it's pinned to.
@@ -130,6 +129,10 @@ export function undeletableItems(design: Design): ReadonlySet<string> {
 }
 
 /** Returns undefined if the node doesn't exist or its type is unknown. */
-export function kindOfNode<Kind>({ nodes }: Pick<Design, "nodes">, catalog: ReadonlyMap<string, Kind>, id: string): Kind | undefined {
+export function kindOfNode<Kind>(
+  { nodes }: Pick<Design, "nodes">,
+  catalog: ReadonlyMap<string, Kind>,
+  id: string,
+): Kind | undefined {
   return catalog.get(nodes.get(id)?.kind ?? "");
 }

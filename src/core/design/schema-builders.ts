@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { SettingRange } from "./document.ts";
 import { idRule, isValidId } from "./ids.ts";
 import { cloneJsonRecord, isPlainRecord, type JsonValueError } from "./json-value.ts";

@@ -129,9 +129,7 @@ export function optionalQuantity(description: QuantityDescription) {
  * Defines a numeric setting whose default depends on other settings. It parses to `undefined` if unset, and the
  * enclosing schema fills it in. `typicalValue` is the default if no other setting is set.
  */
-export function derivedQuantity(
-  description: QuantityDescription & { readonly typicalValue: number },
-) {
+export function derivedQuantity(description: QuantityDescription & { readonly typicalValue: number }) {
   return v.pipe(
     v.optional(numberWithin(description)),
     v.metadata({ field: quantityField(description, description.typicalValue, false) }),

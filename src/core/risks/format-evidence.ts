@@ -1,6 +1,5 @@
-import evidenceLabels from "./evidence-labels.json" with { type: "json" };
-import { capitalize } from "#src/core/util/format.ts";
 import {
+  capitalize,
   formatBytes,
   formatDurationMs,
   formatMoney,
@@ -11,6 +10,7 @@ import {
   formatRoughDuration,
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import evidenceLabels from "./evidence-labels.json" with { type: "json" };
 
 /** Matches the evidence keys whose values are fractions from 0 to 1. */
 const fractionKeyPattern =

@@ -1,9 +1,8 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity } from "#src/core/results/finding.ts";
 import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { isDesignGap, isHint, isMinorRisk, unboundedLoopRuleId } from "./classify-risk.ts";
 import { outageOf } from "./risk-failure.ts";
 

@@ -13,7 +13,10 @@ export function reachableFrom<Vertex>(
  * Lists each reachable vertex once, after its successors unless they lead back to it. It uses an explicit stack,
  * because recursion would overflow on a long chain.
  */
-export function postOrder<Vertex>(roots: readonly Vertex[], successorsOf: (vertex: Vertex) => readonly Vertex[]): Vertex[] {
+export function postOrder<Vertex>(
+  roots: readonly Vertex[],
+  successorsOf: (vertex: Vertex) => readonly Vertex[],
+): Vertex[] {
   const ordered: Vertex[] = [];
   const seen = new Set<Vertex>();
   const path: { vertex?: Vertex; successors: readonly Vertex[]; next: number }[] = [{ successors: roots, next: 0 }];

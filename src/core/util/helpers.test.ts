@@ -1,8 +1,6 @@
-import { postOrder } from "./graph.ts";
-import { definedFields } from "./collections.ts";
 import { expect, test, vi } from "vitest";
-import { getOrCreate, groupBy, maxBy, minBy, sum, sumBy } from "./collections.ts";
-import { reachableFrom } from "./graph.ts";
+import { definedFields, getOrCreate, groupBy, maxBy, minBy, sum, sumBy } from "./collections.ts";
+import { postOrder, reachableFrom } from "./graph.ts";
 import { bisect, clamp, firstInteger, lastInteger } from "./numbers.ts";
 
 test("adds from left to right, so rounding is reproducible", () => {

@@ -16,5 +16,5 @@ export function segmentWords(text: string): readonly string[] {
 
 export function joinWithAnd(items: Iterable<string>): string {
   const names = [...items];
-return names.length <= 2 ? names.join(" and ") : `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}`;
+  return names.length <= 2 ? names.join(" and ") : `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}`;
 }

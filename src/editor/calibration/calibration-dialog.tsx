@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { FileUp, Plus } from "lucide-react";
 import { type ClipboardEvent, type JSX, useMemo, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
@@ -13,6 +12,7 @@ import {
   measurementsOf,
   targetNameOf,
 } from "#src/core/design/measurements.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { type CalibrationRequest, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

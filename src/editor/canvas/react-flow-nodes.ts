@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
@@ -7,6 +6,7 @@ import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { annotationSize } from "#src/core/design/geometry/scene.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 
 // These are type aliases because React Flow requires data with an index signature, which interfaces lack.
 type NodeData = { readonly record: DesignNode };

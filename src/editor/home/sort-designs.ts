@@ -1,6 +1,5 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
 export type DesignOrder = "changed" | "name";
 

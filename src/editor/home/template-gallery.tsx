@@ -1,8 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type KeyboardEvent, memo, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { ascending, unique } from "#src/core/util/collections.ts";
+import { ascending, definedFields, unique } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";

@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Design } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
 import type { ImportChoices } from "#src/io/import/import-preview.ts";
 import type { ChosenFile, FileOutcome, ImportEngine, SourceSummary } from "./import-engine.ts";

@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type JSX, useState } from "react";
 import {
   asDistribution,
@@ -11,6 +10,7 @@ import {
 import type { JsonValue } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";

@@ -1,6 +1,6 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type JSX, Suspense, useEffect, useRef } from "react";
 import type { Measurement, MeasurementTarget } from "#src/core/design/measurements.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { calibrationPortSlice, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

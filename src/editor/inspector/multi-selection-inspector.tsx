@@ -1,4 +1,3 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Boxes, Copy, Trash2 } from "lucide-react";
 import type { JSX, ReactNode } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
@@ -10,6 +9,7 @@ import { isShardable } from "#src/core/metrics/shard-diagram-layout.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { addTo, sum } from "#src/core/util/collections.ts";
 import { formatMoney, formatUtilization, inSentence } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
 import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,8 +1,8 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { MoveHorizontal } from "lucide-react";
 import { useContext } from "react";
 import type { SettingRange } from "#src/core/design/document.ts";
 import type { Unit } from "#src/core/design/setting-builders.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,10 +1,10 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { Check, RotateCcw } from "lucide-react";
 import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { JsonValue } from "#src/core/design/document.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { AmountField } from "#src/editor/shared/amount-field.tsx";

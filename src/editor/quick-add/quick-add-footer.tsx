@@ -1,9 +1,8 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect, useState } from "react";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";

@@ -1,5 +1,5 @@
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { useRef } from "react";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 
 const maxEntries = 20;
@@ -38,5 +38,5 @@ export function useQuickAddHistory(): QuickAddHistory {
 
 function parseEntries(savedJson: string): readonly string[] {
   const entries = parseJsonOrNull(savedJson);
-    return Array.isArray(entries) ? entries.filter((entry) => typeof entry === "string") : [];
+  return Array.isArray(entries) ? entries.filter((entry) => typeof entry === "string") : [];
 }

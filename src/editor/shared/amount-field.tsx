@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { fieldUnit, formatInLargerUnit, toDisplayUnit, toFileUnit } from "./amount-units.ts";
 

@@ -1,6 +1,5 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
 /** Stores the IDs of the designs in which the user closed the analysis pane, newest first. */
 const key = "plimsoll.closed-panes";
@@ -8,7 +7,7 @@ const maxEntries = 500;
 
 function readAll(): readonly unknown[] {
   const stored = parseJsonOrNull(readStoredText(key));
-    return Array.isArray(stored) ? stored : [];
+  return Array.isArray(stored) ? stored : [];
 }
 
 export function isPaneClosedIn(designId: string): boolean {

@@ -1,5 +1,4 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
 const key = "plimsoll.name";
 

@@ -1,9 +1,9 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
+import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 /** Sizes in CSS pixels. */

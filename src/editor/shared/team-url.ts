@@ -1,6 +1,5 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useEffect, useState } from "react";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
 const key = "plimsoll.team-address";
 

@@ -1,6 +1,5 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { useSyncExternalStore } from "react";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { applyTheme, type ThemeChoice } from "../widgets/theme.ts";
 
 /** The script that sets the theme before first paint also reads this key. */
@@ -10,7 +9,7 @@ let current: ThemeChoice | null = null;
 
 function read(): ThemeChoice {
   const stored = readStoredText(key);
-    return stored === "light" || stored === "dark" ? stored : "system";
+  return stored === "light" || stored === "dark" ? stored : "system";
 }
 
 export function themeChoice(): ThemeChoice {

@@ -1,9 +1,9 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 /** Identical events on several components at the same time, such as those from a zone outage. */
@@ -88,9 +88,7 @@ function describeEvent(design: Design, event: SimulationLogEntry): string {
   const { type, amount } = event;
   switch (type) {
     case "down":
-      return amount === 0
-        ? `${target} is down`
-        : `${formatCountOf(amount, "instance")} of ${target} down`;
+      return amount === 0 ? `${target} is down` : `${formatCountOf(amount, "instance")} of ${target} down`;
     case "up":
       return `${target} recovered`;
     case "slow":

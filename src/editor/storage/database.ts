@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { Dexie, type EntityTable, type Table } from "dexie";
+import { definedFields } from "#src/core/util/collections.ts";
 
 import { databaseName } from "./database-name.ts";
 /**

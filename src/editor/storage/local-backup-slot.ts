@@ -1,6 +1,6 @@
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import { checksum } from "#src/core/util/checksum.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 
 /** A design's local backup, which is stored outside the database. */
 export interface LocalBackup {
@@ -135,7 +135,6 @@ function parseSlot(metadata: unknown, text: string): BackupSlot | null {
 function isCount(value: unknown): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
 }
-
 
 function decode(bytes: Uint8Array<ArrayBuffer>): string | null {
   try {

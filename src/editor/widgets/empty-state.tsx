@@ -11,7 +11,6 @@ interface EmptyStateProps {
 export function EmptyState({ title, children, actions }: EmptyStateProps) {
   return (
     <div className={styles["empty"]}>
-      
       <p className={styles["title"]}>{title}</p>
       {children === undefined ? null : <div className={styles["words"]}>{children}</div>}
       {actions === undefined ? null : <div className={styles["actions"]}>{actions}</div>}

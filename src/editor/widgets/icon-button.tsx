@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { ReactNode } from "react";
+import { definedFields } from "#src/core/util/collections.ts";
 import { Button, type ButtonProps } from "./button.tsx";
 import { Tooltip } from "./tooltip.tsx";
 

@@ -1,6 +1,5 @@
-import { writeStoredText } from "./stored-text.ts";
-import { readStoredText } from "./stored-text.ts";
 import { useSyncExternalStore } from "react";
+import { readStoredText, writeStoredText } from "./stored-text.ts";
 
 /** An on/off preference that's persisted on this device. */
 export interface PersistentToggle {

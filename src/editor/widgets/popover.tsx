@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { Popover as Primitive } from "radix-ui";
 import type { ReactNode } from "react";
+import { definedFields } from "#src/core/util/collections.ts";
 import styles from "./popover.module.css";
 import { usePortalContainer } from "./portal-container.tsx";
 
@@ -30,11 +30,7 @@ export function Popover({
 }: PopoverProps) {
   const container = usePortalContainer();
   return (
-    <Primitive.Root
-      modal={false}
-      {...definedFields({ open })}
-      {...definedFields({ onOpenChange })}
-    >
+    <Primitive.Root modal={false} {...definedFields({ open })} {...definedFields({ onOpenChange })}>
       {trigger === undefined ? null : <Primitive.Trigger asChild>{trigger}</Primitive.Trigger>}
       {anchor === undefined ? null : <Primitive.Anchor asChild>{anchor}</Primitive.Anchor>}
       <Primitive.Portal container={container}>

@@ -1,12 +1,11 @@
 import styles from "./skeleton.module.css";
 
 interface SkeletonProps {
-  
   readonly lines?: number;
 }
 
 /** A loading placeholder. It has no animation, so that an idle screen stays still. */
-export function Skeleton({  lines = 1 }: SkeletonProps) {
+export function Skeleton({ lines = 1 }: SkeletonProps) {
   return (
     <span className={styles["lines"]} aria-hidden="true">
       {Array.from({ length: lines }, (_, line) => (

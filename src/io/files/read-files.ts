@@ -1,10 +1,9 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, ascending } from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields } from "#src/core/util/collections.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import type {

@@ -1,4 +1,3 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import {
   type EdgeAppearance,
   type EdgeRouting,
@@ -10,6 +9,7 @@ import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 export interface NodeLabel {

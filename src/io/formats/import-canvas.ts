@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type DesignReadResult, readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
@@ -7,7 +6,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { optionalLinks } from "#src/core/design/optional-links.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, definedFields } from "#src/core/util/collections.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import { asList, asRecord, asString, type JsonRecord } from "../import/json-source.ts";
 import { resolveKind } from "../import/resolve-kind.ts";

@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
@@ -15,7 +14,7 @@ import { serviceName } from "#src/core/inference/rules/target-groups.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
-import { appendTo, sum } from "#src/core/util/collections.ts";
+import { appendTo, definedFields, sum } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { Measured } from "./imported-graph.ts";

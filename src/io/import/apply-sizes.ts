@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";

@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatCount, toSingleLine } from "#src/core/util/format.ts";
 import { applySizes } from "./apply-sizes.ts";
 import type { ImportRows } from "./import-rows.ts";

@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -6,6 +5,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";

@@ -1,9 +1,8 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundRate, typedRates } from "./add-traffic.ts";
 import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";

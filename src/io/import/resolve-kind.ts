@@ -1,9 +1,9 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOfKind } from "#src/core/appearance/products-of.ts";
 import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
 
 export interface ResolvedKind {

@@ -1,5 +1,5 @@
+import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import type { LoadTestCaveat, LoadTestCaveatCode, LoadTestConclusion, LoadTestReading } from "./load-test.ts";
 import { firstKnown, type RawReading, type RawRun } from "./raw-run.ts";
 

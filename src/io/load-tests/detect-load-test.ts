@@ -1,4 +1,3 @@
-
 export const maxLoadTestBytes = 200_000_000;
 
 /** The columns that identify a table, in any order, spelled as by `toColumnKeys`. */

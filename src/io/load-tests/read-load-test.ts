@@ -1,5 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import { descending, unique } from "#src/core/util/collections.ts";
+import { definedFields, descending, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";

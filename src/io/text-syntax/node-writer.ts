@@ -1,11 +1,10 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset, productsOf } from "#src/core/appearance/products-of.ts";
 import type { Design, DesignNode, Journey, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { definedFields, descending } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";

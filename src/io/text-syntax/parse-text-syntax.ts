@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
 import type {

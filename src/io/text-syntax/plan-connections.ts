@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Draft } from "./design-draft.ts";
 import { EdgePlanner, type PlannedEdge } from "./edge-planner.ts";
 import { GroupResolver } from "./group-resolver.ts";

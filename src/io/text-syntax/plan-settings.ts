@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
 
 function firstSetting(kind: string, ...keys: readonly string[]): string | undefined {

@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Draft } from "./design-draft.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";

@@ -1,8 +1,8 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { takeGroupName } from "#src/core/inference/rules/target-groups.ts";
 import { ascending } from "#src/core/util/collections.ts";

@@ -8,8 +8,6 @@ interface VisitOptions {
   readonly hasOutgoingCalls?: boolean;
 }
 
-
-
 /**
  * Returns the steps that a component type runs for one request, as a string such as `serve(route hash)` or `serve()
  * then deliver each`. It stubs the model compiler so that each step is a named placeholder.

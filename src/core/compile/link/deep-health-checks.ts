@@ -1,7 +1,7 @@
-import { reachableFrom } from "#src/core/util/graph.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies } from "../resolve/copies.ts";
 import type { ResolvedDesign, ResolvedEdge } from "../resolve/resolved-design.ts";
@@ -25,7 +25,9 @@ export function checkedDependencies({ outgoing, edges }: ResolvedDesign, edge: R
         call.mode === "synchronous" && !call.optional && call.quorum === null && call.target.kind.role !== "cache",
     );
   };
-  return [...reachableFrom(requiredCalls(edge), (call) => (call.target.kind.role === "router" ? requiredCalls(call) : []))];
+  return [
+    ...reachableFrom(requiredCalls(edge), (call) => (call.target.kind.role === "router" ? requiredCalls(call) : [])),
+  ];
 }
 
 /**

@@ -1,5 +1,5 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { distanceOf } from "./network-distance.ts";
 import { defaultEdgeMode } from "./resolve-edges.ts";

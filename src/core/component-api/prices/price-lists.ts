@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type PricedResource, type PriceListName, pricedResources } from "#src/core/design/prices.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { aws } from "./aws.ts";
 import { azure } from "./azure.ts";
 import { googleCloud } from "./google-cloud.ts";

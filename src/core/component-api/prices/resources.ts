@@ -1,6 +1,5 @@
-import resourceTable from "./resources.json" with { type: "json" };
 import type { PricedResource } from "#src/core/design/prices.ts";
-
+import resourceTable from "./resources.json" with { type: "json" };
 
 export interface ResourceClass {
   readonly title: string;

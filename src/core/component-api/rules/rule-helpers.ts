@@ -1,5 +1,5 @@
-import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { DesignFacts, NodeFacts } from "./rule-facts.ts";
 
 /** A placeholder for designs that set no record size. A finding that uses it says so. */

@@ -1,11 +1,11 @@
-import { itemBoxesOf } from "../frame-contents.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { positionSchema, sizeSchema } from "../design-schema.ts";
 import type { Command, Position } from "../document.ts";
 import { checkShape } from "../file/check-shape.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
+import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
-import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type Placements, withPlacements } from "../placements.ts";
 import { ancestorsOf } from "../queries.ts";
@@ -89,7 +89,7 @@ type DesignOf = Parameters<typeof alignItems>[0];
 
 function outermostBoxes(design: DesignOf, ids: readonly string[], kinds: KindDirectory): readonly Item[] {
   const selected = new Set(ids);
-const boxes = itemBoxesOf(design, (kind) => kinds.isContainer(kind));
+  const boxes = itemBoxesOf(design, (kind) => kinds.isContainer(kind));
   return [...selected].flatMap((id) => {
     const box = boxes.get(id);
     const isInside = ancestorsOf(design, id).some((ancestor) => selected.has(ancestor));

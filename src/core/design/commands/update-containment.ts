@@ -1,10 +1,10 @@
-import { itemBoxesOf } from "../frame-contents.ts";
 import { ascending, descending, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Command, Design, DesignNode, Position } from "../document.ts";
+import { itemBoxesOf } from "../frame-contents.ts";
 import type { Box } from "../geometry/box.ts";
 import { centerOf } from "../geometry/box.ts";
-import { boundingBoxOf, sceneOf } from "../geometry/scene.ts";
+import { boundingBoxOf } from "../geometry/scene.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { containerPadding } from "../node-sizes.ts";
 import { absolutePosition, ancestorsOf, childrenOf, descendantsOf } from "../queries.ts";

@@ -1,5 +1,5 @@
-import { lastInteger } from "#src/core/util/numbers.ts";
 import { createScanner, getLocation, type Node, type ParseError, parseTree, visit } from "jsonc-parser";
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Problem } from "../document.ts";
 import { limits } from "../limits.ts";

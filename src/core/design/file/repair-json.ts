@@ -36,7 +36,8 @@ class RewrittenText {
   }
 
   sourceOffset(offset: number): number {
-    const jump = this.#jumps[lastInteger(0, this.#jumps.length - 1, (index) => (this.#jumps[index]?.at ?? 0) <= offset)];
+    const jump =
+      this.#jumps[lastInteger(0, this.#jumps.length - 1, (index) => (this.#jumps[index]?.at ?? 0) <= offset)];
     return jump === undefined ? offset : Math.min(this.#source.length, jump.source + offset - jump.at);
   }
 }

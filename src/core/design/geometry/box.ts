@@ -42,5 +42,8 @@ export function manhattanDistance(from: Position, to: Position): number {
 
 /** Returns the length of a route whose segments are horizontal or vertical. */
 export function routeLength(points: readonly Position[]): number {
-  return points.reduce((length, point, index) => length + manhattanDistance(points[Math.max(0, index - 1)] ?? point, point), 0);
+  return points.reduce(
+    (length, point, index) => length + manhattanDistance(points[Math.max(0, index - 1)] ?? point, point),
+    0,
+  );
 }

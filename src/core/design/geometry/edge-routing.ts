@@ -111,7 +111,6 @@ export function roundedPath(points: readonly Position[], radius = 12): string {
   return path;
 }
 
-
 function toward(from: Position, to: Position, by: number): Position {
   const total = manhattanDistance(from, to);
   if (total === 0) return from;

@@ -1,7 +1,6 @@
-import { routeLength } from "./box.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import { centerOf } from "./box.ts";
+import { centerOf, routeLength } from "./box.ts";
 import { type Area, intersectsArea } from "./box-index.ts";
 import type { Axis } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
@@ -152,4 +151,3 @@ function areaOf(from: Position, to: Position, by: number): Area {
 function inset({ x, y, width, height }: Box): Box {
   return { x: x + 1, y: y + 1, width: width - 2, height: height - 2 };
 }
-

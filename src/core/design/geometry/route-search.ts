@@ -1,7 +1,7 @@
-import { routeLength } from "./box.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
+import { routeLength } from "./box.ts";
 import { type Area, intersectsArea } from "./box-index.ts";
 import type { Axis, SideQuery, Span } from "./box-sides.ts";
 import type { Side } from "./edge-ports.ts";
@@ -159,7 +159,6 @@ function cheapest(
   }
   return best;
 }
-
 
 /** Counts how often a route's segments intersect a box, including a small margin. */
 function countCrossings(points: readonly Position[], view: RoutingView): number {

@@ -1,6 +1,6 @@
-import { lastInteger } from "#src/core/util/numbers.ts";
 import { graphemesOf, segmentWords } from "#src/core/util/intl-text.ts";
 import { withNoBreakNumbers } from "#src/core/util/no-break-numbers.ts";
+import { lastInteger } from "#src/core/util/numbers.ts";
 import { type FontWeight, textWidth } from "./text-width.ts";
 
 /** Font properties for measuring text. Sizes are in canvas units. */

@@ -1,6 +1,6 @@
-import { manhattanDistance } from "../geometry/box.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "../geometry/box.ts";
+import { manhattanDistance } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
 import { type GridGraph, type GridItem, isCard } from "./grid-graph.ts";
 import { flowPreferences, type GridPreferences, type PairPreference } from "./grid-preferences.ts";
@@ -70,4 +70,3 @@ function preserveOrder(one: DrawnCard, other: DrawnCard, axis: Axis, tolerance: 
   // No spread here: V8 would give each object its own shape, which slows down every move of the search.
   return { first: first.card.low, second: second.card.low, axis, before, level, after };
 }
-

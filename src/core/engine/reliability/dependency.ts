@@ -1,5 +1,5 @@
-import { reachableFrom } from "#src/core/util/graph.ts";
 import { addTo } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { StructureFunction } from "../model/reliability.ts";
 
 /**
@@ -156,7 +156,9 @@ export class DependencyGraph {
 
 /** Lists the distinct terms of a dependency, operands first. Doesn't look inside a term that `isIncluded` rejects. */
 export function termsOf(root: Dependency, isIncluded: (term: Dependency) => boolean = () => true): Dependency[] {
-  const found = reachableFrom(isIncluded(root) ? [root] : [], (term) => term.of.filter((operand) => isIncluded(operand)));
+  const found = reachableFrom(isIncluded(root) ? [root] : [], (term) =>
+    term.of.filter((operand) => isIncluded(operand)),
+  );
   return [...found].sort((first, second) => first.id - second.id);
 }
 

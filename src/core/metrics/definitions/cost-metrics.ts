@@ -1,4 +1,3 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { priceOf } from "#src/core/compile/results/cost/cost-items.ts";
 import { idleMonth } from "#src/core/component-api/cost.ts";
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
@@ -10,6 +9,7 @@ import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine } from "#src/core/results/cost-report.ts";
 import { formatMoney, formatNumber, formatRate } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { findReportedJourney, nodeAssumptions } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import {
@@ -282,9 +282,7 @@ function mostExpensiveItems(lines: readonly CostLine[]): readonly CostLine[] {
 
 function formatMissingItems(lines: readonly CostLine[]): string {
   const missing = lines.filter(({ monthlyCost }) => monthlyCost === null).length;
-  return missing === 0
-    ? ""
-    : `, excluding ${formatQuantity(missing, "item")} with an unknown size or price`;
+  return missing === 0 ? "" : `, excluding ${formatQuantity(missing, "item")} with an unknown size or price`;
 }
 
 function priceAssumptions(design: Design, lines: readonly CostLine[]): Explanation["assumptions"] {

@@ -1,9 +1,9 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { closedJourneySymbols, closedRateFormulas, usersAssumption } from "./closed-journey-metrics.ts";

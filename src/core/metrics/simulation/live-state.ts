@@ -1,10 +1,10 @@
-import { firstInteger } from "#src/core/util/numbers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { firstInteger } from "#src/core/util/numbers.ts";
 import { shareStructure } from "#src/core/util/structural-sharing.ts";
 import { type LiveJourney, type LiveTraffic, trafficAt } from "./live-traffic.ts";
 

@@ -1,6 +1,5 @@
-import { routeLength } from "#src/core/design/geometry/box.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { manhattanDistance } from "#src/core/design/geometry/box.ts";
+import { manhattanDistance, routeLength } from "#src/core/design/geometry/box.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
@@ -53,9 +52,9 @@ export function pointAlong(points: readonly Position[], progress: number): Posit
   for (let index = 1; index < points.length; index += 1) {
     const from = points[index - 1];
     const to = points[index];
-    
+
     if (from === undefined || to === undefined) return null;
-const size = manhattanDistance(from, to);
+    const size = manhattanDistance(from, to);
     if (remaining <= size && size > 0) {
       return { x: from.x + ((to.x - from.x) * remaining) / size, y: from.y + ((to.y - from.y) * remaining) / size };
     }
@@ -63,4 +62,3 @@ const size = manhattanDistance(from, to);
   }
   return points.at(-1) ?? null;
 }
-

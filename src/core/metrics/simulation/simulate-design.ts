@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
@@ -14,7 +13,7 @@ import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedTrace, SimulationReport } from "#src/core/results/simulation-report.ts";
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, definedFields } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
 import type { SimulationComparison } from "./simulation-comparison.ts";

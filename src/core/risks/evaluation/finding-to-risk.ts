@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import {
   budgetShare,
   defaultAvailabilityTarget,
@@ -10,7 +9,7 @@ import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { MissingSetting, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { unique } from "#src/core/util/collections.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { describeAssumedOverload } from "./assumed-overload.ts";
 import { type Assumption, type BudgetUse, overloadRules, rateFinding } from "./severity.ts";

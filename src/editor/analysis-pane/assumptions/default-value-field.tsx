@@ -1,9 +1,9 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { kindDirectory } from "#library/catalog.ts";
 import { conditionLabels } from "#src/core/assumptions/guessed-traffic.ts";
 import { userValueOf } from "#src/core/assumptions/user-value.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { setRequirement } from "#src/editor/shared/set-requirement.ts";

@@ -1,12 +1,12 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   formatSensitivityTitle,
   formatSensitivityValue,
 } from "#src/core/assumptions/sensitivity/format-sensitivity.ts";
 import type { MetricSensitivity, SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatCount, formatPercent } from "#src/core/util/format.ts";
+import { formatPercent } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import styles from "./sensitivity.module.css";
 
 interface IntervalStripsProps {

@@ -1,4 +1,3 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { X } from "lucide-react";
 import { memo, useEffect, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -6,6 +5,7 @@ import { catalog } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { formatRiskCount, openRisks, openRisksOfCard, riskSections } from "#src/core/risks/open-risks.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";

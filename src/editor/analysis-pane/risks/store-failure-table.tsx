@@ -1,4 +1,3 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -11,6 +10,7 @@ import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metri
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCompactDuration, formatCount } from "#src/core/util/format.ts";
 import { groupSimilarRows, type SimilarRowGroup } from "#src/core/util/group-similar-rows.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";

@@ -1,5 +1,4 @@
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { formatCount } from "#src/core/util/format.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import styles from "./scaling.module.css";

@@ -1,9 +1,8 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { callOrderOf } from "#src/core/design/commands/parallel-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { callsFrom } from "#src/core/design/queries.ts";
+import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { unique } from "#src/core/util/collections.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";

@@ -1,7 +1,7 @@
-import { routeLength } from "#src/core/design/geometry/box.ts";
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Position } from "#src/core/design/document.ts";
+import { routeLength } from "#src/core/design/geometry/box.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

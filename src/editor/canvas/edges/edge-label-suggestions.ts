@@ -1,6 +1,6 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 
 /** Typical operation names for non-SQL data stores, by kind. */
 const operationsByKind: Readonly<Record<string, readonly string[]>> = {

@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 
 /** A decoded image that can be drawn at any size. Its size is the file's, after EXIF rotation. */
 export interface DecodedImage extends Size {

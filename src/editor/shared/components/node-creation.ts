@@ -1,5 +1,3 @@
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
@@ -11,6 +9,8 @@ import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 
 /** The MIME type for dragging a component. It must be lowercase, because browsers lowercase drag data types. */
@@ -34,9 +34,9 @@ export function draggedKindOf({ types }: DataTransfer): string | undefined {
 /** Parses drag data, which is untrusted. Returns null unless it names a component type in the catalog. */
 export function parseDragData(text: string): ComponentChoice | null {
   const value = parseJsonOrNull(text);
-    if (!isPlainRecord(value) || typeof value["kind"] !== "string" || !catalog.has(value["kind"])) return null;
-    const { kind, preset } = value;
-    return typeof preset === "string" ? { kind, preset } : { kind };
+  if (!isPlainRecord(value) || typeof value["kind"] !== "string" || !catalog.has(value["kind"])) return null;
+  const { kind, preset } = value;
+  return typeof preset === "string" ? { kind, preset } : { kind };
 }
 
 /** Returns the component that the next canvas click places, or null if another tool is active. */

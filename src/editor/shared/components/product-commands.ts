@@ -1,9 +1,9 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsInName } from "#src/core/appearance/products-of.ts";
 import { renameNode, setProduct } from "#src/core/design/commands/node-commands.ts";
 import { setSettings } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Settings } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 
 interface RenameArgs {
   readonly id: string;

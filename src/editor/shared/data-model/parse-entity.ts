@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { Entity } from "#src/core/design/document.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 
 export const entityExample = "User: userId, name, email";

@@ -87,11 +87,7 @@ function Step({ step }: { readonly step: ImpactStep }) {
   const node = useSession(({ design }) => design.nodes.get(ownerId(step.nodeId ?? "")));
   return (
     <li className={styles["step"]}>
-      {node === undefined ? (
-        <Route size={15} />
-      ) : (
-        <ComponentTile kind={node.kind} node={node} size={20} />
-      )}
+      {node === undefined ? <Route size={15} /> : <ComponentTile kind={node.kind} node={node} size={20} />}
       <span>{isolateRtl(step.text)}</span> <b data-bad={step.isBad}>{step.value}</b>
     </li>
   );

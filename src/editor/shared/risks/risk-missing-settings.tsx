@@ -1,9 +1,9 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { useState } from "react";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { MissingSetting } from "#src/core/results/analysis-report.ts";
 import { commonFieldTitles } from "#src/core/risks/evaluation/missing-settings-risk.ts";

@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 
 type EffectType = ScenarioEffect["type"];

@@ -1,6 +1,5 @@
-import { clamp } from "#src/core/util/numbers.ts";
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState } from "react";
-import { roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import styles from "./slider.module.css";
 import { positionOf, type SliderScale, valueAt } from "./slider-scale.ts";
 
@@ -19,7 +18,7 @@ interface SliderProps {
   readonly valueText?: string;
   /** Called on every change. */
   readonly onChange: (value: number) => void;
-  
+
   /** Content that's drawn on the track, under the thumb. */
   readonly children?: ReactNode;
 }
@@ -35,7 +34,7 @@ export function Slider({
   nextValue = (from, direction, large) => from + direction * step * (large ? 10 : 1),
   valueText,
   onChange,
-  
+
   children,
 }: SliderProps) {
   const track = useRef<HTMLDivElement>(null);
@@ -91,7 +90,7 @@ export function Slider({
       className={styles["slider"]}
       data-dragging={dragging}
       onPointerDown={(event) => {
-        if (event.button !== 0 ) return;
+        if (event.button !== 0) return;
         event.preventDefault();
         event.currentTarget.setPointerCapture(event.pointerId);
         thumb.current?.focus();
@@ -102,7 +101,7 @@ export function Slider({
         if (dragging) moveTo(valueAtPointer(event));
       }}
       onPointerUp={() => setDragging(false)}
-onPointerCancel={() => setDragging(false)}
+      onPointerCancel={() => setDragging(false)}
     >
       <div ref={track} className={styles["track"]}>
         <div className={styles["fill"]} style={{ width: percent }} />

@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { Boxes, Cable, Database, Hexagon, Zap } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { definedFields } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMoney,
@@ -59,10 +59,7 @@ function NodeCard({ node }: { readonly node: SampleNode }) {
       <b className={tone}>{state === "failed" ? "down" : formatPercent(node.utilization, { digits: 2 })}</b>
       <small>{node.kind}</small>
       <span className={styles["meter"]}>
-        <Gauge
-          utilization={node.utilization}
-          {...definedFields({ state: node.state })}
-        />
+        <Gauge utilization={node.utilization} {...definedFields({ state: node.state })} />
       </span>
       <span className={styles["foot"]}>
         <span>{formatRate(node.rate)}</span>

@@ -1,4 +1,4 @@
-import { Database, Moon, PackageOpen, Zap } from "lucide-react";
+import { Database, Moon, Zap } from "lucide-react";
 import { useState } from "react";
 import { Badge } from "../badge.tsx";
 import { Banner } from "../banner.tsx";
@@ -59,11 +59,7 @@ export function Feedback() {
         </div>
       </Card>
       <Card title="Empty and error states">
-        <EmptyState
-          
-          title="No journeys yet"
-          actions={<Button variant="primary">Add journey</Button>}
-        >
+        <EmptyState title="No journeys yet" actions={<Button variant="primary">Add journey</Button>}>
           Add a journey and set its rate to see metrics.
         </EmptyState>
         <ErrorBoundary areaName="The cost tab">

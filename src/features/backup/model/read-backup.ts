@@ -1,4 +1,3 @@
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { type UnzipFileInfo, unzipSync } from "fflate";
 import { type Design, imageTypes, type Problem } from "#src/core/design/document.ts";
 import { extractImagesFromText, findImageRefs, type ImageDataByRef } from "#src/core/design/file/image-refs.ts";
@@ -9,6 +8,7 @@ import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { toBase64 } from "#src/core/util/base64.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import {
   type DesignRow,
@@ -206,7 +206,6 @@ function readZipFiles(bytes: Uint8Array, paths: ReadonlySet<string>): readonly (
     return paths.size === 1 ? [] : [...paths].flatMap((name) => readZipFiles(bytes, new Set([name])));
   }
 }
-
 
 function reject(code: Problem["code"], message: string): Result<never, readonly Problem[]> {
   return fail([{ code, path: "$", message, expected: "a .plimsoll-backup.zip file" }]);

@@ -79,5 +79,5 @@ export function createUnpacker({ outer, inner }: RoomCiphers, context: string) {
 
 function decodeLine(line: string, isInner: boolean): DecodedMessage[] {
   const value = line === "" ? null : parseJsonOrNull(line);
-    return Array.isArray(value) && typeof value[0] === "string" ? [{ channel: value[0], data: value[1], isInner }] : [];
+  return Array.isArray(value) && typeof value[0] === "string" ? [{ channel: value[0], data: value[1], isInner }] : [];
 }

@@ -1,7 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
 import { fromBase64 } from "#src/core/util/base64.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import type {
   EncryptedRoom,
   RelayError,

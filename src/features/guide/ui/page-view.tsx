@@ -1,9 +1,9 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
 import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,8 +1,8 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { Check, CircleDashed, CircleHelp, Pencil } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   type ChecklistItem,
   checklistGroups,
@@ -52,8 +52,7 @@ export function ChecklistPage({ context, whatIf, view, onViewChange }: DrillPage
       />
       <section className={styles["content"]} aria-label={`Checklist for ${name}`}>
         <h3>
-          {name}:{" "}
-          {open === 0 ? "no open questions" : formatCountOf(open, "open question")}
+          {name}: {open === 0 ? "no open questions" : formatCountOf(open, "open question")}
         </h3>
         <p className={styles["note"]}>
           {totalOpen === null

@@ -1,5 +1,5 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
 import { type Chart, type ChartNode, checkDepth } from "./chart.ts";
 import { chooseTypeHints } from "./type-hints.ts";

@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent } from "../../import/imported-graph.ts";
 
 /** The types that a shape can stand for: a cylinder, a pipe, and a bucket or folder. */

@@ -1,9 +1,8 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { definedFields, descending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ReadInput } from "../../import/graph-reader.ts";

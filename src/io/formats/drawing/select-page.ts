@@ -1,6 +1,6 @@
-import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ImportedComponent, ImportedGraph } from "../../import/imported-graph.ts";
 import { resolveKind } from "../../import/resolve-kind.ts";
 import { distanceBetween, findCheapest } from "./geometry.ts";
@@ -92,7 +92,7 @@ function splitDiagrams(graph: ImportedGraph): ImportedGraph[] {
   const islands = components.flatMap(({ key: first }) => {
     if (seen.has(first)) return [];
     const keys = reachableFrom([first], (key) => neighbors.get(key));
-for (const key of keys) seen.add(key);
+    for (const key of keys) seen.add(key);
     return [{ keys, box: boundsOf([...keys].flatMap((key) => byKey.get(key) ?? [])) }];
   });
   const sources = new Set(connections.map(({ source }) => source));

@@ -1,5 +1,5 @@
-import { reachableFrom } from "#src/core/util/graph.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
 import { findCheapest } from "./geometry.ts";
@@ -61,7 +61,7 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
     if (trunks.has(first)) continue;
     const trunk: Trunk = { ends: [], arrows: { source: [], target: [] }, tapped: [] };
     const pieces = reachableFrom([first], (piece) => neighbors.get(piece));
-for (const piece of pieces) trunks.set(piece, trunk);
+    for (const piece of pieces) trunks.set(piece, trunk);
   }
   for (const wire of wires) {
     const own = trunks.get(wire);

@@ -1,6 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
-import { appendTo, unique } from "#src/core/util/collections.ts";
+import { appendTo, definedFields, unique } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
 import { callPath } from "./find-references.ts";

@@ -1,7 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import type {
   ImportedComponent,
   ImportedConnection,
@@ -109,7 +109,6 @@ function connectionsOf(caller: ComponentTally): ImportedConnection[] {
 function measuredConnection(source: string, target: string): ImportedConnection {
   return { key: `${source} -> ${target}`, source, target, evidence: "spans", isMeasured: true };
 }
-
 
 function listWarnings(requests: number, rate: number | null, orphans: number, probes: number): ImportWarning[] {
   const sample =

@@ -1,5 +1,4 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import { addTo, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo, definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";

@@ -1,4 +1,3 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { tagOf } from "#src/core/appearance/card-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
@@ -12,6 +11,7 @@ import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, type Scene, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "../diagram-appearance.ts";
@@ -145,10 +145,7 @@ function printCards(diagram: Diagram, count: number): PrintSvg | null {
       svgRoot(view, design.name),
       `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
       ...groups.map(({ id }) =>
-        drawGroup(
-          layout.groups.get(id),
-          design.nodes.get(id)?.name ?? kindOfNode(design, catalog, id)?.title ?? id,
-        ),
+        drawGroup(layout.groups.get(id), design.nodes.get(id)?.name ?? kindOfNode(design, catalog, id)?.title ?? id),
       ),
       ...edges.map((edge) => {
         const decorations = { ...noDecorations, sheets: sheets.get(edge.target) ?? 0 };

@@ -1,7 +1,7 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { descending } from "#src/core/util/collections.ts";
-import { formatCount, formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import {
   actualDowntimeFactor,
   failureMinutesPerYear,

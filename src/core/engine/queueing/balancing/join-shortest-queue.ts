@@ -1,5 +1,5 @@
-import shortestQueueTable from "./shortest-queue-table.json" with { type: "json" };
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
+import shortestQueueTable from "./shortest-queue-table.json" with { type: "json" };
 
 /**
  * Delay penalty r of least-connections balancing over N single exponential servers, relative to one shared queue.

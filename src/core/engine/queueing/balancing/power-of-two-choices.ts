@@ -1,5 +1,5 @@
-import twoChoicesTable from "./two-choices-table.json" with { type: "json" };
 import { interpolateTable, type PolicyTable } from "./load-balancing-table.ts";
+import twoChoicesTable from "./two-choices-table.json" with { type: "json" };
 
 /**
  * How far the latency T with N servers exceeds the latency T∞ with infinitely many, stored as N(1 − ρ)(T − T∞)/ρ² at

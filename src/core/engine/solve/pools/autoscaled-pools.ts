@@ -1,5 +1,5 @@
-import { firstInteger } from "#src/core/util/numbers.ts";
 import type { AnalysisModel, Station } from "#src/core/engine/model/analysis-model.ts";
+import { firstInteger } from "#src/core/util/numbers.ts";
 import type { StationState } from "../station-types.ts";
 
 /** Maps each autoscaled station to the connection pools that scale with it. */
@@ -25,5 +25,5 @@ export function instancesOf(station: Station | undefined, { servers }: StationSt
 /** Returns the smallest instance count that satisfies a monotonic predicate, or the maximum if no count does. */
 export function findMinInstances(station: Station | undefined, predicate: (instances: number) => boolean): number {
   const { minInstances = 1, maxInstances = 1 } = station?.autoscaling ?? {};
-return firstInteger(minInstances, maxInstances, predicate);
+  return firstInteger(minInstances, maxInstances, predicate);
 }

@@ -1,4 +1,3 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productOfPreset } from "#src/core/appearance/products-of.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
@@ -10,7 +9,7 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { Fragment } from "#src/core/design/fragment.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { indexById } from "#src/core/util/collections.ts";
+import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { type BlueprintNode, type OptionBlueprint, optionBlueprints } from "./option-blueprints.ts";
 import type { Answers, Option, Selection } from "./selection.ts";
 

@@ -1,7 +1,7 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { Role } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";

@@ -1,8 +1,8 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import * as v from "valibot";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { idSchema, listOf, nonNegative, recordOf } from "#src/core/design/schema-builders.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMoney, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import type { CheckResult } from "../evaluation/evaluate-test.ts";

@@ -1,9 +1,8 @@
-import { formatCountOf } from "#src/core/util/plurals.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import { anomalyThreshold, meanOf, onCallMetricDisplays, readMetric } from "./metric-readings.ts";

@@ -1,8 +1,8 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Change, TableChange } from "#src/core/design/change.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { endpointName, entityName, nodeName } from "#src/core/design/names.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
 const nameOf = ({ id, name }: DesignNode) => name ?? id;

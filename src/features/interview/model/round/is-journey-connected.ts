@@ -1,6 +1,6 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 
 /**
  * Returns true if edges lead from the journey's source to a node that's neither a client nor a router. Doesn't check

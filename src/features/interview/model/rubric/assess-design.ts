@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import type { ConditionHistory, RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { listPaths, needsConfirmation, type PathState } from "../evaluation/confirmations.ts";

@@ -1,5 +1,5 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Dimension } from "../questions/question.ts";
 import type { Assessment } from "../round/assessment.ts";
 

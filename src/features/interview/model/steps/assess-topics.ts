@@ -1,6 +1,6 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { catalog } from "#library/catalog.ts";
 import { changeScopeOf } from "#src/core/design/change-scope.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { type Topic, topics } from "../questions/question.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import type { Assessment } from "../round/assessment.ts";

@@ -1,7 +1,6 @@
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { createStore } from "zustand/vanilla";
+import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 
 const keyPrefix = "plimsoll.goals.";
 const keyOf = (designId: string) => keyPrefix + designId;
@@ -30,7 +29,7 @@ export function loadAllGoals(): ReadonlyMap<string, readonly unknown[]> {
   const all = new Map<string, readonly unknown[]>();
   for (const id of listDesignIds()) {
     const goals = parseJsonOrNull(loadGoalsJson(id) ?? "");
-      if (Array.isArray(goals)) all.set(id, goals);
+    if (Array.isArray(goals)) all.set(id, goals);
   }
   return all;
 }

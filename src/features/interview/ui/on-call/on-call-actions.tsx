@@ -1,8 +1,8 @@
-import { kindOfNode } from "#src/core/design/queries.ts";
 import { Minus, Plus, Wrench } from "lucide-react";
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { catalog } from "#library/catalog.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

@@ -1,8 +1,8 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ListChecks, MapPin, X } from "lucide-react";
 import { type ReactElement, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { descending } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { lastDesign } from "#src/features/interview/model/recording/replay.ts";
@@ -145,9 +145,7 @@ function NextSteps({
             pressed={selectedId === checklistsId}
             onClick={() => onSelect(checklistsId)}
           >
-            {unfinished === 0
-              ? "Checklists finished"
-              : `Finish ${formatQuantity(unfinished, "checklist")}`}
+            {unfinished === 0 ? "Checklists finished" : `Finish ${formatQuantity(unfinished, "checklist")}`}
           </Button>
         )}
       </header>

@@ -1,5 +1,5 @@
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import { useStore } from "zustand";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { RemoteInterview } from "#src/features/interview/state/remote-interview.ts";
 import { candidateName } from "../describe-interview.ts";
 

@@ -1,6 +1,5 @@
-import { writeStoredText } from "#src/editor/widgets/stored-text.ts";
-import { readStoredText } from "#src/editor/widgets/stored-text.ts";
 import { minBy } from "#src/core/util/collections.ts";
+import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { type Level, levels, type Question } from "#src/features/interview/model/questions/question.ts";
 import { type InterviewLength, interviewLengths } from "#src/features/interview/model/round/phases.ts";
 

@@ -14,13 +14,7 @@ export function AssessmentList({ assessments }: { readonly assessments: readonly
       <ul className={styles["results"]}>
         {computed.map(({ id, title, isMet, evidence, advice }) => (
           <li key={id} data-met={isMet}>
-            {isMet === null ? (
-              <Minus />
-            ) : isMet ? (
-              <Check />
-            ) : (
-              <X />
-            )}
+            {isMet === null ? <Minus /> : isMet ? <Check /> : <X />}
             <div>
               <VisuallyHidden>{isMet === null ? "Not assessed: " : isMet ? "Met: " : "Not met: "}</VisuallyHidden>
               {title}

@@ -1,8 +1,7 @@
-import { definedFields } from "#src/core/util/collections.ts";
 import { type ReactElement, type SubmitEvent, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { limits } from "#src/core/design/limits.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { definedFields, descending } from "#src/core/util/collections.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
