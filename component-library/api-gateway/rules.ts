@@ -3,6 +3,7 @@ import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import { proxyRules } from "#src/core/component-api/rules/proxy/proxy-rules.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { minBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
@@ -77,7 +78,7 @@ const rateLimit: FailureRule<ApiGatewaySettings> = {
       impact: `${formatRateOf(limit.askedPerSecond)} arrive, including bursts, and the limit is ${formatRateOf(limit.ratePerSecond)}, so ${formatPercent(shareRejected)} are rejected.`,
       detection: `${node.name} returns HTTP 429 for more than ${formatPercent(rejectionThreshold)} of requests.`,
       response: "Raise the limit for known clients.",
-      prevention: `Raise the limit above ${formatRateOf(limit.askedPerSecond / 0.7)}, or allow a larger burst.`,
+      prevention: `Raise the limit above ${formatRateOf(limit.askedPerSecond / utilizationTarget)}, or allow a larger burst.`,
     };
   },
 };

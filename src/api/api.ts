@@ -73,9 +73,7 @@ export function plan(file: Promised.Design, { steps = false, ...options }: Promi
   const scaling = steps ? unwrapOrThrow(computeScalingPlan(design, catalog, options)) : null;
   return {
     ...planFormat,
-    ...unwrapOrThrow(
-      computeInstancePlan(design, catalog, { ...options, ...(scaling && { load: scaling.load, isQuick: true }) }),
-    ),
+    ...unwrapOrThrow(computeInstancePlan(design, catalog, { ...options, ...(scaling && { load: scaling.load }) })),
     ...(scaling && scalingFieldsOf(scaling)),
   };
 }

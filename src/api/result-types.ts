@@ -191,10 +191,12 @@ export interface AnalysedPart {
   readonly peakBacklog?: Readonly<Record<"overloadMs" | "maxBacklog" | "maxDelayMs" | "drainMs", number | null>>;
   /** Instances in use. Null if the component serves no requests. */
   readonly instances: number | null;
-  /** Set if Plimsoll chose `instances`, to keep utilization at or below 70% at peak load with one instance down. */
+  /** Set if Plimsoll chose `instances`, to meet the sizing policy at peak load. */
   readonly autoSized?: true;
   /** Instances needed to keep utilization at or below 70%. */
   readonly instancesNeeded: number | null;
+  /** Set if there are too few instances. Unlike `instancesNeeded`, it also covers the failure of one instance. */
+  readonly instancesRecommended?: number;
   readonly availability: number;
   readonly monthlyCost: number | null;
 }

@@ -40,7 +40,6 @@ export function plan(file: string, options: PlanCommandOptions, print: (text: st
         load,
         headroom,
         mayReduce: options.reduce === true,
-        isQuick: options.steps === true,
       }),
     );
   const formatJson = (fields: object): string => JSON.stringify({ ...planFormat, ...fields }, null, 2);

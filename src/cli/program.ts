@@ -7,8 +7,7 @@ import {
   maxSimulationEvents,
   secondsAfterChange,
 } from "#src/core/metrics/simulation/run-defaults.ts";
-import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
-import { defaultScalingLoad } from "#src/core/planning/scaling/scaling-plan.ts";
+import { defaultHeadroom, defaultScalingLoad } from "#src/core/planning/scaling/scaling-plan.ts";
 import { levels } from "#src/features/interview/model/questions/question.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { type AnalyzeOptions, analyze } from "./analyze-command.ts";

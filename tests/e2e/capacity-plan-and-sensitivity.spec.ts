@@ -28,7 +28,7 @@ test("a capacity plan explains each instance count and applies in one undo step"
   await expect(plan).toContainText(/Monthly cost \$[\d,]+ to \$/u);
 
   await plan.getByRole("textbox", { name: "Headroom" }).fill("50");
-  await expect(redirect).toContainText(/above the 50% target/u, { timeout: 30_000 });
+  await expect(redirect).toContainText(/above the 50% (utilization )?target/u, { timeout: 30_000 });
   const countWithHeadroom = await readCount();
   expect(countWithHeadroom).toBeGreaterThan(plannedCount);
 

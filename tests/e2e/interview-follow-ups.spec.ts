@@ -32,7 +32,7 @@ test("a candidate confirms the paths, then sees each solution only after answeri
   await expect(page.locator(".react-flow")).not.toContainText(/\d instances/);
   await page.keyboard.insertText("20");
   await page.keyboard.press("Enter");
-  await expect(count).toContainText(/close enough.*one spare makes 29/s);
+  await expect(count).toContainText(/close enough.*utilization takes 28/s);
   await pressButton(count, "Close question");
 
   await goToPhase(page, "Deep dive");

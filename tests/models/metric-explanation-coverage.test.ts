@@ -26,6 +26,7 @@ const nonMetrics = {
   "verdict.collapse.meanSeconds": "repeats a component's time to collapse",
   "journeys[].closed.thinkTimeMs": "set in the design",
   "nodes[].backlog.rebalance.pauseMs": "a broker setting",
+  "nodes[].instancesRecommended": "the count that a fix sets",
   "nodes[].units": "a component setting",
   "nodes[].unitsNeeded": "follows from the component type and its units",
   "nodes[].partitions": "follows from the component's settings",

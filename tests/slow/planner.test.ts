@@ -62,6 +62,9 @@ function reportOf(design: Design, load: number): AnalysisReport {
 function meetsGoals(report: AnalysisReport, headroom: number): boolean {
   return (
     report.nodes.every((node) => node.unclippedUtilization <= (1 - headroom) * (1 + 1e-9)) &&
+    report.nodes.every(
+      ({ instances: n, unclippedUtilization }) => n === null || n === 1 || unclippedUtilization * n < n - 1,
+    ) &&
     report.journeys.every(({ targets }) => targets.every(({ met }) => met))
   );
 }
@@ -92,7 +95,8 @@ describe("planning for capacity", () => {
     expect(plan.before).toMatchObject({ instances: 1, maxLoad: 0.4, targetsMet: 0, monthlyCost: 140.16 });
     expect(plan.after).toMatchObject({ instances: 4, maxLoad: 1.6, targetsMet: 0, monthlyCost: 560.64 });
     expect([plan.before.verdict.passed, plan.after.verdict.passed]).toEqual([false, true]);
-    expect(planOf(design, { headroom: 0 }).changes[0]?.to).toBe(3);
+    // Three instances would serve the load, but not with one of them down.
+    expect(planOf(design, { headroom: 0 }).changes).toMatchObject([{ to: 4, because: { of: "limit" } }]);
     expect(planOf(design, { headroom: 0.5 }).changes[0]?.to).toBe(5);
     expect(planOf(design, { load: 4 }).changes[0]?.to).toBe(15);
   });
@@ -233,7 +237,7 @@ describe("latency SLOs", () => {
         journeys: [
           journey({
             latencyTargets: [
-              { percentile: 50, ms: 15 },
+              { percentile: 50, ms: 13 },
               { percentile: 99, ms: 100 },
             ],
           }),

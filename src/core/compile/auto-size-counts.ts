@@ -1,13 +1,16 @@
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
+import {
+  countAtTarget,
+  maxSkew,
+  recommendInstances,
+  recommendSkewedInstances,
+} from "#src/core/engine/sizing/sizing-policy.ts";
 import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "./compile-design.ts";
-import { hasCompetingConsumers, partitionsByConsumer } from "./link/consumer-partitions.ts";
-import { buildNodeStation, upstreamRouters } from "./link/node-station.ts";
+import type { Fleet } from "./fleet.ts";
 import type { ResolvedNode } from "./resolve/resolved-design.ts";
-import { hashedKeysOf } from "./resolve/routing-fractions.ts";
 import { busiestOverMean } from "./results/instance-imbalance.ts";
 
 /** Above this utilization, a dependency is the bottleneck, and more caller instances would only queue for it. */
@@ -15,14 +18,6 @@ const maxDependencyUtilization = 0.9;
 
 /** Max auto-sizing iterations. Each one propagates queueing delay one level further up a chain of blocking callers. */
 const maxRounds = 4;
-
-/**
- * Auto-sizing tries up to this multiple of the instances that evenly spread traffic would need. With a hot key or
- * partition, no count might be enough.
- */
-const maxSkew = 4;
-
-const rounding = 1e-9;
 
 /** A node whose instance count is computed, and the resources that scale with that count. */
 interface SizingTarget {
@@ -33,19 +28,21 @@ interface SizingTarget {
   /** Instances needed to stay within a per-instance limit, such as max WebSocket connections. */
   readonly limitLoad: number;
   readonly maxInstances: number;
+  readonly fleet: Fleet;
   stationWith(instances: number): Station;
 }
 
 /**
- * Returns the fewest instances that keep each node within the utilization target at peak load with one instance down.
+ * Returns the fewest instances that meet the sizing policy at peak load.
  * It ignores upstream bottlenecks, so that an overloaded caller doesn't hide downstream demand.
  */
 export function autoSizeCounts(
   compiled: CompiledDesign,
   prepared: PreparedModel,
   nodes: readonly ResolvedNode[],
+  fleetOf: (node: ResolvedNode) => Fleet,
 ): ReadonlyMap<ResolvedNode, number> {
-  const targets = targetsOf(compiled, prepared, nodes);
+  const targets = targetsOf(compiled, prepared, nodes, fleetOf);
   const steps = stepsNeededBy(prepared, new Set(targets.flatMap(({ station, pools }) => [station, ...pools])));
   let busy = busyServers(prepared, steps, 0);
   let counts = targets.map((target) => computeInstanceCount(target, prepared, busy));
@@ -80,18 +77,19 @@ export function minimumUtilizations(prepared: PreparedModel): readonly number[] 
   return prepared.model.stations.map((station, index) => utilizationOf(station, busy[index] ?? 0));
 }
 
-function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: readonly ResolvedNode[]): SizingTarget[] {
+function targetsOf(
+  compiled: CompiledDesign,
+  prepared: PreparedModel,
+  nodes: readonly ResolvedNode[],
+  fleetOf: (node: ResolvedNode) => Fleet,
+): SizingTarget[] {
   const { resolved, model } = compiled;
-  const routers = upstreamRouters(resolved);
-  const partitions = partitionsByConsumer(resolved);
   return nodes.flatMap((node) => {
     const { index, serving, kind } = node;
     const station = compiled.stationOfNode[index] ?? -1;
     const declared = model.stations[station];
     if (serving === null || declared === undefined) return [];
-    const [router, shares] = [routers.get(index), partitions.get(index) ?? null];
-    const keys = hashedKeysOf(resolved, node, router);
-    const isCompeting = hasCompetingConsumers(resolved, node);
+    const fleet = fleetOf(node);
     const limit = kind.rateLimit(node.rawSettings);
     const limiter = compiled.rateLimits.get(index);
     const offered = limiter?.type === "limiter" ? (prepared.unthrottled.limiterArrivals[limiter.limiter] ?? 0) : 0;
@@ -101,12 +99,9 @@ function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: rea
       station,
       pools: (resolved.outgoing[index] ?? []).flatMap((edge) => compiled.stationsOfEdge.get(edge.index)?.pool ?? []),
       limitLoad: limit?.growsWithInstances === true ? (offered * serving.instances) / limit.ratePerSecond : 0,
-      // A partition has one consumer, so extra instances would be idle.
-      maxInstances: Math.min(maximum, shares?.length ?? maximum),
-      stationWith: (instances) => ({
-        ...declared,
-        ...buildNodeStation({ ...node, serving: { ...serving, instances } }, router, shares, keys, false, isCompeting),
-      }),
+      maxInstances: Math.min(maximum, fleet.maxUseful),
+      fleet,
+      stationWith: (instances) => ({ ...declared, ...fleet.stationWith(instances) }),
     };
   });
 }
@@ -147,21 +142,19 @@ function utilizationOf(station: Station, busy: number): number {
 }
 
 function computeInstanceCount(target: SizingTarget, { model }: PreparedModel, busy: readonly number[]): number {
-  const { node, station, pools, limitLoad, maxInstances, stationWith } = target;
+  const { node, station, pools, limitLoad, maxInstances, fleet, stationWith } = target;
   const load = Math.max(
     utilizationOf(stationWith(1), busy[station] ?? 0),
     limitLoad,
     ...pools.map((pool) => (busy[pool] ?? 0) / (model.stations[pool]?.servers ?? 1)),
   );
   if (!(load > 0 && Number.isFinite(load))) return node.serving?.instances ?? 1;
-  const even = Math.max(1, Math.ceil(load / utilizationTarget - rounding));
-  const last = Math.min(maxSkew * even, maxInstances);
-  // From 200 instances, increase the count by 1% per step, because each step can build a hash ring.
-  for (let working = even; working <= last; working += Math.max(1, Math.floor(working / 100))) {
-    const busiest = (load * busiestOverMean(stationWith(working))) / working;
-    if (busiest <= utilizationTarget * (1 + rounding)) return Math.min(working + 1, maxInstances);
-  }
-  return last === maxInstances ? maxInstances : even + 1;
+  const even = recommendInstances(load);
+  if (even >= maxInstances) return maxInstances;
+  // If no count is enough, a consumer still benefits from one instance per partition.
+  const count =
+    recommendSkewedInstances(load, fleet.skewAt, fleet) ?? (maxSkew * even >= maxInstances ? maxInstances : even);
+  return Math.min(count, maxInstances);
 }
 
 /**
@@ -186,7 +179,7 @@ function withHeadroom(
   const stations = sized.map((station, index) => {
     const utilization = utilizationOf(station, busy[index] ?? 0);
     if (!(utilization > maxDependencyUtilization && Number.isFinite(utilization))) return station;
-    const factor = Math.ceil(utilization / utilizationTarget);
+    const factor = countAtTarget(utilization);
     const { servers, autoscaling } = station;
     return {
       ...station,

@@ -4,6 +4,8 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { autoSizeCounts } from "./auto-size-counts.ts";
 import { compileDesign } from "./compile-design.ts";
+import { fleetsOf, hasAutoPartitions } from "./fleet.ts";
+import { partitionsByConsumer } from "./link/consumer-partitions.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 
 /** Any instance of these component types can serve any request, so more instances add capacity. */
@@ -43,15 +45,10 @@ export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   return kind.serving(settings)?.autoscaling === undefined && kind.reliability(settings).basis !== "service-level";
 }
 
-/** Whether the analysis adds partitions to a stream when its consumers need them. */
-export function hasAutoPartitions(node: DesignNode): boolean {
-  const { kind, guessed, settings, ranges } = node;
-  if (kind !== "stream" || guessed === undefined || ranges?.["partitions"] !== undefined) return false;
-  return settings?.["partitions"] === undefined || isGuessed(node, "partitions");
-}
+export { hasAutoPartitions };
 
-/** Auto-sizing quadruples a stream's partitions up to 5 times, so the default of 12 can reach 12,288. */
-const partitionGrowth = { factor: 4, maxRounds: 5 };
+/** More partitions change how evenly a stream's consumers are loaded, so they're sized again up to this many times. */
+const maxPartitionRounds = 5;
 
 const sizedDesigns = new WeakMap<Design, Design>();
 
@@ -68,13 +65,14 @@ export function withAutoSizes(design: Design, catalog: Catalog): Design {
 }
 
 function sizeDesign(design: Design, catalog: Catalog): Design {
+  const sizeInstances = instanceSizerOf(design, catalog);
   let base = design;
-  let sized = sizeInstances(base, catalog);
-  for (let round = 0; round < partitionGrowth.maxRounds; round++) {
+  let sized = sizeInstances(base);
+  for (let round = 0; round < maxPartitionRounds; round++) {
     const grown = withMorePartitions(base, sized, catalog);
     if (grown === base) break;
     base = grown;
-    sized = sizeInstances(base, catalog);
+    sized = sizeInstances(base);
   }
   return sized;
 }
@@ -92,8 +90,7 @@ function withMorePartitions(base: Design, sized: Design, catalog: Catalog): Desi
     if (kind === undefined || kind.check(stream.settings).length > 0) continue;
     const current = Number(kind.resolve(stream.settings)["partitions"]);
     const instances = Number(consumer.settings?.["instances"] ?? 1);
-    const isCapped = consumer !== base.nodes.get(target) && instances >= current;
-    const partitions = isCapped ? current * partitionGrowth.factor : instances;
+    const partitions = Math.min(instances, kind.form.find(({ name }) => name === "partitions")?.maximum ?? instances);
     const settings = { ...stream.settings, partitions };
     if (partitions <= current || kind.check(settings).length > 0) continue;
     grown.set(source, { ...stream, settings, guessed: { ...stream.guessed, partitions: autoSizeRule } });
@@ -101,20 +98,25 @@ function withMorePartitions(base: Design, sized: Design, catalog: Catalog): Desi
   return grown.size === 0 ? base : { ...base, nodes: new Map([...base.nodes, ...grown]) };
 }
 
-function sizeInstances(design: Design, catalog: Catalog): Design {
+/** Compiles the design once, and returns a function that sizes it with any partition counts. */
+function instanceSizerOf(design: Design, catalog: Catalog): (partitioned: Design) => Design {
   const unsized = [...design.nodes.values()].filter((node) => {
     const kind = catalog.get(node.kind);
     return kind !== undefined && node.guessed?.["instances"] !== autoSizeRule && isAutoSized(node, kind);
   });
-  if (unsized.length === 0) return design;
+  if (unsized.length === 0) return (partitioned) => partitioned;
   const compiled = compileDesign(design, catalog);
   const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
-  if (!compiled.ok || prepared?.ok !== true) return design;
-  const targets = unsized.flatMap(({ id }) => compiled.value.resolved.nodeById.get(id) ?? []);
-  const nodes = new Map(design.nodes);
-  for (const [{ node }, instances] of autoSizeCounts(compiled.value, prepared.value, targets)) {
-    const guessed = { ...node.guessed, instances: autoSizeRule };
-    nodes.set(node.id, { ...node, settings: { ...node.settings, instances }, guessed });
-  }
-  return { ...design, nodes };
+  if (!compiled.ok || prepared?.ok !== true) return (partitioned) => partitioned;
+  const { resolved } = compiled.value;
+  const targets = unsized.flatMap(({ id }) => resolved.nodeById.get(id) ?? []);
+  return (partitioned) => {
+    const fleetOf = fleetsOf(resolved, partitionsByConsumer(resolved, partitioned.nodes));
+    const nodes = new Map(partitioned.nodes);
+    for (const [{ node }, instances] of autoSizeCounts(compiled.value, prepared.value, targets, fleetOf)) {
+      const guessed = { ...node.guessed, instances: autoSizeRule };
+      nodes.set(node.id, { ...node, settings: { ...node.settings, instances }, guessed });
+    }
+    return { ...partitioned, nodes };
+  };
 }

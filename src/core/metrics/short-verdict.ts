@@ -1,5 +1,6 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
@@ -14,7 +15,7 @@ export interface ShortVerdict {
 }
 
 /** If max throughput is below this multiple of peak load, utilization exceeds the 70% target. */
-const safeMultiple = 1 / 0.7;
+const safeMultiple = 1 / utilizationTarget;
 
 /**
  * Returns a one-line verdict, without a period, for the design list. Returns null if the result isn't available yet.

@@ -164,6 +164,8 @@ export interface NodeReport extends NodeDemand {
   readonly autoSized?: true;
   /** Instances needed to meet the 70% utilization target at this load. */
   readonly instancesNeeded: number | null;
+  /** Set if the node has too few instances. Unlike `instancesNeeded`, it also covers the failure of one instance. */
+  readonly instancesRecommended?: number;
   /** The downstream node that blocks this node's threads, if any. Adding instances here wouldn't help. */
   readonly waitsFor: string | null;
   readonly availability: number;
@@ -350,5 +352,4 @@ export interface LoadCurvePoint {
   }[];
 }
 
-/** Target utilization. Above it, queueing delay grows faster than load. */
-export const utilizationTarget = 0.7;
+export { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";

@@ -1,23 +1,20 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { type Fleet, fleetsOf } from "#src/core/compile/fleet.ts";
 import { findSharedCoreUsage } from "#src/core/compile/link/shared-cores.ts";
 import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
-import { nodeCostItems, sumCosts } from "#src/core/compile/results/cost/cost-items.ts";
 import { maxReplicasPerShard } from "#src/core/component-api/sharding.ts";
 
 export interface ScalableNode {
   readonly id: string;
-  readonly node: number;
+  readonly node: ResolvedNode;
+  readonly fleet: Fleet;
   readonly instances: number;
   readonly maxInstances: number;
-  /** Fixed monthly cost of one additional instance. 0 if no price is known. */
-  readonly monthlyCost: number;
 }
 
 export interface FixedNode {
   readonly id: string;
-  readonly node: number;
   readonly reason: string;
 }
 
@@ -28,16 +25,14 @@ export const hotShardAdvice =
 export const maxPlannedInstances = 10_000;
 
 /** Splits the serving components that journeys visit into scalable and fixed ones. */
-export function classifyNodesForPlanning(
-  { compiled, loadIndependent }: PreparedAnalysis,
-  limitsReplicas = false,
-): {
+export function classifyNodesForPlanning({ compiled, loadIndependent }: PreparedAnalysis): {
   readonly scalable: readonly ScalableNode[];
   readonly fixed: readonly FixedNode[];
 } {
   const colocated = findSharedCoreUsage(compiled.resolved);
   const visited = new Set(loadIndependent.nodesOfJourney.flat());
   for (const [node, { machine }] of colocated) if (visited.has(node)) visited.add(machine.index);
+  const fleetOf = fleetsOf(compiled.resolved);
   const scalable: ScalableNode[] = [];
   const others: FixedNode[] = [];
   for (const node of compiled.resolved.nodes) {
@@ -49,24 +44,17 @@ export function classifyNodesForPlanning(
         ? hotShardAdvice
         : explainFixedInstances(node);
     if (reason !== null) {
-      others.push({ id, node: node.index, reason });
+      others.push({ id, reason });
       continue;
     }
     const field = node.kind.form.find(({ name }) => name === "instances");
     const { instances } = node.serving;
-    const isLimited = limitsReplicas && node.kind.role === "replica";
-    const limit = isLimited ? Math.max(instances, maxReplicasPerShard) : maxPlannedInstances;
-    const maxInstances = Math.min(field?.maximum ?? limit, limit);
-    const monthlyCost = costOfInstances(compiled, node, instances + 1) - costOfInstances(compiled, node, instances);
-    scalable.push({ id, node: node.index, instances, maxInstances, monthlyCost });
+    const fleet = fleetOf(node);
+    const limit = node.kind.role === "replica" ? maxReplicasPerShard : maxPlannedInstances;
+    const most = Math.min(limit, field?.maximum ?? limit, fleet.maxUseful);
+    scalable.push({ id, node, fleet, instances, maxInstances: Math.max(instances, most) });
   }
   return { scalable, fixed: others };
-}
-
-/** Returns the instances' monthly cost at zero traffic. */
-function costOfInstances({ resolved }: CompiledDesign, node: ResolvedNode, instances: number): number {
-  const idle = { instances, reads: 0, writes: 0, bytes: 0, busySeconds: 0, storedBytes: null };
-  return sumCosts(nodeCostItems(resolved.design.prices, node, idle)) ?? 0;
 }
 
 /** Explains why a node can't scale out. Returns null if it can. */

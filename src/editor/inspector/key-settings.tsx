@@ -55,13 +55,15 @@ export function KeySettings({ design, node, kind, form, names }: KeySettingsProp
   );
 }
 
-/** Shows an auto-sized count as the placeholder, and offers the count that meets the utilization target. */
+/** Shows an auto-sized count as the placeholder, and offers the count that meets the sizing policy. */
 function InstancesInput({ node, form }: Pick<KeySettingsProps, "node" | "form">): JSX.Element | null {
   const isReadOnly = useIsReadOnly();
   const instances = useInstances(node);
   const shards = useSession(({ design }) => replicatedShards(design, catalog, node.id));
-  const total = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id)?.instancesNeeded ?? 0);
-  const needed = Math.ceil(total / shards);
+  const useCount = (field: "instancesNeeded" | "instancesRecommended"): number =>
+    Math.ceil(useSession(({ report }) => report?.nodes.find(({ id }) => id === node.id)?.[field] ?? 0) / shards);
+  const atTarget = useCount("instancesNeeded");
+  const needed = useCount("instancesRecommended");
   if (instances === null) return null;
   const { count, isAuto, isHidden, set } = instances;
   const { instances: _, ...otherValues } = form.values;
@@ -75,7 +77,7 @@ function InstancesInput({ node, form }: Pick<KeySettingsProps, "node" | "form">)
       />
       {needed > count && !isReadOnly ? (
         <p className={styles["remark"]}>
-          Above the utilization target.
+          {atTarget > count ? "Above the utilization target." : "Overloaded if one instance fails."}
           <button type="button" className={styles["link"]} onClick={() => set(needed)}>
             Scale to {formatCount(needed)}
           </button>

@@ -6,7 +6,7 @@ import { writeStructurizr } from "#src/io/formats/structurizr/write.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { redactMetrics } from "./metrics-visibility.ts";
 
-// The API is auto-sized to 16 instances.
+// The API is auto-sized to 15 instances.
 const design = sketchFrom("users reads 20k/s -> api -> billing service x37");
 
 test("a component whose metrics stay visible still hides its auto-sized count", () => {
@@ -17,13 +17,13 @@ test("a component whose metrics stay visible still hides its auto-sized count", 
     demandUtilization: 0.5,
     saturated: false,
   };
-  const api = { ...load, id: "api", availability: 1, autoSized: true, instances: 16 } as const;
+  const api = { ...load, id: "api", availability: 1, autoSized: true, instances: 15 } as const;
   expect(redactMetrics(["api"], new Map([["api", api]])).nodeMetrics?.get("api")).toEqual({ ...api, instances: null });
 });
 
 test("a what-if caption can hide an auto-sized count", () => {
   const slowdown = [{ type: "slow", target: "api", amount: 10 }] as const;
-  expect(whatIfCaption(design, catalog, slowdown, "api")).toMatch(/\b16\b/);
+  expect(whatIfCaption(design, catalog, slowdown, "api")).toMatch(/\b15\b/);
   expect(whatIfCaption(design, catalog, slowdown, "api", true)).toBeNull();
 });
 
@@ -31,7 +31,7 @@ test.each([writeCompose, writeStructurizr])(
   "an export can omit auto-sized counts and keep typed ones (%#)",
   (write) => {
     const countsIn = (omitsAutoSizes: boolean) =>
-      [...new Set(write({ design, report: null, omitsAutoSizes }).match(/\b(16|37)\b/g))].sort();
-    expect([countsIn(false), countsIn(true)]).toEqual([["16", "37"], ["37"]]);
+      [...new Set(write({ design, report: null, omitsAutoSizes }).match(/\b(15|37)\b/g))].sort();
+    expect([countsIn(false), countsIn(true)]).toEqual([["15", "37"], ["37"]]);
   },
 );

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import { defaultHeadroom } from "#src/core/planning/instances/instance-plan.ts";
 import {
+  defaultHeadroom,
   defaultScalingLoad,
   type ScalingPlan,
   type ScalingStep,

@@ -1,13 +1,19 @@
+import type { Design } from "#src/core/design/document.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
  * Returns, for each stream consumer by node index, the fraction of its traffic that comes from each partition. Covers
  * only nodes that receive all their requests from streams. Multiple streams are weighted equally.
+ * @param changed Nodes whose settings replace the resolved ones, by ID.
  */
-export function partitionsByConsumer(resolved: ResolvedDesign): ReadonlyMap<number, readonly number[]> {
+export function partitionsByConsumer(
+  resolved: ResolvedDesign,
+  changed?: Design["nodes"],
+): ReadonlyMap<number, readonly number[]> {
   const streamsByConsumer = new Map<number, (readonly number[] | null)[]>();
   for (const { source, target } of resolved.edges) {
-    const shares = source.kind.messageLog(source.rawSettings)?.partitionShares ?? null;
+    const settings = changed?.get(source.node.id)?.settings ?? source.rawSettings;
+    const shares = source.kind.messageLog(settings)?.partitionShares ?? null;
     streamsByConsumer.set(target.index, [...(streamsByConsumer.get(target.index) ?? []), shares]);
   }
   const partitions = new Map<number, readonly number[]>();

@@ -1,7 +1,7 @@
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { PooledRecords } from "#src/core/engine/simulation/results/pooled-records.ts";
+import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { EdgeReport, EdgeResourceReport, NodeReport } from "#src/core/results/analysis-report.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { SimulatedEdge, SimulatedNode } from "#src/core/results/simulation-report.ts";
 import { chooseValue, contradicts, isImprovement, relativeHalfWidth, simulatedAccuracy } from "./choose-value.ts";
 
@@ -58,9 +58,7 @@ function refineTraffic(node: NodeReport, { simulated, seconds, blocks }: NodeSam
   const loadFactor = arrivalFactor * serviceFactor;
   const unclippedUtilization = node.unclippedUtilization * loadFactor;
   const { rateLimit, instances, instancesNeeded } = node;
-  const isSizedByLoad =
-    instances !== null &&
-    instancesNeeded === Math.ceil((node.unclippedUtilization * instances) / utilizationTarget - 1e-9);
+  const isSizedByLoad = instances !== null && instancesNeeded === countAtTarget(node.unclippedUtilization * instances);
   return {
     arrivalsPerSecond,
     completedPerSecond,
@@ -77,7 +75,7 @@ function refineTraffic(node: NodeReport, { simulated, seconds, blocks }: NodeSam
     capacityPerSecond: node.capacityPerSecond && (node.capacityPerSecond * arrivalFactor) / loadFactor,
     headroom: node.headroom && node.headroom / loadFactor,
     ...(isSizedByLoad && {
-      instancesNeeded: Math.max(1, Math.ceil((unclippedUtilization * instances) / utilizationTarget)),
+      instancesNeeded: countAtTarget(unclippedUtilization * instances),
     }),
     ...(rateLimit !== null &&
       simulated.rateLimit !== null &&

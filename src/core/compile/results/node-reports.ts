@@ -3,12 +3,14 @@ import { sequence } from "#src/core/engine/latency/sequence.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
+import { countAtTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
 import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
 import { once } from "#src/core/util/once.ts";
 import { isAutoSized } from "../auto-size.ts";
+import { type Fleet, fleetsOf } from "../fleet.ts";
 import { upstreamRouters } from "../link/node-station.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
@@ -24,7 +26,7 @@ import { pausesByNode, variableWorkByNode } from "./node-delays.ts";
 import { nodeDemands } from "./node-demands.ts";
 import { operationRates } from "./operation-rates.ts";
 import { priorityReports } from "./priority-quota-reports.ts";
-import { replicasNeeded } from "./replicas-needed.ts";
+import { type InstanceNeeds, replicasNeeded } from "./replicas-needed.ts";
 import type { ReportBudget } from "./report-budget.ts";
 import { residenceDistribution } from "./residence-distribution.ts";
 import { retryZone } from "./retry-collapse.ts";
@@ -124,6 +126,7 @@ type TrafficMetrics = Pick<
   | "completedPerSecond"
   | "rejectedPerSecond"
   | "autoSized"
+  | "instancesRecommended"
   | "quotas"
   | "limitBasis"
   | "readsPerSecond"
@@ -139,6 +142,7 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
   const work = once(() => variableWorkByNode(compiled, solution));
   const operations = once(() => operationRates(compiled, solution));
   const lateRejections = lateRejectionsByNode(compiled, solution);
+  const fleets = once(() => fleetsOf(compiled.resolved));
   const latenciesOf = (node: ResolvedNode, station: StationResult, shaper: StationResult | null): NodeLatencies => {
     const { index } = node;
     const waiting = addLatencies(shaper?.waitDistribution, station.waitDistribution);
@@ -213,19 +217,19 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
       backlogGrowthPerSecond: station.backlogGrowthPerSecond,
       instances: instancesInUse(node, station),
       ...(isAutoSized(node.node, node.kind) && { autoSized: true as const }),
-      instancesNeeded:
-        node.kind.role === "replica"
-          ? replicasNeeded(compiled, node, station, operations().writes[index] ?? 0)
-          : Number(node.settings["shards"]) > 1 ||
-              loadIndependent.hotShards.has(index) ||
-              (blocker !== undefined && waitsFor === null)
-            ? null
-            : computeInstancesNeeded(
-                node,
-                station,
-                waitsFor === null ? null : waitsFor.busyServers * solution.load,
-                limit?.report.utilization ?? 0,
-              ),
+      ...(node.kind.role === "replica"
+        ? replicasNeeded(fleets()(node), compiled, node, station, operations().writes[index] ?? 0)
+        : Number(node.settings["shards"]) > 1 ||
+            loadIndependent.hotShards.has(index) ||
+            (blocker !== undefined && waitsFor === null)
+          ? { instancesNeeded: null }
+          : computeInstancesNeeded(
+              fleets()(node),
+              node,
+              station,
+              waitsFor === null ? null : waitsFor.busyServers * solution.load,
+              limit?.report.utilization ?? 0,
+            )),
       waitsFor: blocker ?? compiled.model.nodeIds[waitsFor?.node ?? -1] ?? null,
       backlog: backlogReportAt(compiled, solution, node, peakBacklog),
       rateLimit: limit?.report ?? null,
@@ -282,15 +286,20 @@ function blockingCauseAt(loadIndependent: LoadIndependent, load: number, node: n
  * threads block on a saturated dependency, uses the service time without that queueing.
  */
 function computeInstancesNeeded(
+  fleet: Fleet,
   node: ResolvedNode,
   station: StationResult,
   busyServers: number | null,
   limitUtilization: number,
-): number | null {
+): InstanceNeeds {
   const instances = instancesInUse(node, station) ?? 0;
-  if (instances === 0) return null;
   const busy = busyServers === null ? null : busyServers / (node.serving?.concurrency ?? 1);
   const limited = node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true ? limitUtilization * instances : 0;
-  const needed = Math.max(busy ?? station.offeredUtilization * instances, limited) / utilizationTarget;
-  return Number.isFinite(needed) ? Math.max(1, Math.ceil(needed - 1e-9)) : null;
+  const utilization = Math.max(busy ?? station.offeredUtilization * instances, limited) / instances;
+  if (!Number.isFinite(utilization)) return { instancesNeeded: null };
+  const instancesNeeded = countAtTarget(utilization * instances);
+  const withOneDown = fleet.utilizationWithOneDown(utilization, node.serving?.instances ?? 1);
+  return instancesNeeded > instances || saturates(withOneDown)
+    ? { instancesNeeded, instancesRecommended: fleet.recommend(utilization, instances) }
+    : { instancesNeeded };
 }

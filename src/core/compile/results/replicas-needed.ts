@@ -1,23 +1,33 @@
+import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import type { Fleet } from "../fleet.ts";
 import type { ResolvedNode } from "../resolve/resolved-design.ts";
+
+export type InstanceNeeds = Pick<NodeReport, "instancesNeeded" | "instancesRecommended">;
 
 /**
  * Returns the replica instances, across all shards, needed to stay within the utilization target. Each instance applies
  * every write of its shard, so adding instances spreads only the reads. Null if the writes alone exceed the target.
  */
 export function replicasNeeded(
+  { needsSpare }: Fleet,
   { partitions }: CompiledDesign,
-  { index, settings }: ResolvedNode,
+  { index, settings, node }: ResolvedNode,
   { arrivalsPerSecond, offeredUtilization }: StationResult,
   writesPerSecond: number,
-): number | null {
+): InstanceNeeds {
   const { shards = 1, instancesPerShard = 1 } = partitions.get(index)?.partitioning ?? {};
   const applies = Math.min(arrivalsPerSecond, writesPerSecond * instancesPerShard);
   const writeWork = applies * Number(settings["writeWork"] ?? 1);
   const byWrites = writeWork === 0 ? 0 : (offeredUtilization * writeWork) / (writeWork + arrivalsPerSecond - applies);
-  if (!(byWrites < utilizationTarget && Number.isFinite(offeredUtilization))) return null;
-  const perShard = (instancesPerShard * (offeredUtilization - byWrites)) / (utilizationTarget - byWrites);
-  return shards * Math.max(1, Math.ceil(perShard - 1e-9));
+  if (!(byWrites < utilizationTarget && Number.isFinite(offeredUtilization))) return { instancesNeeded: null };
+  const busy = instancesPerShard * (offeredUtilization - byWrites);
+  const needed = countAtTarget(busy, utilizationTarget - byWrites);
+  // Like its shards, a database's own replicas are sized for the target alone.
+  const recommended = recommendInstances(busy, { repeated: byWrites, needsSpare: needsSpare && !isDerivedId(node.id) });
+  const isTooFew = (instancesPerShard === 1 ? needed : recommended) > instancesPerShard;
+  return { instancesNeeded: shards * needed, ...(isTooFew && { instancesRecommended: shards * recommended }) };
 }

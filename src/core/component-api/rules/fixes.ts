@@ -9,12 +9,12 @@ type OptionalFix = Pick<Finding, "fix">;
 
 const noFix: OptionalFix = {};
 
-/** Returns a fix that adds instances to reach the utilization target, unless the node can't scale out. */
+/** Returns a fix that adds instances to meet the sizing policy, unless the node can't scale out. */
 export function addInstancesFix(node: NodeFacts): OptionalFix {
-  const { instances, instancesNeeded } = node.metrics;
-  if (instances === null || instancesNeeded === null || instancesNeeded <= instances) return noFix;
-  const { fix } = setInstancesFix(node, instancesNeeded);
-  return fix === undefined ? noFix : { fix: withEnoughPartitions(fix, node, instancesNeeded) };
+  const { instancesRecommended } = node.metrics;
+  if (instancesRecommended === undefined) return noFix;
+  const { fix } = setInstancesFix(node, instancesRecommended);
+  return fix === undefined ? noFix : { fix: withEnoughPartitions(fix, node, instancesRecommended) };
 }
 
 /** A partition has one consumer, so instances beyond the partition count would be idle. */
@@ -43,7 +43,8 @@ export function redundancyFix(node: NodeFacts): OptionalFix {
   const { instances, partitions } = metrics;
   const change = redundantSettings({ role: node.role, settings, instances: instances ?? 1, partitions });
   if (change === null) return noFix;
-  if (change.type === "instance") return node.needsEveryInstance ? noFix : setInstancesFix(node, 2);
+  if (change.type === "instance")
+    return node.needsEveryInstance ? noFix : setInstancesFix(node, metrics.instancesRecommended ?? 2);
   const title = change.type === "replica" ? `Replicate ${name}` : `Add a standby to ${name}`;
   return { fix: { title, edit: { nodeSettings: { [id]: change.settings } } } };
 }

@@ -43,9 +43,9 @@ import {
   maxConnectionsForMemory,
   meanInSystem,
   recommendedPoolSize,
-  serversByCapacity,
   serversByLittle,
 } from "./server-count.ts";
+import { countAtTarget } from "./sizing-policy.ts";
 import {
   averageRatePerSecond,
   bandwidthBitsPerSecond,
@@ -70,8 +70,6 @@ const examples: readonly (readonly [name: string, actual: number, expected: numb
   ["storage in TB for 5 years with 3 replicas", fiveYearBytes / 1e12, 273.75, 9],
   ["bandwidth in MB/s for 100 req/s of 10 kB", bandwidthBitsPerSecond(100, 10_000) / 8e6, 1, 9],
   ["bandwidth in Mbit/s for 100 req/s of 10 kB", bandwidthBitsPerSecond(100, 10_000) / 1e6, 8, 9],
-  ["server count for 3,000 req/s at 500 req/s each with 1.5× headroom", serversByCapacity(3000, 500, 1.5), 9, 9],
-  ["server count without headroom", serversByCapacity(3000, 500, 1), 6, 9],
   ["effective access time in ms", effectiveAccessTimeMs(0.95, 1, 100), 5.95, 9],
   ["cache memory in GB for 10 GB of hot data", cacheMemoryBytes(10e9) / 1e9, 12, 9],
   ["remaining database cost out of 1,000 at an 80% hit ratio", remainingDatabaseCost(0.8, 1000), 200, 9],
@@ -144,7 +142,7 @@ describe("rates", () => {
 test("server counts meet the utilization target and aren't rounded up by floating-point error", () => {
   expect(serversByLittle(1000, 7, 0.7)).toBe(10);
   expect(serversByLittle(1001, 7, 0.7)).toBe(11);
-  expect(serversByCapacity(0.3, 0.1, 1)).toBe(3);
+  expect(countAtTarget(2.1, 0.7)).toBe(3);
 });
 
 describe("hot keys", () => {

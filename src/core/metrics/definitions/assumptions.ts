@@ -11,7 +11,7 @@ import { presetOf } from "./matching-preset.ts";
 
 export const setInDesign = "set in this design";
 
-const autoSizeSource = "auto-sized for at most 70% utilization at peak load with one instance down";
+const autoSizeSource = "auto-sized for at most 70% utilization at peak load, and to survive an instance failure";
 export const guessedFromDiagram = "guessed from the diagram";
 
 /** Settings that are listed as assumptions only if they have a value. */

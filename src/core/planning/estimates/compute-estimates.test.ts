@@ -60,7 +60,7 @@ const expected: Readonly<Record<string, number>> = {
   "shards-by-volume": 92,
   "shards-by-writes": 4,
   "lost-copies": 1,
-  "servers-by-capacity": 12,
+  "servers-by-capacity": 11,
   "in-service": 76.38889,
   workers: 110,
   "cache-memory": 120e9,

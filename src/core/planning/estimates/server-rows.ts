@@ -1,13 +1,8 @@
 import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
-import {
-  defaultServerBuffer,
-  meanInSystem,
-  recommendedPoolSize,
-  serversByCapacity,
-  serversByLittle,
-} from "#src/core/engine/sizing/server-count.ts";
+import { meanInSystem, recommendedPoolSize, serversByLittle } from "#src/core/engine/sizing/server-count.ts";
+import { countAtTarget, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import {
   buildFormula,
   constantTerm,
@@ -58,7 +53,9 @@ function capacityRow(
   capacityPerSecond: number,
   designCapacity: DesignCapacity | null,
 ): EstimateRowSpec {
-  const value = serversByCapacity(peakPerSecond, capacityPerSecond, defaultServerBuffer);
+  const busy = peakPerSecond / capacityPerSecond;
+  const value = recommendInstances(busy);
+  const spares = constantTerm("spare", "count", value - countAtTarget(busy));
   const peak = derivedTerm("peak rate", "rate", peakPerSecond);
   const capacity = requirementTerm("serverCapacityPerSecond", capacityPerSecond);
   return {
@@ -66,8 +63,10 @@ function capacityRow(
     title: "Servers",
     value,
     unit: "count",
-    ...buildFormula`${peak} / ${capacity} × ${constantTerm("buffer", "multiple", defaultServerBuffer)}${roundedUp}`,
-    source: `${ruleOfThumb}: 30% to 50% more servers than needed at full utilization`,
+    ...(spares.value === 0
+      ? buildFormula`${peak} / ${capacity} / ${utilizationTargetTerm}${roundedUp}`
+      : buildFormula`${peak} / ${capacity} / ${utilizationTargetTerm} + ${spares}${roundedUp}`),
+    source: `${ruleOfThumb}: within the utilization target with every server up, and below 100% with one down`,
     drawn: compareWithMin(
       designCapacity?.serverInstances ?? null,
       value,

@@ -3,7 +3,8 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { missedSlos } from "#src/core/metrics/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import type { InstancePlan, LatencyContributor, PlannedChange, PlannedTarget, PlanViolation } from "./instance-plan.ts";
+import type { LatencyContributor } from "../scaling/sizing/latency-breakdown.ts";
+import type { InstancePlan, PlannedChange, PlannedTarget, PlanViolation } from "./instance-plan.ts";
 
 /** Explains why the plan can't use one fewer instance. */
 export function describeChangeReason(design: Design, change: PlannedChange, headroom: number): string {
@@ -20,11 +21,14 @@ function describeViolation(design: Design, node: string, violation: PlanViolatio
       if (violation.utilization >= 1) {
         return `${subject} would be overloaded at ${formatPercent(violation.utilization, { digits: 3 })} of its capacity`;
       }
-      return `${subject} would run at ${formatPercent(violation.utilization, { digits: 2 })} utilization, above the ${formatPercent(1 - headroom)} target`;
+      const [actual, target] = [formatPercent(violation.utilization, { digits: 2 }), formatPercent(1 - headroom)];
+      return actual === target
+        ? `${subject} would run just above the ${target} utilization target`
+        : `${subject} would run at ${actual} utilization, above the ${target} target`;
     }
     case "latency": {
       const metric = `p${formatNumber(violation.percentile)} latency of ${journeyName(design, violation.journey)}`;
-      if (violation.actualMs === null) return `${metric} would be unbounded`;
+      if (violation.actualMs === null) return `${metric} would miss its SLO because requests fail`;
       return `${metric} would be ${formatDurationMs(violation.actualMs)}, above the ${formatDurationMs(violation.ms)} SLO`;
     }
     case "limit":
@@ -52,7 +56,10 @@ export function describeSloMiss(design: Design, target: PlannedTarget): string |
         : `Latency is ${formatDurationMs(target.floorMs)} even with no queueing, so more instances can't meet the ${sloText} SLO.`;
     case "stuck":
       if (target.afterMs === null || first?.waitMs === null) {
-        return `${first === undefined ? "A component on the path" : nodeName(design, first.node)} is saturated and can't scale out, so latency is unbounded.`;
+        const name = first === undefined ? "A component on the path" : nodeName(design, first.node);
+        return first === undefined || first.waitMs === null
+          ? `${name} is saturated and can't scale out, so its queue grows without limit.`
+          : `More than ${formatPercent(1 - target.percentile / 100)} of requests fail, and more instances don't prevent that.`;
       }
       return `Latency stays at ${formatDurationMs(target.afterMs)}, above the ${sloText} SLO. It consists of fixed delays and queueing at components that can't scale out.`;
   }

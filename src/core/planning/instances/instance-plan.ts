@@ -1,10 +1,7 @@
 import type { Verdict } from "#src/core/results/verdict-report.ts";
+import type { LatencyContributor } from "../scaling/sizing/latency-breakdown.ts";
+
 export interface PlanOptions {
-  /**
-   * Allows at most 15 instances per read replica, and skips trades that save one of hundreds of instances. Either can
-   * take minutes at 100× load. Set if the plan only accompanies a scaling plan. Default false.
-   */
-  readonly isQuick?: boolean;
   /** Multiple of the peak load to plan for. Default 1. */
   readonly load?: number;
   /**
@@ -19,9 +16,7 @@ export interface PlanOptions {
   readonly mayReduce?: boolean;
 }
 
-/**
- * The minimum instance counts that meet the headroom and every achievable latency SLO. Ties go to the cheapest plan.
- */
+/** The instance counts that meet the sizing policy and every achievable SLO, and no more. */
 export interface InstancePlan {
   readonly load: number;
   readonly headroom: number;
@@ -57,7 +52,7 @@ export type PlanViolation =
       readonly actualMs: number | null;
     }
   | { readonly of: "availability"; readonly journey: string; readonly target: number; readonly actual: number }
-  /** Any other resource limit, such as memory or storage. */
+  /** Any other limit, such as memory, storage, or the capacity with one instance down. */
   | { readonly of: "limit"; readonly node: string; readonly description: string };
 
 export interface StuckNode {
@@ -84,16 +79,6 @@ export interface PlannedTarget {
   readonly contributors: readonly LatencyContributor[];
 }
 
-export interface LatencyContributor {
-  readonly node: string;
-  /** Service time plus fixed delay. */
-  readonly serviceMs: number;
-  /** Queueing delay. Null if unbounded. */
-  readonly waitMs: number | null;
-  /** Network time of calls to the component. */
-  readonly networkMs: number;
-}
-
 export interface PlanMetrics {
   /** Total instances of the components that journeys visit. */
   readonly instances: number;
@@ -104,5 +89,3 @@ export interface PlanMetrics {
   /** Total cost in US dollars at the planned load. Null if no component has a price. */
   readonly monthlyCost: number | null;
 }
-
-export const defaultHeadroom = 0.3;

@@ -198,12 +198,14 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
       const { node, journey, percentile, targetMs, actualMs } = bottleneck;
       const metric = `p${formatNumber(percentile, { digits: 15 })} latency of ${journeyName(design, journey)}`;
       const [target, actual] = [formatDurationMs(targetMs), formatDurationMs(actualMs)];
-      const miss = actual === target ? "reaches" : `is ${actualMs === null ? "unbounded" : actual}, above`;
+      if (actualMs === null) return `${metric} misses the ${target} SLO because too many requests fail.`;
+      const miss = actual === target ? "reaches" : `is ${actual}, above`;
       const cause = node === null ? "" : ` ${nodeName(design, node)} adds the most latency.`;
       return `${metric} ${miss} the ${target} SLO.${cause}`;
     }
     case "availability": {
       const [target, actual] = [formatPercent(bottleneck.target), formatPercent(bottleneck.actual)];
+      if (actualMs === null) return `${metric} misses the ${target} SLO because too many requests fail.`;
       const miss = actual === target ? "falls to" : `is ${actual}, below`;
       return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.`;
     }

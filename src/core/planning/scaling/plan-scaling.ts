@@ -1,14 +1,15 @@
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
-import { defaultHeadroom } from "../instances/instance-plan.ts";
+import { variantOrProblems } from "#src/core/what-if/variant.ts";
 import { type BuiltStep, bottleneckAt, buildStep, ruledOutFor, withLatencySource } from "./build-steps.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { explainLimit } from "./moves/explain-limit.ts";
 import {
   type Bottleneck,
+  defaultHeadroom,
   defaultScalingLoad,
   type ScalingChange,
   type ScalingOptions,
@@ -38,8 +39,8 @@ export function* planScaling(
   catalog: Catalog,
   { load = defaultScalingLoad, headroom = defaultHeadroom }: ScalingOptions = {},
 ): Generator<ScalingProgress, Outcome, undefined> {
-  const analysis = prepareAnalysis(design, catalog);
-  if (!analysis.ok) return analysis;
+  const today = variantOrProblems({ design, catalog }, {}, 1);
+  if (!today.ok) return today;
   if (!hasTraffic(design))
     return succeed({ load, headroom, steps: [noticeStep("add-traffic", design, null)], stop: null, evaluations: 0 });
   const planner = new Planner(design, { catalog, maxUtilization: 1 - headroom, relaxed: new Map(), waived: new Set() });
@@ -56,11 +57,7 @@ export function* planScaling(
 
 /** Runs `planScaling` to completion, for callers that don't need to cancel. */
 export function computeScalingPlan(design: Design, catalog: Catalog, options: ScalingOptions = {}): Outcome {
-  const run = planScaling(design, catalog, options);
-  for (;;) {
-    const step = run.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(planScaling(design, catalog, options));
 }
 
 function* searchSteps(

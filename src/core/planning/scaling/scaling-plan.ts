@@ -137,3 +137,5 @@ export interface SizedStep {
   readonly monthlyCost: number | null;
   readonly p99Ms: number | null;
 }
+
+export const defaultHeadroom = 0.3;

@@ -3,13 +3,13 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { currentMachineSize } from "#src/core/sizing/machine-size.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { finishDesign, slowestP99Ms } from "./build-steps.ts";
 import type { ScalingPlan, SizedStep } from "./scaling-plan.ts";
 import { Planner } from "./search/planner.ts";
 import { type SizeValues, sizeKey } from "./sizing/scaler.ts";
 import { sizeArchitecture } from "./sizing/size-architecture.ts";
 import { isSloMiss, sloKey } from "./sizing/slo-misses.ts";
-import { modelOf } from "./sizing/trial.ts";
 
 /** Sizes the step that covers a load for that load. Past the end of the plan, it returns the last step's design. */
 export function* sizeStep(
@@ -48,7 +48,7 @@ export function* sizeStep(
 
 /** Reads the machine counts and sizes from a step's design. */
 function machineSizesOf(design: Design | undefined, catalog: Catalog): SizeValues {
-  const nodes = design && modelOf(design, catalog)?.compiled.resolved.nodes;
+  const nodes = design && evaluateVariant({ design, catalog })?.compiled.resolved.nodes;
   return new Map(
     nodes?.flatMap((resolved): [string, number][] => {
       const { node, settings, serving } = resolved;

@@ -31,11 +31,13 @@ export function capacityRemedy(context: StructureContext, node: NodeReport): Rem
   return fix === undefined ? scaleUp(context, component, factor, prevention) : { prevention, fix };
 }
 
-function describeScalingOut({ role, fixedInstances }: NodeFacts, { instancesNeeded }: NodeReport): string {
-  if (role !== "replica") return fixedInstances ?? `Run ${formatCount(instancesNeeded)} instances to ${goal}.`;
+function describeScalingOut({ role, fixedInstances }: NodeFacts, node: NodeReport): string {
+  const { instancesNeeded, instancesRecommended: count = instancesNeeded } = node;
+  const purpose = (count ?? 0) > (instancesNeeded ?? 0) ? `${goal} and survive an instance failure` : goal;
+  if (role !== "replica") return fixedInstances ?? `Run ${formatCount(count)} instances to ${purpose}.`;
   return instancesNeeded === null
     ? "Every replica applies every write, so more replicas don't help. Use a larger machine or more shards."
-    : `Run ${formatCount(instancesNeeded)} replicas in total to ${goal}.`;
+    : `Run ${formatCount(count)} replicas in total to ${purpose}.`;
 }
 
 /** Adds the scaling plan's larger machine to the advice for a database that can't scale out. */

@@ -219,7 +219,7 @@ function blockedFinding(node: NodeReport, nameOf: (id: string) => string): Struc
     impact: `Its threads block on ${bottleneck}, so adding threads won't help.${describeBacklogGrowth(node)}`,
     detection: `All threads in ${name} are busy while its CPU is idle.`,
     response: `Reduce the load on ${bottleneck}.`,
-    prevention: `Bring ${bottleneck} below ${formatPercent(utilizationTarget)} utilization. ${name} then needs ${formatQuantity(Math.max(node.instancesNeeded ?? 1, node.instances ?? 1), "instance")}.`,
+    prevention: `Bring ${bottleneck} below ${formatPercent(utilizationTarget)} utilization. ${name} then needs ${formatQuantity(node.instancesRecommended ?? node.instances ?? 1, "instance")}.`,
   };
 }
 

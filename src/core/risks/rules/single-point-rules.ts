@@ -274,8 +274,8 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
       fix: { title: `Replicate ${name}`, edit: { nodeSettings: { [id]: replicatedCacheSettings(instances) } } },
     };
   if (scope !== "instance") return redundancyFix(node);
-  const needed = Math.floor((metrics.offeredUtilization * instances) / riskyUtilization) + 2;
-  return setInstancesFix(node, Math.max(instances + 1, needed));
+  // Timeouts or a full queue can fail requests at a count that meets the sizing policy.
+  return setInstancesFix(node, metrics.instancesRecommended ?? instances + 1);
 }
 
 export const singlePointRules: readonly StructuralRule[] = [noRedundancy, insufficientRedundancy];

@@ -6,6 +6,7 @@ import {
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -32,8 +33,7 @@ export const survivorOverloadRule: StructuralRule = {
       const minutesPerYear =
         minutesAboveLoad(1 / utilization) +
         (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));
-      let neededInstances = Math.max(instances + 1, Math.floor(utilization * instances));
-      while (neededInstances - offlineCountOf(neededInstances) <= utilization * instances) neededInstances += 1;
+      const neededInstances = metrics.instancesRecommended ?? recommendInstances(utilization * instances);
       return [
         {
           nodes: [id],

@@ -38,7 +38,9 @@ export function AutoSizedSection({ design, components }: AutoSizedProps) {
   return (
     <PaneSection id="auto-sized" count={components.length} aside={isEmpty || isReadOnly ? null : pinAll}>
       <PaneNote>
-        {isEmpty ? "No component is auto-sized." : "Sized for 70% utilization at peak with one instance down."}
+        {isEmpty
+          ? "No component is auto-sized."
+          : "Sized for 70% utilization at peak, and to survive an instance failure."}
       </PaneNote>
       <AutoSizedList design={design} components={components} />
     </PaneSection>

@@ -156,7 +156,7 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   }
   const shards = replicatedShards(design, catalog, row.id);
   const perShard = shards > 1 ? " per shard" : "";
-  const needed = Math.ceil((row.instancesNeeded ?? 0) / shards);
+  const needed = Math.ceil((row.instancesRecommended ?? 0) / shards);
   if (needed <= instances || isReadOnly) return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
   const label = `Scale ${name} to ${needed} instances${perShard}`;
   return (

@@ -4,7 +4,8 @@ import type { MonthlyUsage } from "#src/core/component-api/cost.ts";
 import { secondsPerMonth } from "#src/core/component-api/prices/resources.ts";
 import { defaultPriceList, type PricedResource } from "#src/core/design/prices.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
-import { type JourneyReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
 import { once } from "#src/core/util/once.ts";
@@ -95,7 +96,7 @@ export function costsAt(compiled: CompiledDesign, solution: Solution, growth: Gr
 /** Returns the monthly usage at twice the traffic, with enough instances to stay within the utilization target. */
 function doubledUsage(node: ResolvedNode, month: MonthlyUsage, station: StationResult | undefined): MonthlyUsage {
   const instances = station === undefined ? 0 : (instancesInUse(node, station) ?? 0);
-  const needed = Math.ceil((2 * (station?.offeredUtilization ?? 0) * instances) / utilizationTarget - 1e-9);
+  const needed = instances && countAtTarget(2 * (station?.offeredUtilization ?? 0) * instances);
   const canGrow = node.kind.fixedInstances === undefined && Number.isFinite(needed);
   const isScaling = node.serving?.autoscaling !== undefined;
   const scaled = instancesPaidFor(node, (2 * month.busySeconds) / secondsPerMonth);

@@ -1,3 +1,4 @@
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { ContentSettings } from "../../cached-content.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
@@ -36,7 +37,7 @@ export const hotKeyRule: FailureRule<PartitionedCache> = {
       },
       evidence: { hottestKeyPerSecond: keyPerSecond, hottestKeyShare, capacityPerSecond },
       impact: `One key gets ${formatPercent(hottestKeyShare)} of reads (${formatRateOf(keyPerSecond)}), but its ${copies === 1 ? "instance handles" : "instances handle"} only ${formatRateOf(capacityPerSecond)}. Other keys stored there slow down too. Adding instances doesn't help.`,
-      detection: `Only one instance of ${node.name} above ${formatRateOf(capacityPerSecond * 0.7)}.`,
+      detection: `Only one instance of ${node.name} above ${formatRateOf(capacityPerSecond * utilizationTarget)}.`,
       response: "Cache that key in the callers for a few seconds.",
       prevention: "Replicate hot keys across instances, or add a small local cache to each caller.",
       ...(settings.copies !== undefined && replicasNeeded <= settings.instances

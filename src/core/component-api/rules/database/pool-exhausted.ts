@@ -1,4 +1,5 @@
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
+import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { insertPooler } from "../../insert-pooler.ts";
 import {
@@ -70,8 +71,7 @@ function connectionLimitFix(node: NodeFacts, { nodes }: DesignFacts, limit: numb
       0,
     );
     // Each of the two instances can handle the load alone and keep the database's cores busy.
-    const needed =
-      2 * Math.max(recommendedPoolSize(Number(node.settings["concurrency"] ?? 1), 1), Math.ceil(busy / 0.7));
+    const needed = 2 * Math.max(recommendedPoolSize(Number(node.settings["concurrency"] ?? 1), 1), countAtTarget(busy));
     const edit = insertPooler(node.definition, { edges, connections: Math.min(usable, needed), isIdTaken });
     return { fix: { title: `Add a connection pooler in front of ${node.name}`, edit } };
   }
@@ -89,7 +89,7 @@ function busyPoolFinding(call: CallFacts): Finding | null {
   const { id, from, to, connections } = call;
   if (connections === null || connections.saturated || connections.utilization <= poolWarningUtilization) return null;
   const { size, utilization, waitMs } = connections;
-  const perInstance = Math.ceil((size * utilization) / 0.7 / (from.metrics.instances ?? 1) / poolsIn(call));
+  const perInstance = countAtTarget((size * utilization) / (from.metrics.instances ?? 1) / poolsIn(call));
   return {
     title: `The connection pool from ${from.name} to ${to.name} is nearly exhausted`,
     nodes: [from.id],
@@ -99,7 +99,7 @@ function busyPoolFinding(call: CallFacts): Finding | null {
     impact: `On average, ${formatCount(size * utilization)} of ${formatCount(size)} connections are in use. The wait for a connection averages ${formatDurationMs(waitMs.mean)}, with a p99 of ${formatDurationMs(waitMs.p99)}.`,
     detection: `More than ${formatCount(Math.floor(size * poolWarningUtilization))} connections in use for five minutes.`,
     response: "Release connections sooner. Don't do other work while a connection is checked out.",
-    prevention: `Use ${formatCount(Math.ceil((size * utilization) / 0.7))} connections to stay below ${formatPercent(0.7)} utilization, if ${to.name} can accept them.`,
+    prevention: `Use ${formatCount(countAtTarget(size * utilization))} connections to stay below ${formatPercent(utilizationTarget)} utilization, if ${to.name} can accept them.`,
     fix: {
       title: `Allow ${formatCount(perInstance)} connections per instance`,
       edit: resizePools([[call, perInstance]]),

@@ -1,4 +1,5 @@
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { maxReplicasPerShard, maxShards } from "../../sharding.ts";
@@ -17,12 +18,12 @@ export function scaleOutFix(component: NodeFacts): Fix | null {
     edit: { nodeSettings: { [target]: changed } },
   });
   if (!(utilization > utilizationTarget && Number.isFinite(utilization))) return null;
-  const replicas = (metrics.instancesNeeded ?? Number.POSITIVE_INFINITY) / shards;
+  const replicas = (metrics.instancesRecommended ?? metrics.instancesNeeded ?? Number.POSITIVE_INFINITY) / shards;
   if (component.role === "replica" && "shards" in settings && replicas <= maxReplicasPerShard)
     return fix(`Use ${replicas} replicas${shards > 1 ? " per shard" : ""}`, ownerId(id), {
       [isDerivedId(id) ? "replicasPerShard" : "instances"]: replicas,
     });
-  const needed = Math.ceil((shards * utilization) / utilizationTarget);
+  const needed = countAtTarget(shards * utilization);
   const isEvenlySharded = shards > 1 && !component.isHotShard;
   return isEvenlySharded && needed <= maxShards
     ? fix(`Use ${needed} shards`, primary.id, { ["shards" in primary.settings ? "shards" : "instances"]: needed })

@@ -1,3 +1,4 @@
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -28,9 +29,9 @@ export const rateLimitedRule: FailureRule<object> = {
         shareRefused,
       },
       impact: `The service receives ${formatRateOf(askedPerSecond)}, including retries, but its quota is ${formatRateOf(ratePerSecond)}. It rejects ${formatRateOf(rejectedPerSecond)}.`,
-      detection: `HTTP 429 responses from ${node.name}, and traffic above ${formatRateOf(0.7 * ratePerSecond)}.`,
+      detection: `HTTP 429 responses from ${node.name}, and traffic above ${formatRateOf(utilizationTarget * ratePerSecond)}.`,
       response: "Back off according to Retry-After, and defer non-urgent calls.",
-      prevention: `Raise the quota to ${formatRateOf(askedPerSecond / 0.7)}, cache responses, batch calls, or pace them with a queue.`,
+      prevention: `Raise the quota to ${formatRateOf(askedPerSecond / utilizationTarget)}, cache responses, batch calls, or pace them with a queue.`,
     };
   },
 };

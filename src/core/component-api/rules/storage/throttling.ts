@@ -1,3 +1,4 @@
+import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule } from "../failure-rule.ts";
@@ -17,7 +18,7 @@ export const storageThrottlingRule: FailureRule<object> = {
     const limitPerSecond = (capacityPerSecond * (imbalance?.busiestOverMean ?? 1)) / instances;
     const askedPerSecond = busiest * limitPerSecond;
     const shareRefused = 1 - 1 / busiest;
-    const needed = Math.ceil((busiest * instances) / 0.7);
+    const needed = metrics.instancesRecommended ?? countAtTarget(busiest * instances);
     return {
       title: `${node.name} is throttled by its provider`,
       budgetImpact: { lost: shareRefused, minutesPerYear: minutesPerAverageYear },
@@ -30,7 +31,7 @@ export const storageThrottlingRule: FailureRule<object> = {
 
 /** Object storage rejects excess requests. Volumes and file systems queue them. */
 function adviceFor(kind: string, limitPerSecond: number, needed: number) {
-  const above = `above ${formatRateOf(0.7 * limitPerSecond)}`;
+  const above = `above ${formatRateOf(utilizationTarget * limitPerSecond)}`;
   switch (kind) {
     case "block-storage":
       return {

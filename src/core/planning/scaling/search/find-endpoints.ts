@@ -1,9 +1,12 @@
+import { clamp } from "#src/core/util/numbers.ts";
+import { isVendorLimit } from "../moves/explain-limit.ts";
 import type { Search } from "../sizing/fit-capacity.ts";
-import type { Sizing } from "../sizing/size-architecture.ts";
+import { maxUtilizationOf, type Sizing } from "../sizing/size-architecture.ts";
 import { isSloMiss, type SloMiss, sloKey } from "../sizing/slo-misses.ts";
 import { chooseMoves } from "./choose-moves.ts";
 import { findMaxLoad, nextLoad } from "./load-grid.ts";
 import { isFeasible, type Planner } from "./planner.ts";
+import { mayRelieve } from "./promising-moves.ts";
 
 export interface Start {
   /** The fewest moves that serve today's load. It's infeasible if a resource that no move relieves is overloaded. */
@@ -49,11 +52,30 @@ export interface Goal {
 
 const maxAttempts = 12;
 
+/**
+ * Estimates the load at which a vendor's capacity or quota runs out, even with every move that may relieve it. Choosing
+ * moves for a higher load would be wasted work.
+ */
+function vendorLimit(planner: Planner, { architecture, trial }: Sizing): number {
+  const { resolved } = architecture.compiled;
+  const limits = [...trial.minimumUsages()].filter(([, { node, resource }]) => {
+    const vendor = resolved.nodeById.get(node);
+    return vendor !== undefined && isVendorLimit(vendor) && (resource === "capacity" || resource === "rate-limit");
+  });
+  const loads = limits.map(([key, usage]) => {
+    const moves = planner.moves.filter((move) => mayRelieve(move, { type: "utilization", ...usage }, resolved));
+    const relieved = planner.architectureOf(moves)?.smallestAt(1).minimumUsages().get(key);
+    return maxUtilizationOf(planner.constraints, key, usage) / (relieved?.utilization ?? 0);
+  });
+  return Math.min(...loads);
+}
+
 /** Finds the architecture that the plan leads to. `start` must be feasible. */
 export function* findGoal(planner: Planner, start: Sizing, load: number): Search<Goal> {
   const choice = { candidates: planner.moves };
-  let attempt = yield* chooseMoves(planner, yield* planner.size(start.architecture, load), choice);
-  if (isFeasible(attempt)) return { sizing: attempt, beyond: null };
+  const firstLoad = Math.min(load, nextLoad(clamp(vendorLimit(planner, start), 1, load)));
+  let attempt = yield* chooseMoves(planner, yield* planner.size(start.architecture, firstLoad), choice);
+  if (isFeasible(attempt) && firstLoad === load) return { sizing: attempt, beyond: null };
   let reached = start;
   for (let count = 0; count < maxAttempts; count++) {
     // The closest attempt may fail for a different reason at every load, such as a new component's downtime.

@@ -1,15 +1,17 @@
+import { fleetsOf } from "#src/core/compile/fleet.ts";
 import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { type Move, moveTypes } from "#src/core/sizing/move.ts";
-import { applyMove } from "../moves/apply-move.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
+import { applyMoveTo } from "../moves/apply-move.ts";
 import { connectionUsage } from "../moves/connection-limits.ts";
 import { updateNode } from "../moves/graph-edits.ts";
 import { edgeScalers, rateLimitScaler } from "./limit-scalers.ts";
 import { machineScaler } from "./machine-scaler.ts";
 import { createSize, type Scaler, type Size, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
-import { type Model, modelOf } from "./trial.ts";
+import { createTrial, type Model, type Trial } from "./trial.ts";
 
 /** Today's design with a set of moves applied, at its smallest sizes. */
 export interface Architecture extends Model {
@@ -18,8 +20,9 @@ export interface Architecture extends Model {
   readonly scalers: readonly Scaler[];
   /** The scalers' sizes and each stream's partitions. */
   readonly sizes: readonly Size[];
-  /** Returns the design with these sizes, and the sizes including the partitions that they need. */
-  withSizes(values: SizeValues): { readonly design: Design; readonly values: SizeValues };
+  smallestAt(load: number): Trial;
+  /** The returned sizes include the partitions that they need. Returns null if the sized design is invalid. */
+  tryValues(values: SizeValues, load: number): { readonly trial: Trial; readonly values: SizeValues } | null;
 }
 
 export function moveKey({ type, node }: Move): string {
@@ -33,12 +36,12 @@ export function nodesScalingUp(moves: readonly Move[]): ReadonlySet<string> {
 /** Builds and caches the architectures that sets of moves make of one design. */
 export class Architectures {
   readonly #catalog: Catalog;
-  readonly #designs = new Map<string, Design | null>();
+  readonly #designs = new Map<string, Variant | null>();
   readonly #architectures = new Map<string, Architecture | null>();
 
   constructor(design: Design, catalog: Catalog) {
     this.#catalog = catalog;
-    this.#designs.set("", design);
+    this.#designs.set("", evaluateVariant({ design, catalog }));
   }
 
   /** Returns null if the moves exclude each other. Their order doesn't matter. */
@@ -49,34 +52,36 @@ export class Architectures {
     const key = sorted.map(moveKey).join();
     if (!this.#architectures.has(key)) {
       // A larger machine only unlocks a size.
-      const design = this.#designWith(sorted.filter(({ type }) => type !== "larger-machine"));
-      const model = design && modelOf(design, this.#catalog);
-      this.#architectures.set(key, design && model && createArchitecture(sorted, design, model));
+      const smallest = this.#designWith(sorted.filter(({ type }) => type !== "larger-machine"));
+      this.#architectures.set(key, smallest && createArchitecture(sorted, smallest, this.#catalog));
     }
     return this.#architectures.get(key) ?? null;
   }
 
-  #designWith(moves: readonly Move[]): Design | null {
+  #designWith(moves: readonly Move[]): Variant | null {
     const key = moves.map(moveKey).join();
     const last = moves.at(-1);
     if (last !== undefined && !this.#designs.has(key)) {
       const before = this.#designWith(moves.slice(0, -1));
-      this.#designs.set(key, before && applyMove(before, this.#catalog, last));
+      const design = before && applyMoveTo(before, last);
+      this.#designs.set(key, design && evaluateVariant({ design, catalog: this.#catalog }));
     }
     return this.#designs.get(key) ?? null;
   }
 }
 
-function createArchitecture(moves: readonly Move[], design: Design, model: Model): Architecture {
-  const { resolved } = model.compiled;
+function createArchitecture(moves: readonly Move[], model: Variant, catalog: Catalog): Architecture {
+  const { design, compiled, prepared } = model;
+  const { resolved } = compiled;
   const scalingUp = nodesScalingUp(moves);
   const nodes = resolved.nodes.filter(({ node, serving }) => serving !== null && !isDerivedId(node.id));
-  const connections = connectionUsage(model.compiled);
+  const connections = connectionUsage(compiled);
+  const fleetOf = fleetsOf(resolved);
   const scalers = [
     // A replica follows the shard count of its primary, so the primary is sized first.
     ...nodes
       .toSorted((a, b) => Number(isShardReplica(a)) - Number(isShardReplica(b)))
-      .flatMap((node) => machineScaler(model, node, scalingUp.has(node.node.id)) ?? []),
+      .flatMap((node) => machineScaler(model, node, fleetOf(node), scalingUp.has(node.node.id)) ?? []),
     ...nodes.flatMap((node) => rateLimitScaler(node) ?? []),
     ...resolved.edges.filter(({ edge }) => design.edges.has(edge.id)).flatMap((edge) => edgeScalers(edge, connections)),
   ];
@@ -88,12 +93,14 @@ function createArchitecture(moves: readonly Move[], design: Design, model: Model
       users: [stream, ...(resolved.outgoing[stream.index] ?? []).map(({ target }) => target)],
     }));
   return {
-    ...model,
+    compiled,
+    prepared,
     moves,
     design,
     scalers,
     sizes: [...scalers.flatMap(({ sizes }) => sizes), ...streams.map(({ size }) => size)],
-    withSizes(given) {
+    smallestAt: (load) => createTrial(model.at(load)),
+    tryValues(given, load) {
       const values = new Map(given);
       let sized = scalers.reduce((current, scaler) => scaler.apply(current, given), design);
       for (const { stream, size, users } of streams) {
@@ -104,7 +111,8 @@ function createArchitecture(moves: readonly Move[], design: Design, model: Model
         const partitions = valueOfSize(size, values);
         if (partitions > size.min) sized = updateNode(sized, size.node, { partitions });
       }
-      return { design: sized, values };
+      const variant = evaluateVariant({ design: sized, catalog }, {}, load);
+      return variant && { trial: createTrial(variant), values };
     },
   };
 }

@@ -1,14 +1,13 @@
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Architecture } from "./architecture.ts";
-import { rounding, type Scaler, type SizeBounds, type SizeValues } from "./scaler.ts";
-import { createTrial, modelOf, type Trial, type Usage, type Usages } from "./trial.ts";
+import type { Scaler, SizeBounds, SizeValues } from "./scaler.ts";
+import type { Trial, Usage, Usages } from "./trial.ts";
 
 /** A computation that yields after each trial, so that its caller can count trials and cancel. */
 export type Search<Value> = Generator<undefined, Value, undefined>;
 
 export interface CapacityProblem {
   readonly architecture: Architecture;
-  readonly catalog: Catalog;
   /** The architecture at its smallest sizes and the load to size it for. */
   readonly smallest: Trial;
   readonly bounds: SizeBounds;
@@ -89,7 +88,7 @@ function boundedUsages(trial: Trial): Usages {
 
 function overloadsOf(problem: CapacityProblem, usages: Usages): Usages {
   return new Map(
-    [...usages].filter(([key, usage]) => usage.utilization > problem.maxUtilizationOf(key, usage) * (1 + rounding)),
+    [...usages].filter(([key, usage]) => exceedsTarget(usage.utilization, problem.maxUtilizationOf(key, usage))),
   );
 }
 
@@ -113,7 +112,8 @@ function resize(
     const maxUtilization = maxUtilizationOf(scaler.resource, usage);
     const chosen = scaler.resize({ values, resized, utilization, maxUtilization, bounds });
     const factor = scaler.capacityOf(chosen) / scaler.capacityOf(values);
-    const isNeeded = factor > 1 && utilization > maxUtilization * (1 + rounding);
+    const isNeeded =
+      factor > 1 && (exceedsTarget(utilization, maxUtilization) || scaler.lacksSpare?.(values, utilization));
     const isAllowed = direction === "both" || inherited !== 1 || (direction === "up" ? isNeeded : factor < 1);
     if (factor === 1 || !isAllowed) continue;
     hasChanged = true;
@@ -123,13 +123,9 @@ function resize(
 }
 
 /** Returns null if there are no sizes to try, or they make the design invalid. */
-function* tryValues(
-  { architecture, catalog, smallest }: CapacityProblem,
-  given: SizeValues | null,
-): Search<Fit | null> {
+function* tryValues({ architecture, smallest }: CapacityProblem, given: SizeValues | null): Search<Fit | null> {
   if (given === null) return null;
   yield;
-  const { design, values } = architecture.withSizes(given);
-  const model = modelOf(design, catalog);
-  return model && { values, trial: createTrial(design, catalog, smallest.load, model), overloads: new Map() };
+  const sized = architecture.tryValues(given, smallest.load);
+  return sized && { ...sized, overloads: new Map() };
 }

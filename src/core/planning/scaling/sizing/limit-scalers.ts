@@ -1,10 +1,11 @@
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { serverPoolSize } from "#src/core/component-api/pooling.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { ConnectionUsage } from "../moves/connection-limits.ts";
 import { isVendorLimit } from "../moves/explain-limit.ts";
 import { updateEdge, updateNode } from "../moves/graph-edits.ts";
-import { createSize, type Demand, rounding, type Scaler, type Size, sizeKey, valueOfSize } from "./scaler.ts";
+import { createSize, type Demand, type Scaler, type Size, sizeKey, valueOfSize } from "./scaler.ts";
 import { resourceKey } from "./trial.ts";
 
 /** A pool of more connections per instance than this is a design problem. */

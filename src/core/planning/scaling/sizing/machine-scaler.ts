@@ -1,3 +1,4 @@
+import type { Fleet } from "#src/core/compile/fleet.ts";
 import { findSharedCoreUsage } from "#src/core/compile/link/shared-cores.ts";
 import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { instancesPerShardOf, isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
@@ -7,13 +8,15 @@ import { put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { countAtTarget, exceedsTarget, recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "#src/core/sizing/machine-size.ts";
 import { explainFixedInstances, maxPlannedInstances } from "#src/core/sizing/scalable-nodes.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { hasSinglePrimary } from "../moves/database-moves.ts";
 import { isVendorLimit } from "../moves/explain-limit.ts";
 import { updateNode } from "../moves/graph-edits.ts";
-import { createSize, type Demand, rounding, type Scaler, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
+import { createSize, type Demand, type Scaler, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
 import { type Model, resourceKey } from "./trial.ts";
 
 /** The machines of one component. `count` is its instances, max instances, or shards. */
@@ -32,10 +35,15 @@ const standardSizePremium = 0.02;
 const countSettings = { instances: "instances", "max-instances": "maxInstances", shards: "shards" } as const;
 
 /** Returns the scaler of a component's capacity, or null if none of its sizes can grow. */
-export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: boolean): Scaler | null {
+export function machineScaler(
+  model: Model,
+  node: ResolvedNode,
+  fleet: Fleet,
+  canScaleUp: boolean,
+  { type, min, max } = countRange(model, node),
+): Scaler | null {
   const { id, monthlyCost } = node.node;
   const { settings } = node;
-  const { type, min, max } = countRange(model, node);
   const sharesReads = Number(settings["replicasPerShard"] ?? 0) > 0 && settings["readFrom"] !== "primary";
   if (isVendorLimit(node) || (min === max && !sharesReads && !canScaleUp)) return null;
   const count = createSize(type, id, min);
@@ -66,6 +74,16 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
     machines.count * (1 + machines.replicas + Number(settings["standbys"] ?? 0));
   const totalVcpus = (machines: Machines): number => machineCount(machines) * machines.vcpus;
 
+  /** `busy` is measured at the busiest of `measuredCount` instances. */
+  function neededCount(busy: number, repeated: number, target: number, measuredCount: number): number {
+    const atTarget = countAtTarget(busy, target - repeated);
+    // If one instance is enough, a second is the redundancy move.
+    if (type !== "instances" || (atTarget === 1 && min === 1)) return atTarget;
+    return isReplica
+      ? recommendInstances(busy, { target, repeated, needsSpare: fleet.needsSpare })
+      : fleet.recommend(busy / measuredCount, measuredCount, target);
+  }
+
   function choose({ values, utilization, maxUtilization, bounds }: Demand): Machines {
     const { ceiling, shards, floor, premium = fewerMachinesPremium } = bounds;
     const demand = utilization * capacityOf(read(values));
@@ -86,12 +104,14 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
         const busy = (demand * workPerMachine(replicaCount)) / size;
         const repeated = (demand * repeatedWork()) / size;
         if (repeated >= maxUtilization) continue;
-        const needed = Math.ceil(busy / (maxUtilization - repeated) - rounding);
-        // A tier that grows must also survive the loss of one instance.
-        const spare =
-          type === "instances" && needed > min ? Math.floor(busy / (1 - repeated) + rounding) + 2 : minCount;
-        const option = { count: Math.min(Math.max(needed, spare), countLimit), replicas: replicaCount, vcpus: size };
-        if (demand / capacityOf(option) <= maxUtilization * (1 + rounding)) options.push(option);
+        const needed = neededCount(busy, repeated, maxUtilization, valueOfSize(count, values));
+        const option = { count: clamp(needed, minCount, countLimit), replicas: replicaCount, vcpus: size };
+        // A count at its limit may go without the spare.
+        if (
+          (type === "instances" && needed <= countLimit) ||
+          !exceedsTarget(demand / capacityOf(option), maxUtilization)
+        )
+          options.push(option);
       }
     }
     const priceOf = (option: Machines): number => {
@@ -110,6 +130,8 @@ export function machineScaler(model: Model, node: ResolvedNode, canScaleUp: bool
     sizes: [count, replicas, vcpus],
     ...(isShardReplica(node) && { follows: primaryShardsOf(model, node) }),
     capacityOf: (values) => capacityOf(read(values)),
+    lacksSpare: (values, utilization) =>
+      type === "instances" && saturates(fleet.utilizationWithOneDown(utilization, valueOfSize(count, values))),
     resize(demand) {
       const chosen = choose(demand);
       return new Map([

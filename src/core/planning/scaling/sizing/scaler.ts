@@ -34,7 +34,7 @@ export interface SizeBounds {
     /** IDs of the databases that end up on larger machines. They get those before they get more shards. */
     readonly scalingUp?: ReadonlySet<string>;
   };
-  /** The shards or replicas that a database needs for its connections. */
+  /** Minimum counts, such as the shards or replicas that a database needs for its connections. */
   readonly floor?: SizeValues;
   /** Half as many shards or instances are worth this fraction more vCPUs. */
   readonly premium?: number;
@@ -49,6 +49,8 @@ export interface Scaler {
   readonly follows?: SizeValues;
   /** Relative capacity, assuming that the resource scales linearly. */
   capacityOf(values: SizeValues): number;
+  /** Whether the failure of one instance would saturate the rest. */
+  lacksSpare?(values: SizeValues, utilization: number): boolean;
   /** Returns the cheapest sizes that meet the demand, or the largest if none does. */
   resize(demand: Demand): SizeValues;
   apply(design: Design, values: SizeValues): Design;
@@ -66,6 +68,3 @@ export function sizeKey(type: SizeType, id: string): string {
 export function valueOfSize({ key, min }: Size, values: SizeValues): number {
   return values.get(key) ?? min;
 }
-
-/** Relative tolerance for rounding errors in utilization. */
-export const rounding = 1e-9;

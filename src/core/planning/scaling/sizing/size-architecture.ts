@@ -2,14 +2,13 @@ import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import { computeLatencyContributors } from "../../instances/latency-breakdown.ts";
 import type { Bottleneck, SizeType } from "../scaling-plan.ts";
 import type { Architecture } from "./architecture.ts";
 import { type CapacityProblem, type Fit, fitCapacity, grow, monthlyCostOf, type Search } from "./fit-capacity.ts";
+import { computeLatencyContributors } from "./latency-breakdown.ts";
 import { type SizeBounds, type SizeValues, sizeKey, valueOfSize } from "./scaler.ts";
 import { excessOf, findSloMisses, type SloMiss, sloKey } from "./slo-misses.ts";
-import { createTrial, type Trial, type Usage } from "./trial.ts";
+import type { Trial, Usage } from "./trial.ts";
 
 export interface Constraints {
   readonly catalog: Catalog;
@@ -19,6 +18,7 @@ export interface Constraints {
   /** `sloKey` of each SLO that no move meets even at today's load. */
   readonly waived: ReadonlySet<string>;
   readonly shards?: SizeBounds["shards"];
+  readonly floor?: SizeValues;
 }
 
 /** An architecture at its cheapest sizes for a load. */
@@ -50,12 +50,11 @@ export function* sizeArchitecture(
   ceiling?: SizeValues,
 ): Search<Sizing> {
   yield;
-  const { catalog, shards, waived } = constraints;
+  const { shards, floor, waived } = constraints;
   let problem: CapacityProblem = {
     architecture,
-    catalog,
-    smallest: createTrial(architecture.design, catalog, load, architecture),
-    bounds: { ...(ceiling && { ceiling }), ...(shards && { shards }) },
+    smallest: architecture.smallestAt(load),
+    bounds: { ...(ceiling && { ceiling }), ...(shards && { shards }), ...(floor && { floor }) },
     maxUtilizationOf: (key, usage) => maxUtilizationOf(constraints, key, usage),
   };
   let sizing = yield* solve(problem, waived);
@@ -135,7 +134,7 @@ function* meetSlos(problem: CapacityProblem, start: Fit, waived: ReadonlySet<str
 
   const initial = check(start);
   if (initial.misses.length === 0) return initial;
-  const idle = solveModel(start.trial.prepared, start.trial.load * 1e-6, { details: false });
+  const idle = start.trial.at(start.trial.load * 1e-6).solution();
   const hopeless = new Set(findSloMisses(start.trial, idle, waived).map(sloKey));
   if (hopeless.size > 0) return { fit: start, misses: initial.misses.filter((miss) => hopeless.has(sloKey(miss))) };
 

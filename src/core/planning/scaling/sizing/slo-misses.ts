@@ -36,9 +36,7 @@ export function findSloMisses(
   for (const [index, result] of solution.journeys.entries()) {
     const journey = model.journeyIds[index] ?? "";
     for (const { percentile, ms } of hasRequests(result) ? (model.journeys[index]?.latencyTargets ?? []) : []) {
-      const level = successQuantileLevel(percentile, result.successFraction);
-      const { distribution } = result;
-      const actualMs = level === null || distribution === null ? null : (quantiles(distribution, [level])[0] ?? null);
+      const actualMs = sloLatencyMs(result, percentile);
       if (actualMs === null || actualMs > ms)
         misses.push({ type: "latency", node: null, journey, percentile, targetMs: ms, actualMs });
     }
@@ -53,6 +51,13 @@ export function findSloMisses(
     if (actual < target) misses.push({ type: "availability", journey, target, actual });
   }
   return misses.filter((miss) => !waived.has(sloKey(miss)));
+}
+
+/** Returns null if the journey is saturated, or if too few of its requests succeed to reach the percentile. */
+export function sloLatencyMs(result: Solution["journeys"][number] | undefined, percentile: number): number | null {
+  const { distribution = null, successFraction = 0 } = result ?? {};
+  const level = successQuantileLevel(percentile, successFraction);
+  return level === null || distribution === null ? null : (quantiles(distribution, [level])[0] ?? null);
 }
 
 function findRetryStorms({ compiled, prepared }: Model, load: number): SloMiss[] {

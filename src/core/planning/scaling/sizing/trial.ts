@@ -1,27 +1,17 @@
 import { minimumUtilizations } from "#src/core/compile/auto-size-counts.ts";
-import { type CompiledDesign, compileDesign } from "#src/core/compile/compile-design.ts";
-import { withoutPeaks } from "#src/core/compile/peak-rates.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { costsAt } from "#src/core/compile/results/cost/monthly-costs.ts";
-import { growthReport } from "#src/core/compile/results/data/growth-report.ts";
 import { resourceOf } from "#src/core/compile/results/edge-reports.ts";
 import { busiestOverMean } from "#src/core/compile/results/instance-imbalance.ts";
-import type { Design } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
-import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
-import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import type { CostReport } from "#src/core/results/cost-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
+import type { Variant } from "#src/core/what-if/variant.ts";
 import { connectionUsage } from "../moves/connection-limits.ts";
 import type { Resource } from "../scaling-plan.ts";
 
-export interface Model {
-  readonly compiled: CompiledDesign;
-  readonly prepared: PreparedModel;
-}
+export type Model = Pick<Variant, "compiled" | "prepared">;
 
 /** The utilization of a resource's busiest instance. A database's usage includes its replicas. */
 export interface Usage {
@@ -33,15 +23,11 @@ export interface Usage {
 /** Usages by `resourceKey`. */
 export type Usages = ReadonlyMap<string, Usage>;
 
-/** One design at one load. Each result is computed on first use. */
-export interface Trial extends Model {
-  readonly design: Design;
-  readonly load: number;
+/** A variant and the utilization of its resources, computed on first use. */
+export interface Trial extends Variant {
   /** Utilization if no call had to queue. It needs no solution, and it's finite even if the design is overloaded. */
   minimumUsages(): Usages;
   usages(): Usages;
-  solution(): Solution;
-  cost(): CostReport;
 }
 
 /** `id` is an edge's for a pool or a link, and otherwise a node's. */
@@ -49,48 +35,31 @@ export function resourceKey(resource: Resource, id: string): string {
   return `${resource} ${id}`;
 }
 
-/** Returns null if the design has errors. */
-export function modelOf(design: Design, catalog: Catalog): Model | null {
-  const compiled = compileDesign(design, catalog);
-  const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
-  return compiled.ok && prepared?.ok === true ? { compiled: compiled.value, prepared: prepared.value } : null;
-}
+const peakMinimums = new WeakMap<PreparedModel, readonly number[]>();
 
-export function createTrial(design: Design, catalog: Catalog, load: number, model: Model): Trial {
-  const { compiled, prepared } = model;
-  const minimum = once(() => minimumUtilizations(prepared).map((utilization) => utilization * load));
-  const solution = once(() => solveModel(prepared, load, { details: false }));
-  const solvedUtilizations = (): readonly number[] =>
-    prepared.model.stations.map((station, index) => {
-      const { offeredUtilization = 0, servers = 0 } = solution().stations[index] ?? {};
+export function createTrial(variant: Variant): Trial {
+  const { prepared, load } = variant;
+  const minimum = once(() =>
+    getOrCreate(peakMinimums, prepared, () => minimumUtilizations(prepared)).map((utilization) => utilization * load),
+  );
+  const solvedUtilizations = (): readonly number[] => {
+    const isOverloaded = minimum().some(saturates);
+    return prepared.model.stations.map((station, index) => {
+      const { offeredUtilization = 0, servers = 0 } = variant.solution().stations[index] ?? {};
       // Autoscaling reports the utilization of the running instances, but what limits growth is the maximum count.
       const running = servers / (station.servers * station.queues);
       const utilization = offeredUtilization * running * busiestOverMean(station);
+      // An overload starves the resources behind it and blocks those before it, which hides the demand on both.
+      const demand = minimum()[index] ?? 0;
+      if (isOverloaded) return utilization < 1 ? Math.max(utilization, demand) : demand;
       return Number.isNaN(utilization) ? Number.POSITIVE_INFINITY : utilization;
     });
-  return {
-    design,
-    load,
-    compiled,
-    prepared,
-    solution,
-    minimumUsages: once(() => usagesOf(model, load, minimum())),
-    usages: once(() => usagesOf(model, load, solvedUtilizations())),
-    cost: once(() => {
-      // Monthly totals use mean traffic.
-      const meanDesign = withoutPeaks(design);
-      const mean = meanDesign === design ? null : modelOf(meanDesign, catalog);
-      if (mean === null) return costOf(compiled, solution());
-      return costOf(mean.compiled, solveModel({ ...mean.prepared, usesMoments: true }, load, { details: false }));
-    }),
   };
-}
-
-/** Passing a previous report skips the cost at twice the traffic, which a plan doesn't use. */
-const withoutDoubledTotal = { doubledMonthlyTotal: 0 } as CostReport;
-
-function costOf(compiled: CompiledDesign, solution: Solution): CostReport {
-  return costsAt(compiled, solution, growthReport(compiled, solution, []), withoutDoubledTotal).report;
+  return {
+    ...variant,
+    minimumUsages: once(() => usagesOf(variant, load, minimum())),
+    usages: once(() => usagesOf(variant, load, solvedUtilizations())),
+  };
 }
 
 const resources = { servers: "capacity", "rate-limit": "rate-limit", link: "bandwidth", connections: "pool" } as const;

@@ -1,9 +1,9 @@
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Settings } from "#src/core/design/document.ts";
+import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
 import { proposeMove } from "#src/core/planning/scaling/moves/propose-move.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { isDatabase } from "#src/core/sizing/data-access.ts";
 import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
 import type { MoveType } from "#src/core/sizing/move.ts";
@@ -45,7 +45,7 @@ export function variantsOf(id: OptimizationId, subject: Subject): Variants | str
     case "instances": {
       if (!isApplicationServer || serving === null || serving.autoscaling !== undefined) return null;
       const current = serving.instances;
-      const needed = Math.max(current + 1, Math.ceil((current * utilization) / utilizationTarget));
+      const needed = Math.max(current + 1, recommendInstances(current * utilization));
       const counts = new Set([current, Math.ceil(Math.sqrt(current * needed)), needed, 2 * needed]);
       return setting([...counts], (instances) => ({ instances }));
     }

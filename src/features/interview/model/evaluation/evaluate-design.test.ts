@@ -127,7 +127,7 @@ describe("sizes", () => {
     expect(missed).toEqual([]);
     const size = evaluation.sizes.find(({ node }) => names([node])[0] === "api");
     expect(size?.ratePerSecond).toBeCloseTo(34_722 + 3472, 0);
-    expect(size?.instances).toBe(Math.ceil((34_722 + 3472) / (size?.capacityPerInstance ?? 1) / 0.7) + 1);
+    expect(size?.instances).toBe(Math.ceil((34_722 + 3472) / (size?.capacityPerInstance ?? 1) / 0.7));
     expect(size?.instances).toBeGreaterThan(2);
   });
 

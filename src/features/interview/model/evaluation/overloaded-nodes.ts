@@ -1,7 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type JourneyReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -60,7 +61,7 @@ function adviseOnOverload({ design, sketch, report }: AnalyzedDesign, id: string
   // A sketch doesn't show the count that the evaluation assumed, so the advice must give the new one.
   const count =
     sketch !== null && instances && load
-      ? ` to about ${formatNumber(Math.ceil(instances / load / utilizationTarget), { digits: 2 })} instances`
+      ? ` to about ${formatNumber(recommendInstances(instances / load), { digits: 2 })} instances`
       : "";
   return `Scale ${name} out${count}${category === "server" ? ", turn on autoscaling" : ""}, or reduce its load with a cache or a queue.`;
 }

@@ -34,7 +34,7 @@ export interface JourneyPath {
 /** The instances that a stateless component needs at peak load. Managed services have no size. */
 export interface ComponentSize {
   readonly node: string;
-  /** Enough to stay within the utilization target, plus one spare. */
+  /** The count that the sizing policy recommends. */
   readonly instances: number;
   readonly ratePerSecond: number;
   /** The assumed capacity of one instance. Show it to the candidate before asking for a count. */

@@ -1,6 +1,4 @@
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { ComponentSize } from "../evaluation/sketch-reading.ts";
-import { errorFactor } from "../round/estimates.ts";
 import { probeIdOf } from "../round/follow-up-question.ts";
 import type { PromptState, QuestionState } from "../round/prompt-state.ts";
 
@@ -11,20 +9,13 @@ export const maxInstanceQuestions = 3;
 const minInstances = 4;
 /** Above this count, an engineer would batch the work or pick larger machines instead. */
 const maxInstances = 200;
-/** The max ratio between the computed count and the one that rate and capacity alone give. */
-const maxSkew = 1.25;
 
 export const instanceQuestionId = (node: string): string => `${instanceProbeId} ${node}`;
 
-/** Returns the instances that keep evenly spread load within the utilization target, without a spare. */
-export const instancesAtTarget = ({ ratePerSecond, capacityPerInstance }: ComponentSize): number =>
-  Math.ceil(ratePerSecond / capacityPerInstance / utilizationTarget);
-
-/** Returns the largest components whose count follows from their rate and capacity, one per count. */
+/** Returns the largest components whose count is worth estimating, one per count. */
 export function sizesToEstimate(sizes: readonly ComponentSize[]): readonly ComponentSize[] {
   return sizes
     .filter(({ instances }) => instances >= minInstances && instances <= maxInstances)
-    .filter((size) => errorFactor(instancesAtTarget(size) + 1, size.instances) <= maxSkew)
     .toSorted((one, other) => other.instances - one.instances)
     .filter(({ instances }, index, all) => instances !== all[index - 1]?.instances)
     .slice(0, maxInstanceQuestions);

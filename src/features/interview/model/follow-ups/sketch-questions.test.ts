@@ -78,17 +78,17 @@ test("an instance count gives the capacity, and is computed from the journeys th
     "One instance of History service handles 2,000 req/s. How many instances do you need at peak load?",
   );
   expect(worked).toMatch(/^History service receives 4,630\sreq\/s from "[^"]+"\.\n.* = 2\.3\d /u);
-  expect(answer).toEqual({ type: "number", value: 5, unit: "count", factor: 2 });
+  expect(answer).toEqual({ type: "number", value: 4, unit: "count", factor: 2 });
 });
 
-test("estimates only the largest components whose count follows from rate and capacity", () => {
+test("estimates only the largest components, one per count", () => {
   const size = (node: string, ratePerSecond: number, instances: number) => ({
     node,
     ratePerSecond,
     instances,
     capacityPerInstance: 1000,
   });
-  const sizes = [size("small", 100, 2), size("skewed", 7000, 40), size("a", 7000, 11), size("b", 14_000, 21)];
+  const sizes = [size("small", 100, 2), size("a", 7000, 11), size("b", 14_000, 21)];
   expect(sizesToEstimate(sizes).map(({ node }) => node)).toEqual(["b", "a"]);
   expect(sizesToEstimate([...sizes, size("c", 3500, 6), size("d", 2100, 4)])).toHaveLength(3);
 });
@@ -120,7 +120,7 @@ function assess(
 
 test("an instance estimate counts within 2×, and isn't assessed after the metrics were revealed", () => {
   const id = "instances history-service";
-  expect([2, 3, 10, 11, null].map((value) => assess(id, value)?.isMet)).toEqual([false, true, true, false, false]);
+  expect([1, 2, 8, 9, null].map((value) => assess(id, value)?.isMet)).toEqual([false, true, true, false, false]);
   expect(assess(id, 11)).toMatchObject({ source: "computed", phase: "draw", at: ["history-service"] });
   expect(assess(id, 5, [{ type: "figures", shown: true }])?.isMet).toBeNull();
   expect(assess(id, 5, [], [{ type: "figures", shown: true }])?.isMet).toBe(true);

@@ -1,12 +1,12 @@
 import { catalog } from "#library/catalog.ts";
 import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { offeredUtilizations } from "#src/core/compile/auto-size-counts.ts";
-import { compileDesign } from "#src/core/compile/compile-design.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { categoryOf } from "../roles/shared-roles.ts";
 import type { ComponentSize } from "../sketch-reading.ts";
 import { type AssumedDesign, withAssumed, withValues } from "./assume-settings.ts";
@@ -15,10 +15,6 @@ import { type AssumedDesign, withAssumed, withValues } from "./assume-settings.t
 const elasticUtilization = 0.02;
 /** The best hit rate that an interviewer would accept without evidence. */
 const bestHitRatio = 0.99;
-
-/** Returns the fewest instances that stay within the utilization target with one of them down. */
-const instancesFor = (busyInstances: number): number =>
-  Math.max(1, Math.ceil(busyInstances / utilizationTarget - 1e-9)) + 1;
 
 /** Gives every component the capacity that its peak load needs, and keeps any larger count that the candidate typed. */
 export function sizeComponents(assumed: AssumedDesign): Design {
@@ -63,16 +59,24 @@ function mapNodes(design: Design, change: (node: DesignNode) => DesignNode): Des
 
 /** Returns each node's utilization if nothing upstream limited its load. A database includes its replicas. */
 function utilizationsOf(design: Design): ReadonlyMap<string, number> {
-  const compiled = compileDesign(design, catalog);
-  const prepared = compiled.ok ? prepareModel(compiled.value.model) : null;
+  const variant = evaluateVariant({ design: withFixedCounts(design), catalog });
   const result = new Map<string, number>();
-  if (!compiled.ok || prepared?.ok !== true) return result;
-  const byStation = offeredUtilizations(prepared.value);
-  for (const { node, index } of compiled.value.resolved.nodes) {
-    const utilization = byStation[compiled.value.stationOfNode[index] ?? -1] ?? 0;
+  if (variant === null) return result;
+  const byStation = offeredUtilizations(variant.prepared);
+  for (const { node, index } of variant.compiled.resolved.nodes) {
+    const utilization = byStation[variant.compiled.stationOfNode[index] ?? -1] ?? 0;
     result.set(ownerId(node.id), Math.max(utilization, result.get(ownerId(node.id)) ?? 0));
   }
   return result;
+}
+
+/** Turns auto-sizing off, so that each utilization belongs to the count in the node's settings. */
+function withFixedCounts(design: Design): Design {
+  return mapNodes(design, (node) => {
+    const kind = catalog.get(node.kind);
+    if (kind === undefined || !isAutoSized(node, kind)) return node;
+    return confirmGuesses(withValues(node, { instances: kind.serving(node.settings)?.instances ?? 1 }), ["instances"]);
+  });
 }
 
 function withoutCount(node: DesignNode): DesignNode {
@@ -107,7 +111,7 @@ function withEnoughInstances(node: DesignNode, utilization: number): DesignNode 
   const serving = catalog.get(node.kind)?.serving(node.settings);
   if (serving == null || serving.autoscaling !== undefined) return node;
   if (!scalesByInstances(node)) return withCapacityFactor(node, utilization / utilizationTarget);
-  const needed = instancesFor(utilization * serving.instances);
+  const needed = recommendInstances(utilization * serving.instances);
   if (utilization <= utilizationTarget / 2 || needed <= serving.instances) return node;
   const instances = Math.max(serving.instances, Math.min(needed, maxStatefulInstances));
   return withCapacityFactor(withValues(node, { instances }), needed / instances);
@@ -147,7 +151,7 @@ export function listSizes(
       return [];
     const capacityPerInstance = arrivalsPerSecond / busyInstances;
     return [
-      { node: id, instances: instancesFor(busyInstances), ratePerSecond: arrivalsPerSecond, capacityPerInstance },
+      { node: id, instances: recommendInstances(busyInstances), ratePerSecond: arrivalsPerSecond, capacityPerInstance },
     ];
   });
 }

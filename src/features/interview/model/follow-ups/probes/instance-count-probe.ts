@@ -1,12 +1,13 @@
 import { catalog } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { readingOf } from "../../evaluation/analyzed-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
 import { deriveRate } from "../derive-rate.ts";
-import { instanceProbeId, instancesAtTarget, sizesToEstimate } from "../instance-counts.ts";
+import { instanceProbeId, sizesToEstimate } from "../instance-counts.ts";
 import type { Probe } from "../probe.ts";
 
 export const instanceCountProbe: Probe = {
@@ -21,7 +22,7 @@ export const instanceCountProbe: Probe = {
       const { rateNoun } = designFactsOf(analyzed.design, catalog, node);
       const [rate, capacity] = [ratePerSecond, capacityPerInstance].map((value) => formatRateOf(value, rateNoun));
       const derived = deriveRate(analyzed, node, ratePerSecond);
-      const atTarget = instancesAtTarget(size);
+      const atTarget = countAtTarget(ratePerSecond / capacityPerInstance);
       const facts =
         derived === null
           ? `${name} receives ${rate} at peak, and one instance handles ${capacity}. `
@@ -37,8 +38,10 @@ export const instanceCountProbe: Probe = {
         worked: [
           ...(derived === null ? [] : [`${name} receives ${derived.terms}.`]),
           `${rate} ÷ ${capacity} = ${formatNumber(ratePerSecond / capacityPerInstance)} fully busy instances.`,
-          `Staying below ${formatPercent(utilizationTarget)} utilization takes ${formatCount(atTarget)}, and one spare makes ${formatCount(atTarget + 1)}.`,
-          ...(instances === atTarget + 1 ? [] : [`The full analysis gives ${formatCount(instances)}.`]),
+          `Staying below ${formatPercent(utilizationTarget)} utilization takes ${formatCount(atTarget)}.`,
+          instances === atTarget
+            ? "If one fails, the rest stay below 100%."
+            : `Staying below 100% with one down takes ${formatCount(instances)}.`,
         ].join("\n"),
       };
     }),

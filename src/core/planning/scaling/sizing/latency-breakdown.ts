@@ -1,19 +1,14 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
-import type { LatencyContributor } from "./instance-plan.ts";
-import type { PlanLatencyTarget } from "./trial-solver.ts";
 
-/** Computes each SLO's latency percentile at zero load, which is a lower bound for any instance count. */
-export function computeUnloadedLatencies(
-  analysis: PreparedAnalysis,
-  targets: readonly PlanLatencyTarget[],
-): readonly number[] {
-  const solution = solveModel(analysis.prepared, 0, { details: false });
-  return targets.map(({ journey, percentile }) => {
-    const distribution = solution.journeys[journey]?.distribution ?? null;
-    return distribution === null ? Number.POSITIVE_INFINITY : (quantiles(distribution, [percentile / 100])[0] ?? 0);
-  });
+export interface LatencyContributor {
+  readonly node: string;
+  /** Service time plus fixed delay. */
+  readonly serviceMs: number;
+  /** Queueing delay. Null if unbounded. */
+  readonly waitMs: number | null;
+  /** Network time of calls to the component. */
+  readonly networkMs: number;
 }
 
 /** Returns the mean latency per request by component, largest first. Omits components that add no latency. */

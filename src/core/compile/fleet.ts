@@ -1,0 +1,92 @@
+import type { DesignNode } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import {
+  recommendInstances,
+  recommendSkewedInstances,
+  utilizationTarget,
+} from "#src/core/engine/sizing/sizing-policy.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { hasCompetingConsumers, partitionsByConsumer } from "./link/consumer-partitions.ts";
+import { buildNodeStation, upstreamRouters } from "./link/node-station.ts";
+import type { ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts";
+import { hashedKeysOf } from "./resolve/routing-fractions.ts";
+import { busiestOverMean } from "./results/instance-imbalance.ts";
+
+/** A node's instances at any count. Each `utilization` is that of the busiest of `instances`. */
+export interface Fleet {
+  readonly needsSpare: boolean;
+  /** True for a stream consumer. */
+  readonly isBuffered: boolean;
+  /** A partition has one consumer, so more instances would be idle. Infinity unless the user set the partitions. */
+  readonly maxUseful: number;
+  stationWith(instances: number): Station | null;
+  /** The busiest instance's load divided by the mean. */
+  skewAt(instances: number): number;
+  /** Returns 0 if the node needs no spare or has one instance, which is a single point of failure at any load. */
+  utilizationWithOneDown(utilization: number, instances: number): number;
+  /** Returns the count that meets the sizing policy. */
+  recommend(utilization: number, instances: number, target?: number): number;
+}
+
+/** Whether the analysis adds partitions to a stream when its consumers need them. */
+export function hasAutoPartitions(node: DesignNode): boolean {
+  const { kind, guessed, settings, ranges } = node;
+  if (kind !== "stream" || guessed === undefined || ranges?.["partitions"] !== undefined) return false;
+  return settings?.["partitions"] === undefined || isGuessed(node, "partitions");
+}
+
+/** Hashing to more instances than this is too slow to repeat for each count, so their skew is taken as constant. */
+const maxRehashed = 200;
+
+/** Returns a function that applies the sizing policy to a node without compiling the design for each count. */
+export function fleetsOf(
+  resolved: ResolvedDesign,
+  sharesByConsumer = partitionsByConsumer(resolved),
+): (node: ResolvedNode) => Fleet {
+  const routers = upstreamRouters(resolved);
+  return (node) => {
+    const { index, serving, kind, rawSettings } = node;
+    const [router, shares] = [routers.get(index), sharesByConsumer.get(index) ?? null];
+    const [keys, isCompeting] = [hashedKeysOf(resolved, node, router), hasCompetingConsumers(resolved, node)];
+    const needsSpare = serving?.autoscaling === undefined && kind.reliability(rawSettings).basis !== "service-level";
+    const partitions = shares?.length ?? Number.POSITIVE_INFINITY;
+    const stationWith = (instances: number): Station | null =>
+      buildNodeStation(
+        { ...node, serving: serving && { ...serving, instances } },
+        router,
+        shares,
+        keys,
+        false,
+        isCompeting,
+      );
+    const isBuffered = shares !== null;
+    const skews = new Map<number, number>();
+    const skewAt = (instances: number): number =>
+      getOrCreate(skews, instances, () => {
+        const station = stationWith(instances);
+        return station === null ? 1 : busiestOverMean(station);
+      });
+    return {
+      needsSpare,
+      isBuffered,
+      maxUseful: resolved.incoming[index]?.some(({ source }) => hasAutoPartitions(source.node))
+        ? Number.POSITIVE_INFINITY
+        : partitions,
+      stationWith,
+      skewAt,
+      utilizationWithOneDown(utilization, instances) {
+        if (!needsSpare || instances < 2) return 0;
+        if (instances > partitions) return utilization;
+        const skew = isBuffered || instances > maxRehashed ? 1 : skewAt(instances - 1) / skewAt(instances);
+        return (utilization * skew * instances) / (instances - 1);
+      },
+      recommend(utilization, instances, target = utilizationTarget) {
+        const [busy, options] = [utilization * instances, { target, needsSpare, isBuffered }];
+        const linear = recommendInstances(busy, options);
+        if (shares === null && Math.max(linear, instances) > maxRehashed) return linear;
+        return recommendSkewedInstances(busy / skewAt(instances), skewAt, options) ?? linear;
+      },
+    };
+  };
+}

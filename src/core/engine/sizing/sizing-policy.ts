@@ -1,0 +1,62 @@
+// The sizing policy: within the utilization target with every instance up, and below 100% with one down.
+// Load is measured in busy instances: the request rate divided by the capacity of one instance.
+
+/** Above this utilization, queueing delay grows faster than load. */
+export const utilizationTarget = 0.7;
+
+/** Keeps rounding error from changing an exact count or a comparison with a limit. */
+export const rounding = 1e-9;
+
+/** With uneven load, the search gives up at this multiple of the count for even load. */
+export const maxSkew = 4;
+
+export interface SizingOptions {
+  readonly target?: number;
+  /** Utilization from work that every instance repeats, such as a replica's writes. It must be below the target. */
+  readonly repeated?: number;
+  /** False for units that don't fail one at a time, such as a managed service's capacity. */
+  readonly needsSpare?: boolean;
+}
+
+/** Returns the fewest units that stay within the target. This alone sizes threads, connections, and partitions. */
+export function countAtTarget(busy: number, target = utilizationTarget): number {
+  return Math.max(1, Math.ceil(busy / target - rounding));
+}
+
+export function exceedsTarget(utilization: number, target = utilizationTarget): boolean {
+  return utilization > target * (1 + rounding);
+}
+
+export function saturates(utilization: number): boolean {
+  return utilization >= 1 - rounding;
+}
+
+/** Returns the fewest instances that meet the policy if they share the load evenly. */
+export function recommendInstances(busy: number, options: SizingOptions = {}): number {
+  const { target = utilizationTarget, repeated = 0, needsSpare = true } = options;
+  const survivors = Math.floor(busy / (1 - repeated) + rounding) + 1;
+  return Math.max(countAtTarget(busy, target - repeated), needsSpare ? survivors + 1 : 1);
+}
+
+/**
+ * Returns the fewest instances whose busiest meets the policy, or null if a hot key or partition defeats every count.
+ * @param skewAt The busiest instance's load divided by the mean, for an instance count.
+ * @param options.isBuffered Whether a backlog absorbs uneven load during a failure, so that only total capacity counts.
+ */
+export function recommendSkewedInstances(
+  busy: number,
+  skewAt: (instances: number) => number,
+  options: Omit<SizingOptions, "repeated"> & { readonly isBuffered?: boolean } = {},
+): number | null {
+  const busiestOf = (instances: number): number => (busy * skewAt(instances)) / instances;
+  const isEnough = (instances: number): boolean =>
+    !exceedsTarget(busiestOf(instances), options.target) &&
+    (options.needsSpare === false || options.isBuffered === true || !saturates(busiestOf(instances - 1)));
+  let count = recommendInstances(busy, options);
+  if (isEnough(count)) return count;
+  const last = maxSkew * count;
+  if (!isEnough(last)) return null;
+  // From 200 instances, the count grows by 1% per step, because each step can build a hash ring.
+  while (count < last && !isEnough(count)) count += Math.max(1, Math.floor(count / 100));
+  return Math.min(count, last);
+}

@@ -1,0 +1,239 @@
+import { reportForRules } from "#src/core/analysis/full-report.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
+import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
+import { openRisks } from "#src/core/risks/open-risks.ts";
+import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
+import { formatUtilization } from "#src/core/util/format.ts";
+import { once } from "#src/core/util/once.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
+import { updateNode } from "../scaling/moves/graph-edits.ts";
+import type { Architecture } from "../scaling/sizing/architecture.ts";
+import type { Search } from "../scaling/sizing/fit-capacity.ts";
+import { machineScaler } from "../scaling/sizing/machine-scaler.ts";
+import { sizeKey } from "../scaling/sizing/scaler.ts";
+import { type Constraints, type Sizing, sizeArchitecture } from "../scaling/sizing/size-architecture.ts";
+import { findSloMisses, isSloMiss, sloKey } from "../scaling/sizing/slo-misses.ts";
+import { createTrial, resourceKey, type Trial, type Usages } from "../scaling/sizing/trial.ts";
+import type { PlanViolation } from "./instance-plan.ts";
+
+export interface InstanceProblem {
+  /** Today's design at the planned load, with its auto-sized counts. */
+  readonly today: Variant;
+  readonly catalog: Catalog;
+  readonly scalable: readonly ScalableNode[];
+  readonly maxUtilization: number;
+  readonly mayReduce: boolean;
+}
+
+interface SizedInstances {
+  readonly before: Trial;
+  readonly after: Trial;
+  /** By node ID, the constraint that one fewer instance would violate. */
+  readonly reasons: ReadonlyMap<string, PlanViolation>;
+}
+
+const countKey = (id: string): string => sizeKey("instances", id);
+
+/** Runs the scaling plan's sizer on instance counts alone, and then removes every instance that nothing needs. */
+export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances> {
+  const { today, scalable, mayReduce } = problem;
+  const architecture = instanceArchitecture(problem);
+  const { sizing, constraints } = yield* sizeWithinReach(problem, architecture);
+  const exceededLimit = limitCheckOf(problem, sizing.trial);
+  const reasons = new Map<string, PlanViolation>();
+  let { values, trial: after } = sizing;
+  const countOf = ({ id, instances }: ScalableNode): number => values.get(countKey(id)) ?? instances;
+
+  for (const node of scalable.toSorted((a, b) => countOf(b) - countOf(a))) {
+    const { id, instances, fleet } = node;
+    let low = mayReduce ? Math.min(instances, 2) : instances;
+    // The policy's count and the one below it usually end the search.
+    const expected = Math.min(
+      countOf(node),
+      fleet.recommend(utilizationOf(after, id), countOf(node), problem.maxUtilization),
+    );
+    const guesses = [expected, expected - 1, countOf(node) - 1];
+    while (low < countOf(node)) {
+      yield;
+      const count =
+        guesses.find((guess) => guess >= low && guess < countOf(node)) ?? Math.floor((low + countOf(node)) / 2);
+      const fewer = architecture.tryValues(new Map(values).set(countKey(id), count), today.load);
+      const violation =
+        fewer === null
+          ? limitViolation(id, "its other settings would be invalid")
+          : (findViolation(problem, constraints, fewer.trial, id) ??
+            (count < instances ? limitViolation(id, exceededLimit(fewer.trial)) : null));
+      if (violation !== null) {
+        reasons.set(id, violation);
+        low = count + 1;
+      } else if (fewer !== null) ({ values, trial: after } = fewer);
+    }
+  }
+  return { before: architecture.smallestAt(today.load), after, reasons };
+}
+
+export function utilizationOf(trial: Trial, id: string): number {
+  return trial.usages().get(resourceKey("capacity", id))?.utilization ?? 0;
+}
+
+export function instancesOf({ compiled }: Variant, id: string): number {
+  return compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1;
+}
+
+/** Returns today's architecture with instance counts as its only sizes. */
+function instanceArchitecture({ today, catalog, scalable }: InstanceProblem): Architecture {
+  const scalers = scalable.flatMap(
+    ({ node, fleet, instances: min, maxInstances: max }) =>
+      machineScaler(today, node, fleet, false, { type: "instances", min, max }) ?? [],
+  );
+  const trialOf = (variant: Variant): Trial => {
+    const trial = createTrial(variant);
+    return {
+      ...trial,
+      minimumUsages: once(() => withPoolsAsCapacity(trial.minimumUsages())),
+      usages: once(() => withPoolsAsCapacity(trial.usages())),
+    };
+  };
+  return {
+    ...today,
+    moves: [],
+    scalers,
+    sizes: scalers.flatMap(({ sizes }) => sizes.filter(({ type }) => type === "instances")),
+    smallestAt: (load) => trialOf(today.at(load)),
+    tryValues(values, load) {
+      let { design } = today;
+      for (const { id, instances } of scalable) {
+        const count = values.get(countKey(id)) ?? instances;
+        if (count !== instances) design = updateNode(design, id, { instances: count });
+      }
+      const variant = evaluateVariant({ design, catalog }, {}, load);
+      return variant && { values, trial: trialOf(variant) };
+    },
+  };
+}
+
+/** Each instance has its own connection pools, so more instances also relieve those. */
+function withPoolsAsCapacity(usages: Usages): Usages {
+  const merged = new Map([...usages].filter(([, { resource }]) => resource !== "pool" && resource !== "connections"));
+  for (const { node, resource, utilization } of usages.values()) {
+    const key = resourceKey("capacity", node);
+    if (resource === "pool" && utilization > (merged.get(key)?.utilization ?? 0))
+      merged.set(key, { node, resource: "capacity", utilization });
+  }
+  return merged;
+}
+
+/** Sizes the architecture, and gives up each constraint that instances can't meet so that it doesn't hide the others. */
+function* sizeWithinReach(
+  { today, catalog, scalable, maxUtilization }: InstanceProblem,
+  architecture: Architecture,
+): Search<{ readonly sizing: Sizing; readonly constraints: Constraints }> {
+  const ceiling = new Map(scalable.map(({ id, maxInstances }) => [countKey(id), maxInstances]));
+  const scaled = new Set(architecture.scalers.map(({ resource }) => resource));
+  const fixed = [...architecture.smallestAt(today.load).minimumUsages().keys()].filter((key) => !scaled.has(key));
+  const relaxed = new Map(fixed.map((key) => [key, Number.POSITIVE_INFINITY]));
+  const [waived, floor] = [new Set<string>(), new Map<string, number>()];
+  const constraints = { catalog, maxUtilization, relaxed, waived, floor };
+  // Each round gives up at least one constraint, so the loop ends.
+  for (;;) {
+    const sizing = yield* sizeArchitecture(architecture, today.load, constraints, ceiling);
+    if (sizing.violations.length === 0) {
+      // A component that stays above the target must not get any busier.
+      for (const [key, { utilization }] of sizing.trial.usages())
+        if (relaxed.has(key)) relaxed.set(key, Math.max(utilization, maxUtilization));
+      return { sizing, constraints };
+    }
+    for (const [key, { node }] of sizing.overloads) {
+      relaxed.set(key, Number.POSITIVE_INFINITY);
+      for (const bound of [floor, ceiling]) bound.set(countKey(node), instancesOf(sizing.trial, node));
+    }
+    const misses = sizing.violations.filter(isSloMiss);
+    const saturated = misses.filter((miss) =>
+      "actualMs" in miss ? miss.actualMs === null : "actual" in miss && miss.actual === 0,
+    );
+    for (const miss of saturated.length > 0 ? saturated : misses) waived.add(sloKey(miss));
+  }
+}
+
+/** Returns the first constraint that a trial violates after the node `changedId` lost instances. */
+function findViolation(
+  { scalable }: InstanceProblem,
+  { maxUtilization, relaxed, waived }: Constraints,
+  trial: Trial,
+  changedId: string,
+): PlanViolation | null {
+  const nameOf = (id: string): string => nodeName(trial.design, id);
+  for (const { id, fleet, maxInstances } of scalable.toSorted(
+    (a, b) => Number(b.id === changedId) - Number(a.id === changedId),
+  )) {
+    const [utilization, instances] = [utilizationOf(trial, id), instancesOf(trial, id)];
+    const limit = relaxed.get(resourceKey("capacity", id));
+    if (exceedsTarget(utilization, limit ?? maxUtilization))
+      return { of: "headroom", node: id, utilization: Number.isFinite(utilization) ? utilization : null };
+    const withOneDown = fleet.utilizationWithOneDown(utilization, instances);
+    if (limit === undefined && instances < maxInstances && saturates(withOneDown)) {
+      const subject = id === changedId ? "it" : nameOf(id);
+      return limitViolation(
+        id,
+        `${subject} would need ${formatUtilization(withOneDown)} of its capacity with one instance down`,
+      );
+    }
+  }
+  const [miss] = findSloMisses(trial, trial.solution(), waived);
+  switch (miss?.type) {
+    case undefined:
+      return null;
+    case "latency":
+      return {
+        of: "latency",
+        journey: miss.journey,
+        percentile: miss.percentile,
+        ms: miss.targetMs,
+        actualMs: miss.actualMs,
+      };
+    case "availability":
+      return { of: "availability", journey: miss.journey, target: miss.target, actual: miss.actual };
+    case "retry-storm":
+      return limitViolation(miss.node, `a retry storm would overload ${nameOf(miss.node)}`);
+  }
+}
+
+function limitViolation(node: string, description: string | null): PlanViolation | null {
+  return description === null ? null : { of: "limit", node, description };
+}
+
+/** Risks that fewer instances can trigger, and that the report's metrics alone don't reveal. */
+const limitRules: ReadonlySet<string> = new Set([
+  "cache.down",
+  "cache.hot-key",
+  "cache.miss-storm",
+  "load-balancer.tls-overload",
+  "queue.broker-down",
+  "queue.consumer-lag",
+  "queue.message-loss",
+  "retries.unstable",
+  "search.split-brain",
+  "structure.even-quorum",
+  "structure.retry-storm",
+  "structure.single-point-of-failure",
+  "structure.survivors-overloaded",
+]);
+
+/** Returns a function that describes the memory, storage, connection, or failover limit that a reduction exceeds. */
+function limitCheckOf(
+  { catalog, maxUtilization }: InstanceProblem,
+  sized: Variant,
+): (reduced: Variant) => string | null {
+  const reportOf = ({ analysis, load }: Variant) => reportForRules(analysis, catalog, load, limitRules);
+  const sizedReport = once(() => reportOf(sized));
+  return (reduced) => {
+    const [before, after] = [sizedReport(), reportOf(reduced)];
+    const risks = openRisks(after.risks).filter(({ rule }) => limitRules.has(rule));
+    const [added] = risksMissingFrom(before.risks, risks);
+    const limit = findExceededLimit(sized.design, { before, after }, maxUtilization);
+    return limit ?? (added === undefined ? null : `the design would have a new risk: ${added.title}`);
+  };
+}
