@@ -8,6 +8,7 @@ import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-r
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
+import { openFiles } from "#src/io/open-file.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { defaultPaperSize, paperSizes } from "#src/io/report/page-layout.ts";
 import { writeHtml } from "#src/io/report/write-html.ts";
@@ -16,10 +17,9 @@ import { templates as allTemplates } from "#src/io/templates/templates.ts";
 import { calibrateDesign, readRuns } from "./calibrate-design.ts";
 import { DesignError as Refusal, throwInvalidValue, unwrapOrThrow } from "./design-error.ts";
 import { drawDesign } from "./draw-design.ts";
-import { openWithOptions, today } from "./open-with-options.ts";
-import { checkOptions, isIsoDate } from "./options.ts";
-import { analyzeInputRanges, prepareWithScenario } from "./prepare.ts";
-import { measurementsField, planFormat, reportContextOf, solvedStateOf, whatIfFormat } from "./results.ts";
+import { checkOptions, isIsoDate, today, toOpenOptions } from "./options.ts";
+import { analyzeInputRanges, measurementsField, prepareWithScenario } from "./prepare.ts";
+import { planFormat, reportContextOf, solvedStateOf, whatIfFormat } from "./results.ts";
 import { checkScalingLoad, scalingFieldsOf } from "./scaling-summary.ts";
 import { serializeKind } from "./serialize-kind.ts";
 import { simulateDesign } from "./simulate-design.ts";
@@ -38,7 +38,7 @@ export const readDesign: typeof Promised.readDesign = (content, { files: others 
     path,
     bytes: typeof data === "string" ? new TextEncoder().encode(data) : data,
   }));
-  const opened = openWithOptions({ files }, options, update && validateInput(update, {}));
+  const opened = openFiles(files, toOpenOptions(options, { current: update && validateInput(update, {}) }));
   if (!opened.ok) throw new Refusal(opened.problem.problems);
   return JSON.parse(printDesignFile(opened.value.design));
 };

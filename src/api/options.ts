@@ -1,4 +1,7 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { OpenOptions } from "#src/io/files/opened-design.ts";
 import { throwInvalidValue } from "./design-error.ts";
+import type { ImportOptions } from "./types.ts";
 
 export interface NumberRule {
   readonly expected: string;
@@ -46,3 +49,32 @@ export function checkOptions(options: object): void {
 
 /** Returns true for a valid calendar date in YYYY-MM-DD format. */
 export const isIsoDate = (text: string): boolean => new Date(text).toJSON()?.slice(0, 10) === text;
+
+/**
+ * Returns the date to print in generated files. For reproducible output, set `SOURCE_DATE_EPOCH` (Unix time in
+ * seconds).
+ */
+export function today(): string {
+  const seconds = Number(process.env["SOURCE_DATE_EPOCH"] || Number.NaN);
+  return new Date(Number.isFinite(seconds) ? seconds * 1000 : Date.now()).toISOString().slice(0, 10);
+}
+
+/** Converts the import options that the library, the MCP server, and the CLI share. */
+export function toOpenOptions(
+  { rate = 0, reads = 0, writes = 0, samplingRate = 1, page, profiles = [] }: Omit<ImportOptions, "files" | "update">,
+  {
+    readNearby,
+    current,
+  }: { readonly readNearby?: OpenOptions["readNearby"]; readonly current?: Design | undefined } = {},
+): OpenOptions {
+  return {
+    ratePerSecond: rate,
+    readsPerSecond: reads,
+    writesPerSecond: writes,
+    samplingRate,
+    profiles,
+    ...(page !== undefined && { page: page - 1 }),
+    ...(readNearby && { readNearby }),
+    ...(current && { current }),
+  };
+}

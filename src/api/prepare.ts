@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { computeSensitivity } from "#src/core/assumptions/sensitivity/analyze-sensitivity.ts";
 import { hasRanges } from "#src/core/assumptions/sensitivity/factors.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applyScenario } from "#src/core/compile/scenario.ts";
@@ -37,4 +38,10 @@ export function analyzeInputRanges(
     load,
     whatIfEffects: design.scenarios.get(scenario ?? "")?.effects ?? [],
   });
+}
+
+/** Returns the `measurements` of an analysis, which a design without any omits. */
+export function measurementsField(design: Design): { readonly measurements?: readonly MeasurementComparison[] } {
+  const measurements = compareAllMeasurements(design, catalog);
+  return measurements.length === 0 ? {} : { measurements };
 }

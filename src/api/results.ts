@@ -5,7 +5,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
-import { compareAllMeasurements, type MeasurementComparison } from "#src/core/calibration/compare-measurements.ts";
+import { compareAllMeasurements } from "#src/core/calibration/compare-measurements.ts";
 import { loadCurve } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
@@ -35,12 +35,6 @@ export function solvedStateOf(design: Design, { load = 1, scenario }: Circumstan
   const analysis = unwrapOrThrow(prepareWithScenario(design, scenario));
   const scenarioEffects = design.scenarios.get(scenario ?? "")?.effects ?? [];
   return { design, catalog, whatIfEffects: scenarioEffects, analysis, report: fullReportAt(analysis, catalog, load) };
-}
-
-/** Returns the `measurements` of an analysis, which a design without any omits. */
-export function measurementsField(design: Design): { readonly measurements?: readonly MeasurementComparison[] } {
-  const measurements = compareAllMeasurements(design, catalog);
-  return measurements.length === 0 ? {} : { measurements };
 }
 
 /** Limits the report to the outages that affect the most requests. The report shows how many it omits. */

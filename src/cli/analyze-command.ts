@@ -1,6 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { analyzeInputRanges } from "#src/api/prepare.ts";
-import { measurementsField } from "#src/api/results.ts";
+import { analyzeInputRanges, measurementsField } from "#src/api/prepare.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
@@ -37,6 +36,7 @@ import { formatFindingLines } from "./finding-lines.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { streamJsonLines } from "./json-lines.ts";
 import { prepareDesign, readDesign } from "./read-design.ts";
+import { reportCliError } from "./report-error.ts";
 import { printToStderr } from "./standard-streams.ts";
 import { formatTextTable } from "./table.ts";
 
@@ -49,9 +49,29 @@ export interface AnalyzeOptions extends ImportFlags {
   readonly json?: boolean;
 }
 
+/** Analyzes every file, even if one fails, and returns the highest exit code. */
+export async function analyzeAll(
+  files: readonly string[],
+  options: AnalyzeOptions,
+  print: (text: string) => void,
+): Promise<number> {
+  if (options.json === true && files.length > 1)
+    throw new InvalidInputError([`--json accepts one file, but got ${files.length}`]);
+  let exitCode: number = exitCodes.done;
+  for (const [index, file] of files.entries()) {
+    if (files.length > 1) print(`${index === 0 ? "" : "\n"}${file}`);
+    try {
+      exitCode = Math.max(exitCode, await analyze(file, options, print));
+    } catch (error) {
+      exitCode = Math.max(exitCode, reportCliError(error));
+    }
+  }
+  return exitCode;
+}
+
 /** Prints the analysis of a file. Returns exit code 1 if `check` or `strict` is set and the design fails the check. */
-export function analyze(file: string, options: AnalyzeOptions, print: (text: string) => void): number {
-  const design = readDesign(file, options);
+export async function analyze(file: string, options: AnalyzeOptions, print: (text: string) => void): Promise<number> {
+  const design = await readDesign(file, options);
   const analysis = prepareDesign(file, design, options.scenario);
   const analytic = fullReportAt(analysis, catalog, options.load, {
     // Only the JSON report needs request paths and the full set of metrics.

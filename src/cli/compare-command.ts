@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { today } from "#src/api/open-with-options.ts";
+import { today } from "#src/api/options.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";

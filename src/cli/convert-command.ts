@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { throwInvalidValue } from "#src/api/design-error.ts";
-import { today } from "#src/api/open-with-options.ts";
+import { today } from "#src/api/options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import { reportContextOf } from "#src/api/results.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";

@@ -35,13 +35,13 @@ interface PrintedDrill extends Drill {
 /**
  * Prints the failure drill and checklist for each component, or only for the component or location with the given ID.
  */
-export function printDrills(
+export async function printDrills(
   file: string,
   onlyId: string | undefined,
   { load, json, ...flags }: DrillCommandOptions,
   print: (text: string) => void,
-): void {
-  const design = readDesign(file, flags);
+): Promise<void> {
+  const design = await readDesign(file, flags);
   if (onlyId !== undefined && !design.nodes.has(onlyId)) {
     throw new InvalidInputError([
       `${file}: $.nodes: component "${onlyId}" not found; expected the ID of a component, zone, or region`,

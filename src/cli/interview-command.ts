@@ -67,7 +67,7 @@ async function evaluateDesign(
   print: Print,
 ): Promise<boolean> {
   const spec = await loadSpec(question);
-  const design = adoptJourneys(readDesign(file), spec);
+  const design = adoptJourneys(await readDesign(file), spec);
   const analyzed = analyzeRequest({ design, question, spec });
   // This throws with the errors that prevent the analysis, if there are any.
   if (analyzed === null) prepareDesign(file, design, undefined);

@@ -11,8 +11,8 @@ import { formatTextTable } from "./table.ts";
  * Prints capacity estimates from the requirements, next to the design's values. Omits the design's metrics if it can't
  * be analyzed.
  */
-export function printEstimates(file: string, asJson: boolean, print: (text: string) => void): void {
-  const design = readDesign(file);
+export async function printEstimates(file: string, asJson: boolean, print: (text: string) => void): Promise<void> {
+  const design = await readDesign(file);
   const analysis = prepareWithScenario(design);
   const report = analysis.ok ? reportAt(analysis.value, 1) : null;
   const groups = computeEstimates(design.requirements, summarizeDesignCapacity(design, catalog, report));

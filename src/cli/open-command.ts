@@ -20,7 +20,7 @@ interface OpenOptions extends ImportFlags {
 export async function open(file: string | undefined, options: OpenOptions, log: (line: string) => void): Promise<void> {
   const checkout = process.env["PLIMSOLL_CHECKOUT"];
   const folder = checkout === undefined ? join(import.meta.dirname, "../editor") : join(checkout, "dist");
-  const fragment = file === undefined ? "" : sharedHash + packDesign(readDesign(file, options));
+  const fragment = file === undefined ? "" : sharedHash + packDesign(await readDesign(file, options));
   if (fragment.length > MAX_URL_LENGTH)
     throw new InvalidInputError([
       `${file}: $: too large for a link; expected a smaller design (or drag the file into the editor)`,

@@ -27,8 +27,8 @@ const textWidth = { min: 50, default: 80, max: 100 };
  * Prints the minimum instance counts for a design, or its scaling plan. Returns exit code 1 if `check` is set and the
  * plan misses a goal.
  */
-export function plan(file: string, options: PlanCommandOptions, print: (text: string) => void): number {
-  const design = readDesign(file, options);
+export async function plan(file: string, options: PlanCommandOptions, print: (text: string) => void): Promise<number> {
+  const design = await readDesign(file, options);
   const { load, headroom } = options;
   const unwrap = <Value>(outcome: Result<Value, readonly Problem[]>): Value => {
     if (!outcome.ok) throw new InvalidInputError(outcome.problem.map((problem) => formatErrorLine(file, problem)));

@@ -10,33 +10,14 @@ import {
 import { defaultHeadroom, defaultScalingLoad } from "#src/core/planning/scaling/scaling-plan.ts";
 import { levels } from "#src/features/interview/model/questions/question.ts";
 import manifest from "../../package.json" with { type: "json" };
-import { type AnalyzeOptions, analyze } from "./analyze-command.ts";
-import { exitCodes, InvalidInputError } from "./cli-errors.ts";
 import { addExportCommands } from "./export-commands.ts";
 import { addImportOptions, importedInput } from "./import-options.ts";
 import type { EvaluateOptions } from "./interview-command.ts";
 import { createNumberParser, fontOption, loadOption, paperOption } from "./option-values.ts";
-import { reportCliError } from "./report-error.ts";
 import { escapeControlChars, print } from "./standard-streams.ts";
 import { tuneV8ForShortRun } from "./tune-v8.ts";
 
-/** Analyzes every file, even if one fails, and returns the highest exit code. */
-function analyzeAll(files: readonly string[], options: AnalyzeOptions): number {
-  if (options.json === true && files.length > 1)
-    throw new InvalidInputError([`--json accepts one file, but got ${files.length}`]);
-  tuneV8ForShortRun({ isFullReport: options.json === true });
-  let exitCode: number = exitCodes.done;
-  for (const [index, file] of files.entries()) {
-    if (files.length > 1) print(`${index === 0 ? "" : "\n"}${file}`);
-    try {
-      exitCode = Math.max(exitCode, analyze(file, options, print));
-    } catch (error) {
-      exitCode = Math.max(exitCode, reportCliError(error));
-    }
-  }
-  return exitCode;
-}
-
+/** Each command imports its code when it runs, so import only constants and option parsers here. */
 export function createProgram(): Command {
   const root = new Command("plimsoll")
     .description("Analyze the load, latency, and bottlenecks of architecture designs")
@@ -54,8 +35,9 @@ export function createProgram(): Command {
     .option("--strict", "like --check, and also exit with 1 if traffic misses much of the design")
     .option("--all", "print all risks instead of the top seven")
     .option("--json", "print the analysis as one JSON object")
-    .action((files: readonly string[], options) => {
-      process.exitCode = analyzeAll(files, options);
+    .action(async (files: readonly string[], options) => {
+      tuneV8ForShortRun({ isFullReport: options.json === true });
+      process.exitCode = await (await import("./analyze-command.ts")).analyzeAll(files, options, print);
     });
   root
     .command("simulate")
@@ -107,7 +89,7 @@ export function createProgram(): Command {
     .option("--check", "exit with 1 if the plan misses an SLO, the budget, or the headroom")
     .option("--json", "print the plan as one JSON object")
     .action(async (file: string, options) => {
-      process.exitCode = (await import("./plan-command.ts")).plan(file, options, print);
+      process.exitCode = await (await import("./plan-command.ts")).plan(file, options, print);
     });
   root
     .command("what-if")
@@ -123,7 +105,7 @@ export function createProgram(): Command {
     .option("--check", "exit with 1 if the design can't survive a single component failure")
     .option("--json", "print the results as one JSON object")
     .action(async (file: string, options) => {
-      process.exitCode = (await import("./what-if-command.ts")).printWhatIf(file, options, print);
+      process.exitCode = await (await import("./what-if-command.ts")).printWhatIf(file, options, print);
     });
   root
     .command("drill")

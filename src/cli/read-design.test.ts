@@ -8,11 +8,11 @@ const folder = mkdtempSync(join(tmpdir(), "plimsoll-read-"));
 const file = join(folder, "design.json");
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("rejects a file by its size, even if it's too large for Node to read", () => {
+test("rejects a file by its size, even if it's too large for Node to read", async () => {
   writeFileSync(file, "");
   // The file is sparse, so it takes no disk space.
   truncateSync(file, 3e9);
-  expect(() => readDesign(file)).toThrow(`${file}: $: The file is too large; expected a file of at most 50 MB`);
+  await expect(readDesign(file)).rejects.toThrow(`${file}: $: The file is too large; expected a file of at most 50 MB`);
 });
 
 test("reads a file of exactly the limit, and stops reading an endless device", () => {
@@ -21,7 +21,7 @@ test("reads a file of exactly the limit, and stops reading an endless device", (
   expect(() => readBytes("/dev/zero", 1e6)).toThrow("too large; expected a file of at most 1 MB");
 });
 
-test("says that the list of errors is incomplete", () => {
+test("says that the list of errors is incomplete", async () => {
   writeFileSync(file, JSON.stringify({ format: "plimsoll", version: 1, nodes: new Array(60).fill(7) }));
-  expect(() => readDesign(file)).toThrow(/Checking stopped after 50 errors\. Fix them to see any others\.$/);
+  await expect(readDesign(file)).rejects.toThrow(/Checking stopped after 50 errors\. Fix them to see any others\.$/);
 });

@@ -1,11 +1,13 @@
 import { closeSync, fstatSync, openSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DesignError } from "#src/api/design-error.ts";
-import { openWithOptions } from "#src/api/open-with-options.ts";
+import { toOpenOptions } from "#src/api/options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
+import { toOpenedDesign } from "#src/io/files/opened-design.ts";
+import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
 import { checkFileSize, maxFileBytes } from "#src/io/import/size-limits.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
@@ -42,7 +44,7 @@ const maxSummaryRows = 5;
  * Reads a design, or imports a file or folder in another tool's format. Prints warnings and a summary of the import to
  * standard error.
  */
-export function readDesign(file: string, flags: ImportFlags = {}): Design {
+export async function readDesign(file: string, flags: ImportFlags = {}): Promise<Design> {
   const { with: others = [], profile: profiles = [], update } = flags;
   const found = findInputFiles([file, ...others], (path) => readBytes(path));
   if (found.notice !== null) printToStderr(`${file}: ${found.notice}`);
@@ -50,8 +52,9 @@ export function readDesign(file: string, flags: ImportFlags = {}): Design {
   const isNamed = first !== undefined && first.isFromFolder !== true;
   const displayPath = (path: string): string =>
     path === "" || (isNamed && path === first.path) ? file : join(isNamed ? dirname(file) : file, path);
-  const current = update === undefined ? undefined : readDesign(update);
-  const opened = openWithOptions(found, { ...flags, profiles }, current);
+  const current = update === undefined ? undefined : await readDesign(update);
+  const options = toOpenOptions({ ...flags, profiles }, { readNearby: found.readNearby, current });
+  const opened = toOpenedDesign(await readFilesOnDemand(found.files, options), options);
   if (!opened.ok) {
     const { file: path, problems } = opened.problem;
     const notice = describeErrorLimit(problems.length);
@@ -92,7 +95,7 @@ export async function withDesign<Output>(
   work: (design: Design) => Output | Promise<Output>,
 ): Promise<Output> {
   try {
-    return await work(readDesign(file, flags));
+    return await work(await readDesign(file, flags));
   } catch (error) {
     throw error instanceof DesignError
       ? new InvalidInputError(error.faults.map((problem) => formatErrorLine(file, problem)))

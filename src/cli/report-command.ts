@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { today } from "#src/api/open-with-options.ts";
+import { today } from "#src/api/options.ts";
 import { reportContextOf } from "#src/api/results.ts";
 import type { Circumstances } from "#src/api/types.ts";
 import { buildReport } from "#src/io/report/build-report.ts";

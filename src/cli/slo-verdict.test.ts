@@ -70,11 +70,11 @@ describe.each([
   ["a sufficient budget", shop({ monthlyBudget: 10_000 }), true, /Meets both SLOs/],
   ["a budget of 0", shop({ monthlyBudget: 0 }), true, /Meets its SLO/],
 ])("verdict for %s", (_, file, passed, text) => {
-  it("sets the exit status of analyze and plan", () => {
+  it("sets the exit status of analyze and plan", async () => {
     const output: string[] = [];
-    expect(analyze(save(file), { load: 1, check: true }, (line) => output.push(line))).toBe(passed ? 0 : 1);
+    expect(await analyze(save(file), { load: 1, check: true }, (line) => output.push(line))).toBe(passed ? 0 : 1);
     expect(output.join("\n")).toMatch(text);
-    expect(plan(save(file), { load: 1, headroom: 0.3, check: true }, () => {})).toBe(passed ? 0 : 1);
+    expect(await plan(save(file), { load: 1, headroom: 0.3, check: true }, () => {})).toBe(passed ? 0 : 1);
   });
 
   it("is the same in the library, risks, report, MCP, and comparison", async () => {
@@ -82,22 +82,22 @@ describe.each([
     expect(verdict.passed).toBe(passed);
     expect(risks.some(({ rule }) => rule.startsWith("target."))).toBe(!passed);
     expect((await library.report(file, { as: "markdown" })).replaceAll("\\", "")).toMatch(text);
-    expect(formatForMcp(readDesign(save(file)), {}, false).lines[0]).toMatch(text);
-    const version = (source: Design) => {
-      const design = readDesign(save(source));
+    expect(formatForMcp(await readDesign(save(file)), {}, false).lines[0]).toMatch(text);
+    const version = async (source: Design) => {
+      const design = await readDesign(save(source));
       return { design, catalog, report: reportOf(design) };
     };
-    expect(isRegression(version(shop({})), version(file))).toBe(!passed);
+    expect(isRegression(await version(shop({})), await version(file))).toBe(!passed);
   });
 
-  it("is the same in the requirements sheet", () => {
-    const design = readDesign(save(file));
+  it("is the same in the requirements sheet", async () => {
+    const design = await readDesign(save(file));
     const { rows } = sloGroup(design.requirements, null, summarizeDesignCapacity(design, catalog, reportOf(design)));
     expect(rows.every(({ drawn }) => drawn?.state !== "short")).toBe(passed);
   });
 
-  it("is the same in an interview", () => {
-    const design = readDesign(save(file));
+  it("is the same in an interview", async () => {
+    const design = await readDesign(save(file));
     const facts = analyzeAgainstSpec(design, design);
     expect(evaluationHeadline(facts)).toMatch(text);
     const conditions = conditionsOf(goalsToQuestion(design, []), design).filter(({ test }) => test.type === "slos");
@@ -105,7 +105,7 @@ describe.each([
   });
 });
 
-it("fails the check if a queue grows without bound behind a journey that meets its SLO", () => {
+it("fails the check if a queue grows without bound behind a journey that meets its SLO", async () => {
   const file: Design = {
     ...shop({}),
     nodes: [
@@ -119,7 +119,7 @@ it("fails the check if a queue grows without bound behind a journey that meets i
     ],
   };
   expect(library.analyze(file).verdict).toMatchObject({ passed: false, overloaded: true, slos: [{ met: true }] });
-  expect(analyze(save(file), { load: 1, check: true }, () => {})).toBe(1);
+  expect(await analyze(save(file), { load: 1, check: true }, () => {})).toBe(1);
 });
 
 it.each([
@@ -128,14 +128,14 @@ it.each([
   ["a mostly idle design", "users 10/s -> nginx\napi -> postgres", 0, 1, /warning: .*covers 1 of 3.*\n.*error: /],
   ["a complete design", "users 10/s -> api", 0, 0, /^$/],
   ["an exceeded quota", "users 15k/s -> aws api gateway", 1, 1, /^$/],
-])("sets the exit status of --check and --strict for %s", (_, text, checkStatus, strictStatus, message) => {
+])("sets the exit status of --check and --strict for %s", async (_, text, checkStatus, strictStatus, message) => {
   const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => stderr.mockRestore());
   const path = join(folder, "sketch.line.txt");
   writeFileSync(path, text);
-  expect(analyze(path, { load: 1, check: true }, () => {})).toBe(checkStatus);
-  expect(analyze(path, { load: 1, strict: true }, () => {})).toBe(strictStatus);
+  expect(await analyze(path, { load: 1, check: true }, () => {})).toBe(checkStatus);
+  expect(await analyze(path, { load: 1, strict: true }, () => {})).toBe(strictStatus);
   expect(stderr.mock.calls.join("")).toMatch(message);
   const expected = { passed: checkStatus === 0, isPartial: checkStatus !== strictStatus };
-  expect(formatForMcp(readDesign(path), {}, false).data).toMatchObject(expected);
+  expect(formatForMcp(await readDesign(path), {}, false).data).toMatchObject(expected);
 });

@@ -27,4 +27,6 @@ export function skipWasmOptimization(): void {
   if (!process.versions.node.startsWith("20.")) return;
   setFlagsFromString("--no-wasm-dynamic-tiering");
   setFlagsFromString("--no-wasm-tier-up");
+  // Validate each function on its first call, because a report calls few of them.
+  setFlagsFromString("--wasm-lazy-validation");
 }

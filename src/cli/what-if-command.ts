@@ -32,8 +32,12 @@ export interface WhatIfCommandOptions extends ImportFlags {
 /**
  * Prints the impact of each component failure. Returns exit code 1 if `check` is set and the design can't survive one.
  */
-export function printWhatIf(file: string, options: WhatIfCommandOptions, print: (text: string) => void): number {
-  const design = readDesign(file, options);
+export async function printWhatIf(
+  file: string,
+  options: WhatIfCommandOptions,
+  print: (text: string) => void,
+): Promise<number> {
+  const design = await readDesign(file, options);
   const outages = assessOutages(prepareDesign(file, design, options.scenario), catalog, {
     load: options.load,
     withSpared: true,

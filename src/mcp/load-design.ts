@@ -1,15 +1,16 @@
 import { basename, dirname, posix } from "node:path";
 import { kindDirectory } from "#library/catalog.ts";
 import { DesignError, throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
-import { openWithOptions } from "#src/api/open-with-options.ts";
+import { toOpenOptions } from "#src/api/options.ts";
 import type { ImportOptions } from "#src/api/types.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { once } from "#src/core/util/once.ts";
 import { findNearMiss } from "#src/io/files/explain-unsupported.ts";
 import { identifyFile } from "#src/io/files/identify-file.ts";
+import type { OpenedDesign } from "#src/io/files/opened-design.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
-import type { OpenedDesign } from "#src/io/open-file.ts";
+import { openFiles } from "#src/io/open-file.ts";
 import { schemaText } from "#src/io/schema/json-schema.ts";
 import { isProse } from "#src/io/text-syntax/detect-sketch.ts";
 import { fingerprintOf, isFolder, isWithin, pathWithin, readRegularFile } from "./file-access.ts";
@@ -62,7 +63,7 @@ function loadText(text: string, options: DesignArguments): LoadedDesign {
     /^\s*(?:\{|\[\s*\{)/.test(text) ||
     findNearMiss(text) !== undefined ||
     isProse(text);
-  const opened = openWithOptions({ files: [isIdentified ? input : { ...input, path: "-.line.txt" }] }, options);
+  const opened = openFiles([isIdentified ? input : { ...input, path: "-.line.txt" }], toOpenOptions(options));
   if (opened.ok) return summarize(opened.value, []);
   throw new DesignError(
     opened.problem.problems.map(({ line, ...problem }) =>
@@ -83,7 +84,7 @@ function loadFile(file: string, args: DesignArguments, folder: string, argument:
     (path) => isWithin(folder, path),
   );
   const content = contents.get(main.path);
-  const opened = openWithOptions(input, args);
+  const opened = openFiles(input.files, toOpenOptions(args, input));
   if (!opened.ok) {
     const { file: path, problems } = opened.problem;
     const isMain = path === "" || (content !== undefined && path === basename(main.path));

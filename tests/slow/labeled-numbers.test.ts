@@ -68,7 +68,7 @@ function cellOf([header = [], ...rows]: Rows, name: string | undefined, column: 
   return rows.find(([first]) => first === name)?.[header.indexOf(column)];
 }
 
-function viewsOf({ fileName, text, open }: DesignCase, timesSaturation: number) {
+async function viewsOf({ fileName, text, open }: DesignCase, timesSaturation: number) {
   const design = open();
   const prepared = prepareAnalysis(design, catalog);
   if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
@@ -81,7 +81,7 @@ function viewsOf({ fileName, text, open }: DesignCase, timesSaturation: number) 
   });
   const printed: string[] = [];
   writeFileSync(join(folder, fileName), text);
-  analyze(join(folder, fileName), { load, all: true }, (lines) => printed.push(lines));
+  await analyze(join(folder, fileName), { load, all: true }, (lines) => printed.push(lines));
   return {
     design,
     report,
@@ -91,7 +91,7 @@ function viewsOf({ fileName, text, open }: DesignCase, timesSaturation: number) 
   };
 }
 
-type Views = ReturnType<typeof viewsOf>;
+type Views = Awaited<ReturnType<typeof viewsOf>>;
 
 function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): void {
   const [, throughput = [], latency = [], availability = [], cost = []] = pane(
@@ -178,8 +178,8 @@ describe.each(cases)("$id", (designCase) => {
     ["at normal load", 0.6],
     ["if overloaded", 1.5],
     ["if several components are overloaded", 7],
-  ])("shows each labeled number alike in the pane, CLI, and report %s", (_, timesSaturation) => {
-    const views = viewsOf(designCase, timesSaturation);
+  ])("shows each labeled number alike in the pane, CLI, and report %s", async (_, timesSaturation) => {
+    const views = await viewsOf(designCase, timesSaturation);
     expectSameHeadlines(views);
     expectSameUtilization(views);
     if (timesSaturation > 1) expectOverloadAtCause(views);

@@ -1,7 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { type OpenedDesign, openFiles } from "#src/io/open-file.ts";
+import type { OpenedDesign } from "#src/io/files/opened-design.ts";
+import { openFiles } from "#src/io/open-file.ts";
 import { arrowSymbolOf } from "./text-syntax.ts";
 
 interface Options {
