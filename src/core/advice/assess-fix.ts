@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { issueKeyOf } from "#src/core/risks/classify-risk.ts";
+import { insufficientRedundancyRuleId, issueKeyOf } from "#src/core/risks/classify-risk.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit, type ReportChange, toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
 import { type ImpactMetric, impactMetricOf } from "#src/core/risks/impact-metrics.ts";
@@ -40,6 +40,12 @@ export function assessFix(design: Design, risk: Risk, change: ReportChange): Fix
   return explanation === null
     ? { outcome: "rejected", explanation: "It doesn't reduce the risk." }
     : { outcome: "mitigates", explanation };
+}
+
+/** Returns the rules that must run on the changed design before `assessFix` can assess a fix for these risks. */
+export function rulesToRecheck(risks: readonly Risk[]): Set<string> {
+  const rules = new Set(risks.map(({ rule }) => rule));
+  return risks.some((risk) => outageOf(risk) !== undefined) ? rules.add(insufficientRedundancyRuleId) : rules;
 }
 
 /** Returns the risks that remain after the change, including the same problem reported under a different rule. */

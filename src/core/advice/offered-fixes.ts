@@ -1,15 +1,13 @@
-import { reportForRules } from "#src/core/analysis/full-report.ts";
+import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { insufficientRedundancyRuleId } from "#src/core/risks/classify-risk.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
-import { outageOf } from "#src/core/risks/risk-failure.ts";
 import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
-import { assessFix } from "./assess-fix.ts";
+import { assessFix, rulesToRecheck } from "./assess-fix.ts";
 
 /** Maps each finding key to its fix. */
 export type OfferedFixes = Readonly<Record<string, Fix>>;
@@ -27,9 +25,7 @@ export function offeredFixes(state: SolvedState): OfferedFixes {
   const offered: Record<string, Fix> = {};
   const budget = stageBudget(state.analysis.prepared, maxVerifiedFixes);
   for (const risks of [...risksByEdit.values()].slice(0, maxVerifiedFixes)) {
-    const rules = new Set(risks.map(({ rule }) => rule));
-    if (risks.some((risk) => outageOf(risk) !== undefined)) rules.add(insufficientRedundancyRuleId);
-    const after = budget.run(() => reportAfter(state, risks[0]?.fix?.edit ?? {}, rules));
+    const after = budget.run(() => reportAfter(state, risks[0]?.fix?.edit ?? {}, rulesToRecheck(risks)));
     if (after === undefined) break;
     for (const risk of risks) {
       if (after === null || after.omitted !== undefined || risk.fix === null) continue;
@@ -60,5 +56,5 @@ function reportAfter(state: SolvedState, edit: DesignEdit, rules: ReadonlySet<st
     { design: affectedSubgraph(state, touched), edits: [edit] },
     state.report.load,
   );
-  return variant && reportForRules(variant.analysis, state.catalog, variant.load, rules);
+  return variant && withCheckedRisks(variant.analysis, state.catalog, variant.report(), rules);
 }

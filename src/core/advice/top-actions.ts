@@ -1,10 +1,11 @@
-import { startRiskChecks } from "#src/core/analysis/full-report.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
+import { type RefinedMetrics, refinedReport, refineMetrics } from "#src/core/analysis/refined-report.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { missedSlos, sloUsage } from "#src/core/metrics/format-verdict.ts";
+import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { formatMoney } from "#src/core/util/format.ts";
@@ -12,8 +13,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
-
-import { assessFix } from "./assess-fix.ts";
+import { assessFix, rulesToRecheck } from "./assess-fix.ts";
 import { describeBenefit } from "./describe-benefit.ts";
 import { adviceForSevereRisk, type ManualAction, manualActions, rateLimitAction } from "./manual-action.ts";
 import { corrections, improvements, type Proposal } from "./proposals.ts";
@@ -71,7 +71,7 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       break;
     } else {
       const { proposal, variant } = step;
-      const change = { before: current.shown, after: step.shown() };
+      const change = { before: current.shown, after: step.refined().metrics() };
       actions.push({
         title: proposal.title,
         benefit: describeBenefit(variant.design, proposal.risks, change),
@@ -81,7 +81,11 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
       });
       if (budget.isExhausted || actions.length === maxActions) break;
       topics.add(proposal.topic);
-      current = { state: step.state(), shown: change.after };
+      // Risks cost much more than metrics, and only the next action needs all of them.
+      const { design, analysis } = variant;
+      const report = withCheckedRisks(analysis, state.catalog, step.complete());
+      const next = { ...state, design, analysis, report };
+      current = { state: next, shown: refinedReport(next, step.refined()) };
     }
   }
   return actions;
@@ -112,10 +116,9 @@ export function formatActionCost({ monthlyCost }: Pick<TopAction, "monthlyCost">
 interface Step {
   readonly proposal: Proposal;
   readonly variant: Variant;
-  /** Adds max throughput and risks, which cost much more than the variant's report. */
-  state(): SolvedState;
-  /** The report that a reader would see. It may have no risks if no step can follow. */
-  shown(): AnalysisReport;
+  /** Adds max throughput to the variant's report. */
+  complete(): AnalysisReport;
+  refined(): RefinedMetrics;
 }
 
 /** Returns null if the budget is exhausted, or if the changed design is invalid or exceeds a limit. */
@@ -123,17 +126,11 @@ function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudge
   const { catalog, report: before } = base;
   const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits }, before.load) : null;
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
-  const { design, analysis, load, report } = variant;
+  const { analysis, load, report } = variant;
   const complete = once(() =>
     report().isMaxLoadWithinTargetsPending ? reportAt(analysis, load, { pathsOf: [], isTrial: true }) : report(),
   );
-  const state = once((): SolvedState => {
-    const checks = startRiskChecks(analysis, catalog, complete());
-    while (!checks.step());
-    return { ...base, design, analysis, report: checks.report() };
-  });
-  const shown = once(() => refinedReport(budget.isExhausted ? { catalog, analysis, report: complete() } : state()));
-  return { proposal, variant, state, shown };
+  return { proposal, variant, complete, refined: once(() => refineMetrics({ analysis, catalog, report: complete() })) };
 }
 
 /** Returns the cheapest change that makes the design pass, or else the one that gets closest. */
@@ -154,7 +151,7 @@ function bestCorrection(state: SolvedState, shown: AnalysisReport, budget: Varia
         chosen === null || isCloserToPassing(step.variant.report(), chosen.variant.report()) ? step : chosen,
       null,
     );
-  return best !== null && isCloserToPassing(best.shown(), shown) ? best : null;
+  return best !== null && isCloserToPassing(best.refined().metrics(), shown) ? best : null;
 }
 
 function firstImprovement(
@@ -166,8 +163,13 @@ function firstImprovement(
   for (const proposal of improvements(state.design, shown)) {
     const step = usedTopics.has(proposal.topic) ? null : tryProposal(state, proposal, budget);
     if (step === null || isCloserToPassing(state.report, step.variant.report())) continue;
-    const change = { before: state.report, after: step.state().report };
-    const isRejected = proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
+    // A slow recovery can miss the RTO, which is one of the limits.
+    const rules = rulesToRecheck(proposal.risks).add(slowRecoveryRuleId);
+    const after = withCheckedRisks(step.variant.analysis, state.catalog, step.complete(), rules);
+    const change = { before: state.report, after };
+    const isRejected =
+      findExceededLimit(state.design, change) !== null ||
+      proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
     if (!isRejected && describeBenefit(step.variant.design, proposal.risks, change) !== "") return step;
   }
   return null;

@@ -12,9 +12,7 @@ export function fullReportAt(
   load: number,
   options: ReportOptions = {},
 ): AnalysisReport {
-  const incremental = incrementalReportAt(analysis, catalog, load, options);
-  while (!incremental.step());
-  return incremental.report();
+  return withCheckedRisks(analysis, catalog, reportAt(analysis, load, options));
 }
 
 /** Returns a faster report for checking a change. It omits paths, and skips expensive rules that aren't in `rules`. */
@@ -25,8 +23,18 @@ export function reportForRules(
   rules: ReadonlySet<string>,
 ): AnalysisReport {
   const report = reportAt(analysis, load, { mayBePending: true, pathsOf: [], isTrial: true });
+  return withCheckedRisks(analysis, catalog, report, rules);
+}
+
+/** Adds the findings to a report. Of the rules that solve variants, it runs only `rules`, which defaults to all. */
+export function withCheckedRisks(
+  analysis: PreparedAnalysis,
+  catalog: Catalog,
+  report: AnalysisReport,
+  rules?: ReadonlySet<string>,
+): AnalysisReport {
   const search = new RiskSearch(analysis, catalog, report);
-  search.keepOnly(rules);
+  if (rules !== undefined) search.keepOnly(rules);
   while (!search.step());
   return withSearchedRisks(analysis, report, search);
 }
