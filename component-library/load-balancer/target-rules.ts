@@ -236,8 +236,5 @@ function findWorstMissedSlo(journeys: readonly JourneyFacts[], slowed: ChangedDe
       return degradedMs === null || degradedMs > ms ? [{ journey, percentile, ms, actualMs, degradedMs }] : [];
     }),
   );
-  return missed.reduce<MissedSlo | null>(
-    (worstSoFar, next) => (worstSoFar === null || sloRatio(next) > sloRatio(worstSoFar) ? next : worstSoFar),
-    null,
-  );
+  return maxBy(missed, sloRatio) ?? null;
 }

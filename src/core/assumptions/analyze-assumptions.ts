@@ -3,6 +3,8 @@ import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { failsBelowLimit, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { descending } from "#src/core/util/collections.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -57,7 +59,7 @@ export function analyzeAssumptions(
   const current = hasRanges && report.omitted === undefined ? maxThroughputOf(report) : null;
   const defaults = findKeyAssumptions(state)
     .map((assumption) => ({ ...assumption, range: current === null ? null : findRange(state, assumption, current) }))
-    .sort((first, second) => effectOf(second) - effectOf(first));
+    .sort(descending(effectOf));
   return succeed({ defaults, verdictChanges: findVerdictChanges(state) });
 }
 
@@ -92,8 +94,8 @@ function rangeValues({ design, catalog }: SolvedState, assumption: KeyAssumption
   if (typeof value === "string") return [value, tried];
   const { input, minimum = 0, maximum = Number.MAX_VALUE } = assumptionField(design, catalog, assumption) ?? {};
   return plausibleRange(setting, value).map((end) => {
-    const bounded = Math.min(maximum, Math.max(minimum, end));
-    return input === "integer" ? Math.round(bounded) : Number(bounded.toPrecision(6));
+    const bounded = clamp(end, minimum, maximum);
+    return input === "integer" ? Math.round(bounded) : roundToDigits(bounded, 6);
   });
 }
 

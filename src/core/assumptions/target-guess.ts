@@ -1,6 +1,6 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { groupKeyOf, routedCalls, takeGroupName } from "#src/core/inference/rules/target-groups.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
@@ -23,7 +23,7 @@ export function describeTargetGroups(design: Design, node: DesignNode): TargetGr
     groups.set(key, (groups.get(key) ?? new Set<string>()).add(call.record.target));
   }
   const copies = [...groups.values()].filter(({ size }) => size > 1);
-  const lists = copies.map((ids) => [...ids].map((id) => nodeName(design, id)).join(" and "));
+  const lists = copies.map((ids) => nodeNames(design, [...ids]).join(" and "));
   const taken = new Set<string>();
   const assign = (nameOf: (target: string) => string): Alternative["values"] =>
     Object.fromEntries(calls.map(({ record }) => [record.id, nameOf(record.target)]));

@@ -3,6 +3,7 @@ import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
+import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
@@ -46,7 +47,7 @@ export function tryAlternatives(
     const edge = guess.type === "connection" ? design.edges.get(guess.record) : undefined;
     const node =
       guess.type === "rate"
-        ? loads.toSorted((first, second) => second.demandUtilization - first.demandUtilization)[0]
+        ? maxBy(loads, (item) => item.demandUtilization)
         : loads.find(({ id }) => id === (edge?.target ?? guess.record));
     const index = compiled.resolved.edges.findIndex((resolved) => resolved.edge.id === edge?.id);
     return {
@@ -59,9 +60,10 @@ export function tryAlternatives(
 
 function worstJourneyThrough({ analysis, report }: Variant, id: string): OutageReport | undefined {
   const node = analysis.compiled.resolved.nodeById.get(id)?.index ?? -1;
-  return report()
-    .journeys.filter((_, index) => analysis.loadIndependent.nodesOfJourney[index]?.includes(node))
-    .toSorted((first, second) => second.downtimeMinutesPerYear - first.downtimeMinutesPerYear)[0];
+  return maxBy(
+    report().journeys.filter((_, index) => analysis.loadIndependent.nodesOfJourney[index]?.includes(node)),
+    (item) => item.downtimeMinutesPerYear,
+  );
 }
 
 function evaluateDecision(base: VariantBase, decision: Decision | null, load: number): Variant | null {
@@ -104,13 +106,13 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
  * caller's traffic.
  */
 function sortByRisk(guesses: readonly Guess[], { design, report }: SolvedState): readonly Guess[] {
-  const nodes = new Map(report.nodes.map((node) => [node.id, node]));
+  const nodes = indexById(report.nodes);
   const risk = (guess: Guess): number => {
     if (guess.type !== "connection") return guess.type === "rate" ? Number.MAX_VALUE : isMinor(guess) ? -2 : -1;
     const { source = "", target = "" } = design.edges.get(guess.record) ?? {};
     return (nodes.get(source)?.arrivalsPerSecond ?? 0) / (nodes.get(target)?.capacityPerSecond || Number.MAX_VALUE);
   };
-  return guesses.toSorted((first, second) => risk(second) - risk(first));
+  return guesses.toSorted(descending(risk));
 }
 
 function isOverCapacity({ demandUtilization }: NodeLoad): boolean {

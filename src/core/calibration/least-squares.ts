@@ -1,4 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 
 export interface Parameter {
   readonly start: number;
@@ -30,9 +31,9 @@ const errorOf = (residuals: readonly number[]) => Math.sqrt(dot(residuals, resid
  * about 1, as logarithms do. Returns null if the starting values give no result.
  */
 export function fitLeastSquares(parameters: readonly Parameter[], residualsAt: Residuals): LeastSquaresFit | null {
-  const clamp = (values: readonly number[]) =>
-    parameters.map(({ min, max }, index) => Math.min(max, Math.max(min, values[index] ?? 0)));
-  let values = clamp(parameters.map(({ start }) => start));
+  const limit = (values: readonly number[]) =>
+    parameters.map(({ min, max }, index) => clamp(values[index] ?? 0, min, max));
+  let values = limit(parameters.map(({ start }) => start));
   let residuals = residualsAt(values);
   if (residuals === null) return null;
   let damping = 1e-3;
@@ -47,7 +48,7 @@ export function fitLeastSquares(parameters: readonly Parameter[], residualsAt: R
         columns.map((column) => -dot(column, base)),
       );
       const scale = Math.min(1, maxStep / Math.max(...step.map(Math.abs)));
-      const next = clamp(current.map((value, index) => value + scale * (step[index] ?? 0)));
+      const next = limit(current.map((value, index) => value + scale * (step[index] ?? 0)));
       const found = residualsAt(next);
       const isBetter = found !== null && errorOf(found) < errorOf(base);
       if (isBetter) [values, residuals] = [next, found];

@@ -3,8 +3,8 @@ import { type EdgeSettings, edgeSettingFields, edgeSettingsOf } from "#src/core/
 import { nodeName } from "#src/core/design/names.ts";
 import { edgesFrom } from "#src/core/design/queries.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";

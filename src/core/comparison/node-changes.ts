@@ -2,8 +2,8 @@ import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { DesignChange } from "./design-change.ts";
 import { describeSettingChanges } from "./setting-changes.ts";

@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import { readForm, type SettingField } from "#src/core/design/setting-builders.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate, unique } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { withFailureDefaults } from "./failure-defaults.ts";
@@ -118,7 +118,7 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
     balancesTargets: definition.balancesTargets === true,
     isContainer: definition.role === "container",
     wash: definition.wash ?? 3,
-    ...(definition.fixedInstances === undefined ? {} : { fixedInstances: definition.fixedInstances }),
+    ...definedFields({ fixedInstances: definition.fixedInstances }),
     presets: definition.presets.map((preset) => ({ ...preset, id: `${definition.id}/${preset.id}` })),
     form,
     check,

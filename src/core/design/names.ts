@@ -7,6 +7,10 @@ export function nodeName({ nodes }: Pick<Design, "nodes">, id: string): string {
   return isDerivedId(id) ? formatReplicaSetName(nodeName({ nodes }, ownerId(id))) : (nodes.get(id)?.name ?? id);
 }
 
+export function nodeNames(design: Pick<Design, "nodes">, ids: readonly string[]): string[] {
+  return ids.map((id) => nodeName(design, id));
+}
+
 export function formatReplicaSetName(databaseName: string): string {
   return `${databaseName} replicas`;
 }

@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { CutSetReport, ImprovementReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { descending, minBy } from "#src/core/util/collections.ts";
@@ -71,7 +71,7 @@ export function describeCutSet(design: Design, nodes: readonly NodeReport[], cut
 
 /** Returns text such as "Web A and Web B (common cause)". */
 export function describeCommonCause(design: Design, ids: readonly string[]): string {
-  return `${formatNameList(ids.map((id) => nodeName(design, id)))} (common cause)`;
+  return `${formatNameList(nodeNames(design, ids))} (common cause)`;
 }
 
 export type NodeCriticality = Pick<NodeReport, "id" | "availabilityFrom"> & NonNullable<NodeReport["importance"]>;

@@ -123,14 +123,11 @@ test.each([
 ])("formatMultiple formats %d as %s", (multiple, text) => expect(formatMultiple(multiple)).toBe(text));
 
 test.each([
-  [1480, "USD", "$1,480"],
-  [0.0213, "EUR", "€0.0213"],
-  [-12, "GBP", "−£12"],
-  [980, "CHF", "980 CHF"],
-  [1_250_000, "USD", "$1.25M"],
-])("formatMoney formats %d %s as %s", (amount, currency, text) =>
-  expect(formatMoney(amount, { currency })).toBe(withNoBreakSpaces(text)),
-);
+  [1480, "$1,480"],
+  [0.0213, "$0.0213"],
+  [-12, "−$12"],
+  [1_250_000, "$1.25M"],
+])("formatMoney formats %d as %s", (amount, text) => expect(formatMoney(amount)).toBe(withNoBreakSpaces(text)));
 
 test("formatters accept a number of significant digits", () => {
   expect(formatRate(9237.4, { digits: 5 })).toBe(withNoBreakSpaces("9,237.4/s"));

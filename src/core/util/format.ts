@@ -212,25 +212,12 @@ export function formatMultiple(multiple: Amount, { digits = 3 }: FormatOptions =
   return `${formatNumber(multiple, { digits })}×`;
 }
 
-const CURRENCY_SYMBOLS: ReadonlyMap<string, string> = new Map([
-  ["USD", "$"],
-  ["EUR", "€"],
-  ["GBP", "£"],
-  ["JPY", "¥"],
-]);
-
-export interface MoneyOptions extends FormatOptions {
-  /** An ISO 4217 code. If the currency has no common symbol, the code follows the amount. */
-  readonly currency?: string;
-}
-
 /** Formats money: `$1,480`, `€0.02`, `$1.25M`, `980 CHF`. */
-export function formatMoney(amount: Amount, { digits = 3, currency = "USD" }: MoneyOptions = {}): string {
+export function formatMoney(amount: Amount, { digits = 3 }: FormatOptions = {}): string {
   if (!isNumber(amount)) return NO_VALUE;
   const { text, unit } = formatScaled(Math.abs(amount), COUNT_SCALES, digits);
-  const symbol = CURRENCY_SYMBOLS.get(currency);
   const minus = amount < 0 && text !== "0" ? MINUS : "";
-  return symbol === undefined ? `${minus}${text}${unit}${UNIT_SPACE}${currency}` : `${minus}${symbol}${text}${unit}`;
+  return `${minus}$${text}${unit}`;
 }
 
 export function capitalize(text: string): string {

@@ -9,17 +9,12 @@ import {
   formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { RemovalResult } from "./assess-removal.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence, DataLoss, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
 import type { Bypass } from "./remove-node.ts";
 import type { WhatIf } from "./what-if.ts";
-
-export function joinWithAnd(names: readonly string[]): string {
-  return names.length < 2
-    ? names.join("")
-    : `${names.slice(0, -1).join(", ")}${names.length > 2 ? "," : ""} and ${names.at(-1)}`;
-}
 
 /** Names what fails, such as "Orders," "1 instance of Orders," or "Orders to Ledger." */
 export function formatOutageName(design: Design, { scope, target }: Outage): string {

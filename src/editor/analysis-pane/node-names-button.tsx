@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import styles from "./risks/risk-tables.module.css";
 import { useHighlight } from "./use-highlight.ts";
@@ -14,7 +14,7 @@ export function NodeNamesButton({ design, nodes }: NodeNamesButtonProps) {
   const highlight = useHighlight();
   return (
     <button type="button" className={styles["nodeLink"]} onClick={() => highlight(nodes)}>
-      {summarizeNames(nodes.map((node) => nodeName(design, node)))}
+      {summarizeNames(nodeNames(design, nodes))}
     </button>
   );
 }

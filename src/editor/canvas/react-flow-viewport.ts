@@ -2,6 +2,7 @@ import { type ReactFlowState, useReactFlow, useStore, useStoreApi } from "@xyflo
 import { useLayoutEffect, useMemo, useState } from "react";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { findBestFitArea } from "./fit-area.ts";
 
 // This is the only file that reads React Flow's internal state, which confines changes for a major version upgrade.
@@ -85,7 +86,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
     const size = () => frame() ?? new DOMRect(0, 0, 1, 1);
     /** Returns the largest uncovered area, in pixels relative to the canvas. */
     const uncoveredArea = () => findBestFitArea(size(), covered(size()), { width: 1, height: 1 }, 1).box;
-    const clamp = (zoom: number) => Math.min(zoomBounds.max, Math.max(zoomBounds.min, zoom));
+    const limit = (zoom: number) => clamp(zoom, zoomBounds.min, zoomBounds.max);
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
       toClient: (position) => flow.flowToScreenPosition({ ...position }),
@@ -105,12 +106,12 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       zoom: flow.getZoom,
       viewport: flow.getViewport,
       setViewport: (viewport) => void flow.setViewport({ ...viewport }),
-      zoomBy: (factor) => void flow.zoomTo(clamp(flow.getZoom() * factor), animationOptions()),
-      zoomTo: (zoom) => void flow.zoomTo(clamp(zoom), animationOptions()),
+      zoomBy: (factor) => void flow.zoomTo(limit(flow.getZoom() * factor), animationOptions()),
+      zoomTo: (zoom) => void flow.zoomTo(limit(zoom), animationOptions()),
       zoomAt(client, factor, to = client) {
         const { x, y, zoom } = flow.getViewport();
         const { left, top } = size();
-        const next = clamp(zoom * factor);
+        const next = limit(zoom * factor);
         const anchor = { x: client.x - left, y: client.y - top };
         void flow.setViewport({
           x: to.x - left - ((anchor.x - x) * next) / zoom,
@@ -120,7 +121,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       },
       fit(box, { isInstant = false, maxZoom = maxFitZoom } = {}) {
         const uncoveredArea = findBestFitArea(size(), covered(size()), box, maxZoom);
-        const zoom = clamp(uncoveredArea.zoom);
+        const zoom = limit(uncoveredArea.zoom);
         void flow.setViewport(
           {
             x: uncoveredArea.box.x + (uncoveredArea.box.width - box.width * zoom) / 2 - box.x * zoom,

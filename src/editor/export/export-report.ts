@@ -1,5 +1,5 @@
 import { measuredTargetsOf } from "#src/core/calibration/targets.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { calibrationPortSlice } from "#src/editor/shared/calibration-port.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";

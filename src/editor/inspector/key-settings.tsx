@@ -95,7 +95,7 @@ function Contents({ design, node }: Pick<KeySettingsProps, "design" | "node">): 
   const toggle = useAction(isCollapsed ? "expand-group" : "collapse-group")?.action;
   const toggleButton = toggle && (
     <button type="button" className={styles["link"]} aria-keyshortcuts="Shift+E" onClick={toggle.run}>
-      {isCollapsed ? <Maximize2 size={12} aria-hidden="true" /> : <Minimize2 size={12} aria-hidden="true" />}
+      {isCollapsed ? <Maximize2 size={12} /> : <Minimize2 size={12} />}
       {toggle.name}
     </button>
   );

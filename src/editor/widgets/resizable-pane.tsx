@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, useState } from "react";
+import { clamp } from "#src/core/util/numbers.ts";
 import { classNames } from "./class-names.ts";
 import styles from "./resizable-pane.module.css";
 
@@ -38,8 +39,8 @@ export function ResizablePane({
   const direction = side === "left" ? 1 : -1;
   const displayedSize = collapsed ? 0 : (dragged ?? size);
 
-  function clamp(requestedSize: number): number {
-    return Math.round(Math.min(max, Math.max(min, requestedSize)));
+  function limit(requestedSize: number): number {
+    return Math.round(clamp(requestedSize, min, max));
   }
 
   function onPointerMove(event: PointerEvent): void {
@@ -48,7 +49,7 @@ export function ResizablePane({
     const requestedSize = drag.current.size + direction * moved;
     const shouldCollapse = onCollapsedChange !== undefined && requestedSize < min / 2;
     if (shouldCollapse !== collapsed) onCollapsedChange?.(shouldCollapse);
-    setDragged(clamp(requestedSize));
+    setDragged(limit(requestedSize));
   }
 
   function onPointerEnd(): void {
@@ -63,8 +64,8 @@ export function ResizablePane({
     const shrink = { left: "ArrowLeft", right: "ArrowRight", bottom: "ArrowDown" }[side];
     const step = KEY_STEP * (event.shiftKey ? 4 : 1);
     let next: number | null = null;
-    if (event.key === grow) next = clamp(size + step);
-    else if (event.key === shrink) next = clamp(size - step);
+    if (event.key === grow) next = limit(size + step);
+    else if (event.key === shrink) next = limit(size - step);
     else if (event.key === "Home") next = min;
     else if (event.key === "End") next = max;
     else if (event.key === "Enter" && onCollapsedChange !== undefined) onCollapsedChange(!collapsed);

@@ -1,6 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
 /** Components with identical metrics, merged into one table row such as "4 × Links". */
 export interface NodeGroup<Row> {

@@ -5,7 +5,7 @@ import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.
 import { elasticityFrom, elasticityPoints } from "#src/core/engine/uncertainty/elasticity.ts";
 import { rankCorrelation } from "#src/core/engine/uncertainty/rank-correlation.ts";
 import { latinHypercube, sampleQuantile, triangularQuantile } from "#src/core/engine/uncertainty/sampling.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { addTo, runToEnd } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { evaluateVariant, variantOrProblems } from "#src/core/what-if/variant.ts";
@@ -178,7 +178,7 @@ function compareWidths(a: number, b: number): number {
 function bottleneckFrequencies(nodes: readonly (string | null)[]): SensitivityResult["breaksFirst"] {
   const counts = new Map<string, number>();
   for (const node of nodes) {
-    if (node !== null) counts.set(node, (counts.get(node) ?? 0) + 1);
+    if (node !== null) addTo(counts, node, 1);
   }
   return [...counts]
     .map(([node, count]) => ({ node, share: count / nodes.length }))

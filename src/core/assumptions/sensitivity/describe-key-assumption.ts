@@ -2,6 +2,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -99,7 +100,7 @@ export function assumptionField(
 ): Field | undefined {
   if (of === "requirements") return peakField;
   if (of === "edge") return design.edges.has(id) ? edgeSettingFields.find(({ name }) => name === setting) : undefined;
-  return catalog.get(design.nodes.get(id)?.kind ?? "")?.form.find(({ name }) => name === setting);
+  return kindOfNode(design, catalog, id)?.form.find(({ name }) => name === setting);
 }
 
 function describeAffectedMetric(design: Design, metric: VerdictMetric): string {

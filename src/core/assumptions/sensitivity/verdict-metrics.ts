@@ -2,6 +2,7 @@ import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 
 /** A metric that the verdict depends on. A `value` of Infinity means unbounded. */
 export type VerdictMetric =
@@ -47,7 +48,7 @@ export function selectVerdictMetrics(design: Design, report: AnalysisReport): re
 /** Returns a metric's value in `report` if a simulation refined it, or else null. */
 export function refinedValueOf(metric: VerdictMetric, report: AnalysisReport): number | null {
   if (metric.type === "limit") return null;
-  const journey = report.journeys.find(({ id }) => id === metric.journey);
+  const journey = itemById(report.journeys, metric.journey);
   if (journey?.analyticLatencyMs === undefined) return null;
   if (metric.type === "unanswered") return 1 - journey.answeredRatio;
   const slo = journey.targets.find(({ percentile }) => percentile === metric.percentile);

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
@@ -14,7 +15,7 @@ export function partitionsByConsumer(
   for (const { source, target } of resolved.edges) {
     const settings = changed?.get(source.node.id)?.settings ?? source.rawSettings;
     const shares = source.kind.messageLog(settings)?.partitionShares ?? null;
-    streamsByConsumer.set(target.index, [...(streamsByConsumer.get(target.index) ?? []), shares]);
+    appendTo(streamsByConsumer, target.index, shares);
   }
   const partitions = new Map<number, readonly number[]>();
   for (const [node, streams] of streamsByConsumer) {

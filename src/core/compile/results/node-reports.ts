@@ -8,6 +8,7 @@ import type { RetryStability } from "#src/core/engine/solve/limits/retry-stabili
 import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import type { PeakBacklogReport } from "#src/core/results/traffic-control-reports.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { isAutoSized } from "../auto-size.ts";
 import { type Fleet, fleetsOf } from "../fleet.ts";
@@ -260,10 +261,6 @@ function meanQueueDelayOf(station: StationResult, shaper: StationResult | null):
 function queueLength(station: StationResult, shaper: StationResult | null): number | null {
   if (shaper === null || station.meanQueueLength === null) return station.meanQueueLength;
   return shaper.meanQueueLength === null ? null : shaper.meanQueueLength + station.meanQueueLength;
-}
-
-function finiteOrNull(value: number): number | null {
-  return Number.isFinite(value) ? value : null;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Settings } from "#src/core/design/document.ts";
 import type { Fix } from "#src/core/results/finding.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import type { Finding } from "./failure-rule.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
@@ -20,7 +21,7 @@ export function addInstancesFix(node: NodeFacts): OptionalFix {
 /** A partition has one consumer, so instances beyond the partition count would be idle. */
 function withEnoughPartitions(fix: Fix, { callers }: NodeFacts, instances: number): Fix {
   const partitions = callers.map(({ from }) => Number(from.settings["partitions"] ?? Number.POSITIVE_INFINITY));
-  if (callers.length === 0 || partitions.reduce((sum, count) => sum + count, 0) >= instances) return fix;
+  if (callers.length === 0 || sum(partitions) >= instances) return fix;
   const streams = callers.map(({ from }) => from);
   const nodeSettings = Object.fromEntries(streams.map(({ id }) => [id, { partitions: instances }]));
   return {

@@ -1,3 +1,4 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 
 /** An axis-aligned rectangle in absolute canvas units. The y-axis points down. */
@@ -42,8 +43,5 @@ export function manhattanDistance(from: Position, to: Position): number {
 
 /** Returns the length of a route whose segments are horizontal or vertical. */
 export function routeLength(points: readonly Position[]): number {
-  return points.reduce(
-    (length, point, index) => length + manhattanDistance(points[Math.max(0, index - 1)] ?? point, point),
-    0,
-  );
+  return sumBy(points, (point, index) => manhattanDistance(points[Math.max(0, index - 1)] ?? point, point));
 }

@@ -33,11 +33,6 @@ export function phiOfExponential(elapsedMs: number, meanIntervalMs: number): num
   return (elapsedMs / meanIntervalMs) * Math.LOG10E;
 }
 
-/** Number of member failures that a majority protocol tolerates: ⌊(n − 1)/2⌋ (Lamport 1998). */
-export function consensusTolerance(members: number): number {
-  return Math.floor((members - 1) / 2);
-}
-
 /** Failures that N replicas tolerate with write quorum W and read quorum R: N − max(W, R) (Gifford 1979). */
 export function quorumTolerance({ replicas, writeQuorum, readQuorum }: Quorum): number {
   return replicas - Math.max(writeQuorum, readQuorum);

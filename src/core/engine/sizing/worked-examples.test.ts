@@ -3,7 +3,6 @@ import { quorumsOverlap } from "../replication/quorum-overlap.ts";
 import {
   adaptiveTimeoutMs,
   allowedDowntimeMinutes,
-  consensusTolerance,
   majority,
   periodDays,
   phi,
@@ -87,9 +86,6 @@ const examples: readonly (readonly [name: string, actual: number, expected: numb
   ["false positive rate of the optimal Bloom filter", bloomFalsePositiveRate(9_585_059, 1e6, 7), 0.01, 4],
   ["fraction of keys that modulo hashing moves from 3 to 4 nodes", movedByModulo(3), 0.75, 9],
   ["fraction of keys that consistent hashing moves from 3 to 4 nodes", movedOnRing(3), 0.25, 9],
-  ["failures that a 3-member consensus group tolerates", consensusTolerance(3), 1, 9],
-  ["failures that a 4-member consensus group tolerates", consensusTolerance(4), 1, 9],
-  ["failures that a 5-member consensus group tolerates", consensusTolerance(5), 2, 9],
   [
     "replica failures that a quorum with N = 3, W = 2, R = 2 tolerates",
     quorumTolerance({ replicas: 3, writeQuorum: 2, readQuorum: 2 }),
@@ -123,7 +119,7 @@ test("quorums overlap if R + W > N", () => {
   for (const replicas of [1, 2, 3, 4, 5, 6, 7]) {
     const quorum = majority(replicas);
     expect(quorumsOverlap({ replicas, writeQuorum: quorum, readQuorum: quorum })).toBe(true);
-    expect(quorumTolerance({ replicas, writeQuorum: quorum, readQuorum: quorum })).toBe(consensusTolerance(replicas));
+    expect(quorumTolerance({ replicas, writeQuorum: quorum, readQuorum: quorum })).toBe(Math.floor((replicas - 1) / 2));
   }
 });
 

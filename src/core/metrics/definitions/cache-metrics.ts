@@ -1,4 +1,4 @@
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { CacheReport } from "#src/core/results/analysis-report.ts";
 import {
   formatCount,
@@ -197,7 +197,7 @@ export function explainCache(context: ExplanationContext, id: string, name: Cach
 function describeHitRatio(cache: CacheReport, context: ExplanationContext): string {
   const { hitRatio, readsPerSecond, weighedReadsPerSecond, independentOf } = cache;
   if (cache.hitRatioFrom === "settings") return `${formatPercent(hitRatio)} of ${formatRate(readsPerSecond)}`;
-  const formatNames = (ids: readonly string[]): string => ids.map((id) => nodeName(context.design, id)).join(" and ");
+  const formatNames = (ids: readonly string[]): string => nodeNames(context.design, ids).join(" and ");
   const clauses = [
     cache.behind.length > 0 ? `of the misses at ${formatNames(cache.behind)}` : "of all requests for its keys",
     ...(weighedReadsPerSecond === null

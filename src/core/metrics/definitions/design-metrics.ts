@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -108,7 +108,7 @@ export function explainDesign(
   if (name === "breaksFirst")
     return {
       title: "Bottlenecks",
-      value: report.breaksFirst.map((id) => nodeName(context.design, id)).join(", then ") || "none",
+      value: nodeNames(context.design, report.breaksFirst).join(", then ") || "none",
       formula: "Components ordered by the load at which they reach 100% utilization, assuming no upstream limits",
       substituted:
         report.breakingLoads

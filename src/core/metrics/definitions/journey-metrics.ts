@@ -1,7 +1,7 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
@@ -109,7 +109,7 @@ export const journeyMetrics = {
         `${formatPercent(availability)} ≈ 1`,
         ...cutSets.map(
           ({ nodes, probability, failedFraction }) =>
-            `${formatPercent(probability)} × ${formatPercent(failedFraction)} (${nodes.map((id) => nodeName(design, id)).join(" and ")})`,
+            `${formatPercent(probability)} × ${formatPercent(failedFraction)} (${nodeNames(design, nodes).join(" and ")})`,
         ),
       ].join(" − "),
     values: () => [],

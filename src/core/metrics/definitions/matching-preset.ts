@@ -1,6 +1,7 @@
 import type { ComponentKind, Preset } from "#src/core/component-api/kind.ts";
 import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 
 /**
  * Returns the preset whose settings all match the node's, or null if none matches. If several match, prefers the preset
@@ -15,8 +16,5 @@ export function presetOf({ name, settings = {} }: DesignNode, kind: ComponentKin
   // Prefer the more specific title: "Kong, 4 cores" over "Kong".
   const score = (preset: Preset) =>
     (sharesName(preset) ? 1000 * preset.title.length : 0) + Object.keys(preset.settings).length;
-  return matching.reduce<Preset | null>(
-    (best, candidate) => (best === null || score(candidate) > score(best) ? candidate : best),
-    null,
-  );
+  return maxBy(matching, score) ?? null;
 }

@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
@@ -213,7 +213,7 @@ export function explainCutSet(
 }
 
 function formatCutSetName({ nodes, awaitingCopy }: CutSetReport, context: ExplanationContext): string {
-  const names = nodes.map((node) => nodeName(context.design, node)).join(" and ");
+  const names = nodeNames(context.design, nodes).join(" and ");
   const together = nodes.length > 1 ? " together" : "";
   return `${names} down${together}${awaitingCopy.length === 0 ? "" : ", until failover completes"}`;
 }
@@ -247,7 +247,7 @@ function failureSymbols({ nodes, awaitingCopy, copies = [], probability }: CutSe
       : [
           {
             symbol: "q",
-            meaning: `${awaitingCopy.map((node) => nodeName(context.design, node)).join(" and ")}: down, with failover in progress`,
+            meaning: `${nodeNames(context.design, awaitingCopy).join(" and ")}: down, with failover in progress`,
             value: formatPercent(failoverProbability),
           },
         ]),

@@ -1,4 +1,4 @@
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -9,7 +9,7 @@ import { buildExplanation, byDefinition, exact, type MetricDefinition, trafficEq
 type Path = JourneyReport["paths"][number];
 
 const formatPath = ({ nodes, isRest }: Path, context: ExplanationContext): string =>
-  [...nodes.map((node) => nodeName(context.design, node)), ...(isRest === true ? ["all other paths"] : [])].join(" → ");
+  [...nodeNames(context.design, nodes), ...(isRest === true ? ["all other paths"] : [])].join(" → ");
 
 const latencyMetric = (title: string, percentile: keyof Path["latencyMs"]): MetricDefinition<Path> => ({
   title: `${title} path latency`,

@@ -6,6 +6,7 @@ import { formatNameList, formatQuantity } from "#src/core/component-api/rules/ru
 import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,
   formatDurationMs,
@@ -41,7 +42,7 @@ function isHiddenOverload(node: NodeReport): boolean {
 function withoutIntendedRejections(design: DesignFacts, node: NodeReport): NodeReport {
   const settings = itemById(design.nodes, node.id)?.settings;
   const ratio = settings?.["unauthorizedRatio"] ?? settings?.["blockedRatio"] ?? 0;
-  const overQuota = (node.quotas ?? []).reduce((sum, { refusedPerSecond }) => sum + refusedPerSecond, 0);
+  const overQuota = sumBy(node.quotas ?? [], ({ refusedPerSecond }) => refusedPerSecond);
   const intended = Math.min(node.rejectedPerSecond, overQuota + Number(ratio) * (node.arrivalsPerSecond - overQuota));
   const others = node.rejectedPerSecond - intended;
   return { ...node, rejectedPerSecond: others < 1e-9 * node.arrivalsPerSecond ? 0 : others };
@@ -98,9 +99,7 @@ function blockedCallersByNode(
   const blockedCallers = new Map<string, string[]>();
   for (const { id, waitsFor, saturated: isSaturated } of nodes) {
     if (!isSaturated || waitsFor === null) continue;
-    const others = blockedCallers.get(waitsFor) ?? [];
-    others.push(nameOf(id));
-    blockedCallers.set(waitsFor, others);
+    appendTo(blockedCallers, waitsFor, nameOf(id));
   }
   return blockedCallers;
 }

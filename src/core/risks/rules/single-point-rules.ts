@@ -11,6 +11,7 @@ import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
@@ -134,10 +135,10 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
   const [overloaded] = outage.overloaded;
   if (overloaded !== undefined)
     return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
-  const offered = design.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
-  const failed = outage.journeys.reduce(
-    (sum, journey) => sum + journey.errorRate * (itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0),
-    0,
+  const offered = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
+  const failed = sumBy(
+    outage.journeys,
+    (journey) => journey.errorRate * (itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0),
   );
   const fraction = offered === 0 ? 1 : failed / offered;
   const [worst] = outage.journeys;

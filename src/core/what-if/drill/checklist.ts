@@ -8,7 +8,8 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
-import { describeDataLoss, describeRecoveryDelay, formatShortList, joinWithAnd } from "../format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { describeDataLoss, describeRecoveryDelay, formatShortList } from "../format-what-if.ts";
 import type { Consequence, JourneyConsequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";
 import type { AnswerState, Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";

@@ -1,6 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { formatDurationMs, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
-import { formatShortList, joinWithAnd } from "../format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatShortList } from "../format-what-if.ts";
 import { callersOf, type OutageFacts, settingsOf } from "./outage-facts.ts";
 
 export function describeDetection(facts: OutageFacts): string {

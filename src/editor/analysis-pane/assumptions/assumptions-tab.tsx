@@ -3,7 +3,7 @@ import { describeThroughputEffect } from "#src/core/assumptions/describe-default
 import { type Guess, guessId, isMinor } from "#src/core/assumptions/guess.ts";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
 import { allowsGuesses } from "#src/core/design/guesses.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
@@ -51,7 +51,7 @@ export function AssumptionsTab() {
 function formatHeadline(count: number | null): string {
   if (count === null) return "Testing assumptions…";
   if (count === 0) return "No assumptions to review";
-  return count === 1 ? "1 assumption affects these results" : `${formatCount(count)} assumptions affect these results`;
+  return formatCountOf(count, "assumption affects these results", "assumptions affect these results");
 }
 
 function KeyAssumption({ defaults: [first] }: Assumptions) {

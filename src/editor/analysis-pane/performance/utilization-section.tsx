@@ -8,6 +8,7 @@ import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -133,7 +134,7 @@ function columnsFor(design: Design, columnSet: ColumnSet): readonly Column<NodeR
   ];
 }
 
-const formatInstances = (count: number): string => `${formatCount(count)} ${count === 1 ? "instance" : "instances"}`;
+const formatInstances = (count: number): string => formatCountOf(count, "instance");
 
 /** Shows a component's instance count. If it's too low for the utilization target, a link sets the required count. */
 function InstanceCount({ design, row }: { readonly design: Design; readonly row: NodeReport }) {

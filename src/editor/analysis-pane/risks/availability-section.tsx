@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { failsWithoutOutage, formatDowntime } from "#src/core/metrics/availability-text.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
@@ -52,7 +52,7 @@ export function AvailabilitySection() {
 function DowntimeBar({ outages }: { readonly outages: OutageReport }) {
   const nodes = useSession(({ design }) => design.nodes);
   const causes = downtimeCauses(outages).map(({ nodeIds, minutesPerYear }, index) => ({
-    name: nodeIds.length === 0 ? "Others" : joinWithAnd(nodeIds.map((id) => nodeName({ nodes }, id))),
+    name: nodeIds.length === 0 ? "Others" : joinWithAnd(nodeNames({ nodes }, nodeIds)),
     rank: nodeIds.length === 0 ? "others" : String(index + 1),
     minutesPerYear,
   }));

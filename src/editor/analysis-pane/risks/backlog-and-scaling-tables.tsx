@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { autoscalingMetrics } from "#src/core/metrics/definitions/autoscaling-metrics.ts";
 import { type Backlog, backlogMetrics } from "#src/core/metrics/definitions/backlog-metrics.ts";
 import { volumeMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
@@ -29,7 +29,7 @@ export function BacklogsTable({ design, rows }: { readonly design: Design; reado
         <span className={styles["name"]}>
           {nodeName(design, row.id)}
           <span className={styles["secondary"]}>
-            reads from {row.brokers.map((broker) => nodeName(design, broker)).join(", ")}
+            reads from {nodeNames(design, row.brokers).join(", ")}
             {row.idleInstances > 0 ? (
               <>, {cell(row, "idleInstances", `${formatCount(row.idleInstances)} idle`)}</>
             ) : null}

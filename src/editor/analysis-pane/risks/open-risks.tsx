@@ -4,7 +4,7 @@ import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { formatRiskCount, openRisks, openRisksOfCard, riskSections } from "#src/core/risks/open-risks.ts";
@@ -109,7 +109,7 @@ export function OpenRisks() {
 
 function searchTextOf(design: Design, { severity, title, nodes }: Risk): string {
   const category = kindOfNode(design, catalog, nodes[0] ?? "")?.category;
-  const names = nodes.map((id) => nodeName(design, id));
+  const names = nodeNames(design, nodes);
   return [severity, title, ...names, category === undefined ? "" : categoryTitles[category]].join("\n").toLowerCase();
 }
 

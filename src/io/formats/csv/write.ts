@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { costsByElement } from "#src/core/metrics/cost-text.ts";
 import { settingAssumptions } from "#src/core/metrics/definitions/assumptions.ts";
 import { costOwnerName } from "#src/core/metrics/definitions/cost-metrics.ts";
@@ -85,7 +85,7 @@ const tables: Readonly<Record<TableName, (design: Design, report: AnalysisReport
       ["rule", "severity", "parts", "title", "impact", "detection", "response", "prevention", "fix", "accepted"],
       risks.map((risk) => ({
         ...risk,
-        parts: risk.nodes.map((id) => nodeName(design, id)).join(", "),
+        parts: nodeNames(design, risk.nodes).join(", "),
         fix: risk.fix?.title ?? null,
         accepted: risk.acknowledged ?? null,
       })),

@@ -3,6 +3,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityCaveat, formatDowntime } from "#src/core/metrics/availability-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { describeDetection } from "#src/core/what-if/drill/describe-detection.ts";
 import { formatFailureFrequency } from "#src/core/what-if/drill/describe-failure.ts";
 import { listResponses } from "#src/core/what-if/drill/describe-response.ts";
@@ -16,7 +17,6 @@ import {
   describeUserImpact,
   formatOutageName,
   formatWhatIfHeadline,
-  joinWithAnd,
   likelyOutages,
 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";

@@ -1,4 +1,4 @@
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
@@ -75,7 +75,7 @@ function downtimeMetric({ design, report }: ReportContext, journey: JourneyRepor
     target === undefined
       ? "No availability SLO is set."
       : `The ${formatPercent(target)} SLO allows ${formatDurationMs((1 - target) * minutesPerYear * 60_000, { digits: 2 })}.`,
-    mainCause && `Main cause: ${joinWithAnd(mainCause.nodeIds.map((id) => nodeName(design, id)))}.`,
+    mainCause && `Main cause: ${joinWithAnd(nodeNames(design, mainCause.nodeIds))}.`,
     formatLoadCaveat(design, report),
   ];
   return { value: formatDowntime(journey), label, explanation: sentences.filter(Boolean).join(" ") };

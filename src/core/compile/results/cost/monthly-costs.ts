@@ -8,6 +8,7 @@ import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
 import type { GrowthReport } from "#src/core/results/data-store-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Improvement } from "../availability/outage-reports.ts";
 import { instancesInUse } from "../node-reports.ts";
@@ -132,7 +133,7 @@ function journeyCosts(
   function allocate(items: readonly CostLine[], rates: JourneyRates): void {
     for (const item of items) {
       const paying = rates.filter(({ isWrite }) => pays(item, isWrite));
-      const total = paying.reduce((sum, { perSecond }) => sum + perSecond, 0);
+      const total = sumBy(paying, ({ perSecond }) => perSecond);
       if (total <= 0) continue;
       for (const { journey, perSecond } of paying)
         costs[journey] = (costs[journey] ?? 0) + ((item.monthlyCost ?? 0) * perSecond) / total;

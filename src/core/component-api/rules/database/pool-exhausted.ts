@@ -1,5 +1,6 @@
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
 import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { insertPooler } from "../../insert-pooler.ts";
 import {
@@ -66,17 +67,14 @@ function connectionLimitFix(node: NodeFacts, { nodes }: DesignFacts, limit: numb
   if (poolers.length === 0) {
     const edges = node.callers.filter(({ mode }) => mode !== "replication").map(({ id }) => id);
     const isIdTaken = (id: string) => nodes.some((other) => [other, ...other.callees].some((item) => item.id === id));
-    const busy = node.callers.reduce(
-      (sum, { connections: pool }) => sum + (pool ? pool.size * pool.utilization : 0),
-      0,
-    );
+    const busy = sumBy(node.callers, ({ connections: pool }) => (pool ? pool.size * pool.utilization : 0));
     // Each of the two instances can handle the load alone and keep the database's cores busy.
     const needed = 2 * Math.max(recommendedPoolSize(Number(node.settings["concurrency"] ?? 1), 1), countAtTarget(busy));
     const edit = insertPooler(node.definition, { edges, connections: Math.min(usable, needed), isIdTaken });
     return { fix: { title: `Add a connection pooler in front of ${node.name}`, edit } };
   }
   const direct = totalPoolConnections(node.callers) - totalPoolConnections(poolers);
-  const size = Math.floor((usable - direct) / poolers.reduce((sum, { from }) => sum + maxInstancesOf(from), 0));
+  const size = Math.floor((usable - direct) / sumBy(poolers, ({ from }) => maxInstancesOf(from)));
   const edit = resizePools(poolers.map((call) => [call, size]));
   return size < 1 ? {} : { fix: { title: `Reduce the pool size to ${formatCount(size)}`, edit } };
 }

@@ -1,5 +1,6 @@
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Evaluation } from "../evaluation.ts";
 import { findMinInstances } from "../pools/autoscaled-pools.ts";
@@ -277,13 +278,7 @@ interface StepDependencies {
 
 /** Returns a solver step, its transitive dependencies, and the resources that they use. */
 function collectDependencies(prepared: PreparedModel, stepIndex: number): StepDependencies {
-  const needed = new Set<number>();
-  const pending = [stepIndex];
-  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    if (needed.has(next)) continue;
-    needed.add(next);
-    pending.push(...(prepared.steps[next]?.dependencies ?? []));
-  }
+  const needed = reachableFrom([stepIndex], (index) => prepared.steps[index]?.dependencies);
   const steps = [...needed].sort((a, b) => a - b).flatMap((index) => prepared.steps[index] ?? []);
   const blockingStations = new Set(steps.flatMap((step) => step.blockingStations));
   const nonBlockingStations = new Set(steps.flatMap((step) => step.nonBlockingStations));

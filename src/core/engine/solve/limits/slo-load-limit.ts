@@ -1,5 +1,6 @@
 import { TailSampler } from "#src/core/engine/latency/tail-sampler.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveJourneys } from "../solve-model.ts";
 import { restrictToJourneys } from "./restrict-to-journeys.ts";
@@ -25,11 +26,7 @@ export interface LatencyLimit {
  * tolerance 1e-4). Returns 0 if an SLO is missed at every load, and null if there are no SLOs or the load is unlimited.
  */
 export function findMaxLoadWithinSlos(prepared: PreparedModel): number | null {
-  const search = searchMaxLoadWithinSlos(prepared);
-  for (;;) {
-    const { done, value } = search.next();
-    if (done === true) return value?.load ?? null;
-  }
+  return runToEnd(searchMaxLoadWithinSlos(prepared))?.load ?? null;
 }
 
 /** Generator version of `findMaxLoadWithinSlos` that yields between model solutions. */

@@ -5,6 +5,7 @@ import type { Design, Problem, Table } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { type AnalysisReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { MoveContext } from "#src/core/sizing/move-context.ts";
+import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import {
@@ -62,28 +63,30 @@ export function* runExperiments(
     const experiment = runExperiment(design, catalog, each, load);
     if (experiment !== null) experiments.push(experiment);
   }
-  return succeed(experiments.sort((a, b) => Number(b.verdict === "pays") - Number(a.verdict === "pays")));
+  return succeed(experiments.sort(descending((item) => Number(item.verdict === "pays"))));
 }
 
 /** Returns the nodes that receive traffic, highest utilization first. */
 function findTargets(current: Variant): readonly Target[] {
   const report = current.report();
-  const loads = new Map(report.nodes.map((node) => [node.id, node]));
+  const loads = indexById(report.nodes);
   const targets = current.compiled.resolved.nodes.flatMap((node) => {
     const { id } = node.node;
     const nodeReport = loads.get(id);
     if (isDerivedId(id) || nodeReport === undefined || nodeReport.arrivalsPerSecond === 0) return [];
-    const [busiest] = report.journeys
-      .map((journey) => ({
-        id: journey.id,
-        rate: journey.offeredPerSecond * (journey.breakdown.find((entry) => entry.node === id)?.visits ?? 0),
-      }))
-      .filter(({ rate }) => rate > 0)
-      .sort((a, b) => b.rate - a.rate);
+    const busiest = maxBy(
+      report.journeys
+        .map((journey) => ({
+          id: journey.id,
+          rate: journey.offeredPerSecond * (journey.breakdown.find((entry) => entry.node === id)?.visits ?? 0),
+        }))
+        .filter(({ rate }) => rate > 0),
+      (item) => item.rate,
+    );
     const journey = busiest?.id ?? null;
     return { node, journey, metrics: extractMetrics(report, journey, nodeReport.demandUtilization) };
   });
-  return targets.sort((a, b) => b.metrics.utilization - a.metrics.utilization);
+  return targets.sort(descending((item) => item.metrics.utilization));
 }
 
 function extractMetrics(

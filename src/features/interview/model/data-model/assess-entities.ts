@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, Entity } from "#src/core/design/document.ts";
-import { entityName, nodeName } from "#src/core/design/names.ts";
+import { entityName, nodeNames } from "#src/core/design/names.ts";
 import { storeFit } from "#src/core/inference/owner-kinds.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { Recording } from "../recording/recording.ts";
@@ -68,7 +68,7 @@ function checkStores(design: Design, start: Design): Check {
   });
   if (unstored.length === 0) {
     const stores = unique(entities.flatMap(({ store }) => store ?? []));
-    const names = formatNameList(stores.map((id) => nodeName(design, id)));
+    const names = formatNameList(nodeNames(design, stores));
     return { isMet: true, evidence: `Your data is in ${names}.`, advice, at: stores };
   }
   if ([...design.nodes.keys()].every((id) => start.nodes.has(id)))

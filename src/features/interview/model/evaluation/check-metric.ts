@@ -1,5 +1,5 @@
 import { userSettings } from "#src/core/design/guesses.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -66,7 +66,7 @@ export function checkMetric(test: TestOfType<"figure">, analyzed: AnalyzedDesign
 function checkVisits(test: TestOfType<"figure">, analyzed: AnalyzedDesign, base: CheckResult): CheckResult {
   const { journey = "", parts = ["any"], atMost } = test;
   const name = journeyName(analyzed.design, journey);
-  const visited = summarizeNames(unique(base.at.slice(1).map((id) => nodeName(analyzed.design, id))));
+  const visited = summarizeNames(unique(nodeNames(analyzed.design, base.at.slice(1))));
   if (visited === "") return { ...base, found: `${name}: requests reach no ${formatPatterns(analyzed, parts)}` };
   // A default hit rate must not decide the result, so the limit only has to be reachable.
   const cached = base.holds === false && atMost !== undefined && atMost > 0 ? analyzed.withBestHitRates() : null;
@@ -99,6 +99,6 @@ function assumeSyncReplication(analyzed: AnalyzedDesign, parts: readonly string[
     };
   if (stores.some((node) => userSettings(node)["replication"] === "asynchronous")) return null;
   const at = stores.map(({ id }) => id);
-  const names = summarizeNames(at.map((id) => nodeName(design, id)));
+  const names = summarizeNames(nodeNames(design, at));
   return { holds: true, value: 0, at, found: `No write is lost if replication is synchronous for ${names}` };
 }

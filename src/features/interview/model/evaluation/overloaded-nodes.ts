@@ -3,6 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { AnalyzedDesign } from "./analyzed-design.ts";
 import type { CheckResult } from "./evaluate-test.ts";
@@ -11,9 +12,12 @@ import { categoryOf } from "./roles/shared-roles.ts";
 /** Returns the most overloaded node on a journey's sync path, if there is one. */
 export function findOverloadedNode({ report }: AnalyzedDesign, { breakdown }: JourneyReport): NodeReport | undefined {
   const pathIds = new Set(breakdown.map(({ node }) => node));
-  return report.nodes
-    .filter(({ id, saturated, demandUtilization }) => pathIds.has(id) && (saturated || demandUtilization > 1))
-    .toSorted((one, other) => other.demandUtilization - one.demandUtilization)[0];
+  return maxBy(
+    report.nodes.filter(
+      ({ id, saturated, demandUtilization }) => pathIds.has(id) && (saturated || demandUtilization > 1),
+    ),
+    (item) => item.demandUtilization,
+  );
 }
 
 const maxListedNodes = 3;

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeNames } from "#src/core/design/names.ts";
 
 /** The paths and roles that the candidate confirmed. A condition that depends on anything else is undecided. */
 export interface Confirmations {
@@ -61,7 +61,7 @@ export const emptyReading: SketchReading = { roles: [], paths: [], sizes: [], re
 
 /** Lists the paths and roles that the evaluation assumed, one per line. */
 export function describeReading(design: Design, { paths, roles }: SketchReading): readonly string[] {
-  const names = (ids: readonly string[]): string => ids.map((id) => nodeName(design, id)).join(", ");
+  const names = (ids: readonly string[]): string => nodeNames(design, ids).join(", ");
   return [
     ...paths.map(
       ({ journey, nodes, laterNodes }) =>

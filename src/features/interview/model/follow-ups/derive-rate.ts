@@ -4,8 +4,8 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { AnalyzedDesign } from "../evaluation/analyzed-design.ts";
 import { errorFactor } from "../round/estimates.ts";
 

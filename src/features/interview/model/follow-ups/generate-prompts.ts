@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import { prepareCurveballs } from "../curveballs/prepare-curveballs.ts";
 import type { PreparedCurveball } from "../curveballs/throw-curveball.ts";
 import { analyzeRequest } from "../evaluation/analyze-request.ts";

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { explainMetric, type MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -85,7 +85,7 @@ export function buildNodeChoice(
   right: readonly string[],
   { many = false, none }: { readonly many?: boolean; readonly none?: string } = {},
 ): ExpectedAnswer | null {
-  const names = (ids: readonly string[]) => unique(ids.map((id) => nodeName(design, id)));
+  const names = (ids: readonly string[]) => unique(nodeNames(design, ids));
   const correctNames = names(right);
   const wrong = names(ranked).filter((name) => !correctNames.includes(name));
   const selected = [...correctNames.slice(0, maxOptions - Math.min(wrong.length, 2)), ...wrong].slice(0, maxOptions);

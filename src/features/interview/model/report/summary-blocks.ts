@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { endpointName, journeyName, nodeName } from "#src/core/design/names.ts";
+import { endpointName, journeyName, nodeNames } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { type Blocks, heading, lead, list, strong, table, text } from "#src/io/report/document.ts";
 import { apiSection, dataModelSection } from "#src/io/report/sections/data-model-and-api.ts";
@@ -46,7 +46,7 @@ export function summaryBlocks({ label, explanation, basis, criteria, areas, next
 }
 
 export function roleTable({ own, reference, roles }: ReferenceComparison): Blocks {
-  const names = (design: Design, ids: readonly string[]) => ids.map((id) => nodeName(design, id)).join(", ") || "None";
+  const names = (design: Design, ids: readonly string[]) => nodeNames(design, ids).join(", ") || "None";
   return table(
     ["Role", "Final design", "Reference design", "Note"],
     roles.map((role) => [

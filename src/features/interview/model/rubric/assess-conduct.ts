@@ -1,5 +1,5 @@
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import type { Level } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";

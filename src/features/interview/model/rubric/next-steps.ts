@@ -1,6 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { appliesAtLevel, type Level, levels } from "../questions/question.ts";
 import { phasePlans } from "../round/phases.ts";
@@ -86,7 +86,7 @@ function describeStep(item: ReviewItem, design: Design): Omit<NextStep, "purpose
   return {
     change,
     why: [...reasons, finding.replaceAll("\n", " ")].join(" "),
-    where: at.length === 0 ? step : formatNameList(at.map((id) => nodeName(design, id))),
+    where: at.length === 0 ? step : formatNameList(nodeNames(design, at)),
     at,
   };
 }

@@ -1,4 +1,4 @@
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { RecordingAnalysis } from "../evaluation/analyze-recording.ts";
 import { appliesAtLevel, type Level, levels } from "../questions/question.ts";
 import type { Recording } from "../recording/recording.ts";

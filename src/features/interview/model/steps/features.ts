@@ -1,5 +1,5 @@
 import { journeyName } from "#src/core/design/names.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Recording } from "../recording/recording.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";
 import { eventsOf } from "../round/events.ts";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { indexById, maxBy, unique } from "#src/core/util/collections.ts";
@@ -33,7 +33,7 @@ export function findBottleneck(request: EvaluationRequest): Bottleneck {
   // In a sketch, every component that can't scale out is a fair answer.
   const tied = saturated.filter(({ load }) => isSketch || load <= first.load * tieFactor);
   const nodes = unique(tied.map(({ node }) => ownerId(node)));
-  const names = formatShortList(nodes.map((id) => nodeName(design, id)));
+  const names = formatShortList(nodeNames(design, nodes));
   const text = isSketch
     ? `After the rest of the design scales out for 10× the load, ${names} ${nodes.length === 1 ? "is" : "are"} still overloaded.`
     : `${names} ${nodes.length === 1 ? "saturates" : "saturate"} first.`;

@@ -1,8 +1,8 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
 import { type Recording, specOf } from "../recording/recording.ts";
 import { type Assessment, assessChecklist } from "../round/assessment.ts";
 import type { Round } from "../round/interview-round.ts";

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useRef } from "react";
 import { journeyName } from "#src/core/design/names.ts";
-import { joinWithAnd } from "#src/core/what-if/format-what-if.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { confirmPathEvent, needsConfirmation } from "#src/features/interview/model/evaluation/confirmations.ts";

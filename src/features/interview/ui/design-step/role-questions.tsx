@@ -1,6 +1,6 @@
 import { type ReactElement, type SubmitEvent, useId, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
@@ -60,8 +60,7 @@ export function RoleQuestions({ log, evaluator, showsAnswers = false }: RoleQues
                 >
                   <StatusIcon status="confirmed" />
                   <span>
-                    {capitalize(name)}:{" "}
-                    {(answers.get(id) ?? []).map((node) => nodeName(design, node)).join(", ") || "none"}
+                    {capitalize(name)}: {nodeNames(design, answers.get(id) ?? []).join(", ") || "none"}
                   </span>{" "}
                   <small>Change</small>
                 </button>
@@ -116,7 +115,7 @@ function RoleForm({ role, onAnswer }: RoleFormProps): ReactElement {
               checked={selected?.join() === nodes.join()}
               onChange={() => setSelected(nodes)}
             />
-            {nodes.map((id) => nodeName(design, id)).join() || "I don't have one"}
+            {nodeNames(design, nodes).join() || "I don't have one"}
           </label>
         ))}
       </fieldset>

@@ -1,7 +1,7 @@
 import { type ReactElement, useCallback } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { useThemeVersion } from "#src/editor/widgets/theme.ts";
@@ -62,7 +62,7 @@ function Diagram({
   tags,
 }: DiagramImageProps & { readonly diagram: CompactDiagram }): ReactElement {
   const url = useSvgUrl(svg);
-  const names = [...boxes.keys()].map((id) => nodeName(design, id));
+  const names = nodeNames(design, [...boxes.keys()]);
   return (
     <svg viewBox={padView(view)} role="img" aria-label={`${label}: ${names.join(", ")}`}>
       <image href={url} {...view} />

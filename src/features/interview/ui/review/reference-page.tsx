@@ -1,7 +1,7 @@
 import { type ReactElement, useState } from "react";
 import { useStore } from "zustand";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
 import type {
@@ -109,8 +109,7 @@ function Diagrams({
   );
 }
 
-const listNames = (design: Design, ids: readonly string[]): string =>
-  ids.map((id) => nodeName(design, id)).join(", ") || "None";
+const listNames = (design: Design, ids: readonly string[]): string => nodeNames(design, ids).join(", ") || "None";
 
 function RoleRow({
   role,

@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PlimsollMark } from "#src/editor/widgets/plimsoll-mark.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
@@ -73,7 +73,7 @@ function ReviewResults({ review }: { readonly review: Review }) {
       </p>
     );
   const design = lastDesign(recording);
-  const resizedNames = recordingAnalysis.resized.map((id) => nodeName(design, id));
+  const resizedNames = nodeNames(design, recordingAnalysis.resized);
   return (
     <div className={styles["went"]} aria-busy={recordingAnalysis.progress < 1}>
       <h2>{recordingAnalysis.headline}</h2>

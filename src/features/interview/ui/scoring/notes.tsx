@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { useMemo, useRef, useState } from "react";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useRegisteredActions, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -37,8 +37,7 @@ export function NoteInput({ log, atMs }: { readonly log: InterviewLog; readonly 
       ];
     }, []),
   );
-  const subjectSuffix =
-    selectedIds.length === 0 ? "" : ` about ${formatNameList(selectedIds.map((id) => nodeName(design, id)))}`;
+  const subjectSuffix = selectedIds.length === 0 ? "" : ` about ${formatNameList(nodeNames(design, selectedIds))}`;
   const isPrivate = log.by !== candidate;
   return (
     <SingleLineForm

@@ -1,6 +1,6 @@
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
@@ -66,8 +66,7 @@ export function findFlaws(
   ];
 }
 
-const namesOf = (design: Design, ids: readonly string[]): string =>
-  summarizeNames(ids.map((id) => nodeName(design, id)));
+const namesOf = (design: Design, ids: readonly string[]): string => summarizeNames(nodeNames(design, ids));
 
 /** Returns true if the diagram says that a CDN caches only static files and passes other requests through. */
 export function passesThrough(design: Design, cdn: DesignNode): boolean {

@@ -1,4 +1,4 @@
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatMoney, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -32,7 +32,7 @@ export const bottleneckProbe: Probe = {
     const answer = buildNodeChoice(analyzed, nodesBySaturationLoad(analyzed), right);
     if (answer === null) return [];
     const next = report.breakingLoads.find(({ node }) => !right.includes(node));
-    const names = formatShortList(unique(right.map((id) => nodeName(design, id))));
+    const names = formatShortList(unique(nodeNames(design, right)));
     const nextNote =
       next === undefined ? "" : ` ${nodeName(design, next.node)} is next, at ${formatPeakMultiple(next.load)}.`;
     const idle = itemById(report.nodes, first.node)?.backlog?.idleInstances ?? 0;

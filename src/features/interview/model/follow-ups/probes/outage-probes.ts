@@ -3,15 +3,11 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { buildDrill, stepTitles } from "#src/core/what-if/drill/drill.ts";
 import { rankOutages } from "#src/core/what-if/drill/rank-outages.ts";
-import {
-  describeBacklogs,
-  describeLoadImpact,
-  describeUserImpact,
-  joinWithAnd,
-} from "#src/core/what-if/format-what-if.ts";
+import { describeBacklogs, describeLoadImpact, describeUserImpact } from "#src/core/what-if/format-what-if.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
 import type { Consequence, JourneyConsequence } from "#src/core/what-if/outage-impact-types.ts";
 import {
