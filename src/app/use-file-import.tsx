@@ -1,5 +1,7 @@
 import { Fragment, type ReactElement, type ReactNode, useCallback, useEffect, useMemo, useState } from "react";
+import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { imageDropHandlerOf, importTextEvent, mainImportFormats } from "#src/editor/shared/import-request.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import styles from "./application.module.css";
@@ -35,7 +37,32 @@ function pastedText({ clipboardData, target }: ClipboardEvent): string {
 
 function startImport(input: ImportInput, host: ImportHost): void {
   if (host.mergeIntoPreview !== null) host.mergeIntoPreview(input);
-  else void import("./import/run-import.tsx").then(({ runImport }) => runImport(input, host));
+  else void importInput(input, host);
+}
+
+async function importInput(input: ImportInput, host: ImportHost): Promise<void> {
+  const design = await readSmallDesign(input);
+  if (design !== null) host.onAdd(design);
+  else await (await import("./import/run-import.tsx")).runImport(input, host);
+}
+
+/** The page reads a file of this size in less time than the import worker takes to start. */
+const maxSmallDesignBytes = 100_000;
+
+/** Returns null unless the input is one small design file without errors or notes. The importer reports those. */
+async function readSmallDesign({ files = [], folders = [] }: ImportInput): Promise<Design | null> {
+  const [file] = files;
+  if (file === undefined || files.length + folders.length > 1) return null;
+  if (!/\.plimsoll[^.]*\.json$/.test(file.name) || file.size > maxSmallDesignBytes) return null;
+  try {
+    const read = readDesignFile(
+      new TextDecoder("utf-8", { fatal: true }).decode(await file.arrayBuffer()),
+      kindDirectory,
+    );
+    return read.ok && (read.notes ?? []).length === 0 ? read.value : null;
+  } catch {
+    return null;
+  }
 }
 
 function describeDrop({ dataTransfer }: DragEvent, host: ImportHost): string {

@@ -14,7 +14,7 @@ const pendingYields: (() => void)[] = [];
 const { port1, port2 } = new MessageChannel();
 port1.onmessage = () => pendingYields.shift()?.();
 
-const loop = createAnalysisLoop({
+const receive = createAnalysisLoop({
   catalog,
   post: (response) => self.postMessage(response),
   yieldToEventLoop: () =>
@@ -22,6 +22,7 @@ const loop = createAnalysisLoop({
       pendingYields.push(resolve);
       port2.postMessage(null);
     }),
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   nowMs: () => performance.now(),
 });
 
@@ -59,5 +60,5 @@ self.onmessage = (event: MessageEvent) => {
   }
   const message = parseAnalysisMessage(event.data);
   if (message === null) throw new Error("The analysis worker received an unknown message");
-  loop.receive(message).catch(reportError);
+  receive(message).catch(reportError);
 };

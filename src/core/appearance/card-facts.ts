@@ -2,8 +2,8 @@ import { drawnReaders } from "#src/core/compile/resolve/replica-topology.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { addTo, getOrCreate } from "#src/core/util/collections.ts";
 
 /** Facts for a card that depend on the rest of the design. */
@@ -64,14 +64,14 @@ export interface ReportFacts {
   readonly shards?: readonly ShardReport[];
 }
 
-const factsByReport = new WeakMap<AnalysisReport, ReadonlyMap<string, ReportFacts>>();
+const factsByReport = new WeakMap<HeadlineReport, ReadonlyMap<string, ReportFacts>>();
 
-export function reportFactsOf(report: AnalysisReport, id: string): ReportFacts | undefined {
+export function reportFactsOf(report: HeadlineReport, id: string): ReportFacts | undefined {
   const facts = getOrCreate(factsByReport, report, () => collectReportFacts(report));
   return facts.get(id);
 }
 
-function collectReportFacts({ nodes, data }: AnalysisReport): ReadonlyMap<string, ReportFacts> {
+function collectReportFacts({ nodes, data }: HeadlineReport): ReadonlyMap<string, ReportFacts> {
   const facts = new Map<string, ReportFacts>();
   for (const { id, cache } of nodes) if (cache !== undefined) facts.set(id, { hitRatio: cache.hitRatio });
   for (const { perShard } of data.sharding) {

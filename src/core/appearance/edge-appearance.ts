@@ -7,7 +7,8 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { formatConditionOverrides } from "#src/core/metrics/format-condition.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
-import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
@@ -41,7 +42,7 @@ export function edgeAppearance(
   edge: DesignEdge,
   kindOf: KindOf,
   report: EdgeRouting | undefined,
-  target: NodeReport | undefined,
+  target: NodeHeadline | undefined,
 ): EdgeAppearance {
   return {
     strokeStyle: strokeStyleOf(edge, report),
@@ -56,7 +57,7 @@ export function strokeStyleOf(edge: DesignEdge, report: EdgeRouting | undefined)
   return mode === "replication" ? "double" : mode === "asynchronous" ? "dashed" : "solid";
 }
 
-export function stateOfEdgesInto(target: NodeReport | undefined): EdgeState {
+export function stateOfEdgesInto(target: NodeHeadline | undefined): EdgeState {
   if (target === undefined) return "normal";
   if (target.availability === 0) return "down";
   return target.capacityPerSecond !== null && loadStateOf(target) === "over" ? "over" : "normal";
@@ -131,8 +132,8 @@ function confirmedLabel(design: Design, { settings = {} }: DesignEdge): string {
 }
 
 /** Indexes node and edge reports by ID for lookups during rendering. */
-export function indexReports(report: Pick<AnalysisReport, "nodes" | "edges"> | null): {
-  readonly nodes: ReadonlyMap<string, NodeReport>;
+export function indexReports(report: Pick<HeadlineReport, "nodes" | "edges"> | null): {
+  readonly nodes: ReadonlyMap<string, NodeHeadline>;
   readonly edges: ReadonlyMap<string, EdgeReport>;
 } {
   return {

@@ -13,6 +13,7 @@ import {
   withJourneyMeans,
 } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, LoadCurvePoint, SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
@@ -26,7 +27,7 @@ import { type LoadSearches, searchLoads } from "./load-searches.ts";
 import { withoutPeaks } from "./peak-rates.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { costsAt } from "./results/cost/monthly-costs.ts";
-import { dataReport } from "./results/data/data-report.ts";
+import { dataReport, shardingAt } from "./results/data/data-report.ts";
 import { growthReport } from "./results/data/growth-report.ts";
 import { edgeReports } from "./results/edge-reports.ts";
 import { journeyReporter } from "./results/journey-reports.ts";
@@ -209,6 +210,39 @@ export function* reportInSteps(
   load: number,
   options: ReportOptions = {},
 ): Generator<undefined, AnalysisReport, undefined> {
+  const { metrics, omitted, solved, solvedAtMean, growth, costs, combinedOutages } = yield* metricsInSteps(
+    analysis,
+    load,
+    options,
+  );
+  const { journeys, nodes, edges, warnings, cost, ...limits } = metrics;
+  yield;
+  const atMean =
+    solvedAtMean === solved
+      ? combinedOutages()
+      : solvedAtMean.loadIndependent.outages.details().combined(options.isBrief === true);
+  const improvements = atMean.improvements.map((each) => ({
+    ...each,
+    monthlyCost: costs.ofImprovement(each),
+  }));
+  const outages = { ...combinedOutages().design, improvements };
+  const data = dataReport(solved, nodes, growth);
+  const report = { ...limits, outages, journeys, nodes, edges, data, risks: [], warnings, cost };
+  return withOmissions(analysis.compiled.resolved.design, report, omitted);
+}
+
+/** Computes only the key metrics, and doesn't wait for the load limit. Their values match the full report's. */
+export function* headlineInSteps(
+  analysis: PreparedAnalysis,
+  load: number,
+): Generator<undefined, HeadlineReport, undefined> {
+  const { metrics, omitted, solved } = yield* metricsInSteps(analysis, load, { mayBePending: true, pathsOf: [] }, true);
+  const headline = { ...metrics, data: { sharding: shardingAt(solved, metrics.nodes) } };
+  return withOmissions(analysis.compiled.resolved.design, headline, omitted);
+}
+
+/** With `isHeadline`, the fields that `HeadlineReport` omits are left empty. */
+function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: ReportOptions, isHeadline = false) {
   const hasTargets = analysis.prepared.model.journeys.some(({ latencyTargets }) => latencyTargets.length > 0);
   const needsSearch = hasTargets || analysis.loadIndependent.retrySafeLoads.size > 0;
   const isPending = options.mayBePending === true && needsSearch && !analysis.isMaxLoadWithinTargetsKnown();
@@ -227,19 +261,20 @@ export function* reportInSteps(
   const growth = growthReport(solvedAtMean.compiled, solvedAtMean.solution, breaksFirst);
   const costs = costsAt(solvedAtMean.compiled, solvedAtMean.solution, growth);
   yield;
-  const isBrief = options.isBrief === true;
-  const outages = loadIndependent.outages.details().combined(isBrief);
-  const { improvements } =
-    meanRateAnalysis === null ? outages : solvedAtMean.loadIndependent.outages.details().combined(isBrief);
-  const reportOf = withDisplayedSolve(() => nodeReporter(solved, stability, costs, outages.nodes, budget));
+  const combinedOutages = once(() => loadIndependent.outages.details().combined(options.isBrief === true));
+  const outages = isHeadline ? [] : combinedOutages().nodes;
+  const reportOf = withDisplayedSolve(() => nodeReporter(solved, stability, costs, outages, budget));
   const nodeMetrics = yield* mapInSteps(compiled.resolved.nodes, (node) => withDisplayedSolve(() => reportOf(node)));
   const nodes = withCollapseTimes(nodeMetrics, analysis.retryCollapse(), load);
-  const journeys = yield* mapInSteps(solution.journeys, journeyReporter(solved, costs, budget, options));
-  const edges = edgeReports(solved, costs);
+  // The verdict reads the breakdown to tell throttled requests from failed ones.
+  const withBreakdown = !isHeadline || nodes.some(({ rateLimit }) => (rateLimit?.rejectedPerSecond ?? 0) > 0);
+  const journeyOf = journeyReporter(solved, costs, budget, { ...options, isHeadline, withBreakdown });
+  const journeys = yield* mapInSteps(solution.journeys, journeyOf);
+  const edges = edgeReports(solved, costs, !isHeadline);
   yield;
   const loadLimit = isPending ? null : analysis.loadLimit();
   if (loadLimit?.isUpperBound === true) budget.omitted.push({ what: "load-limit" });
-  const report: AnalysisReport = {
+  const metrics: Omit<AnalysisReport, "outages" | "data" | "risks"> = {
     format: "plimsoll-analysis",
     version: 1,
     load: solution.load,
@@ -253,19 +288,13 @@ export function* reportInSteps(
     breakingLoads: breaksFirst,
     retrySafeUpToLoad: finiteMin(loadIndependent.retrySafeLoads.values()),
     retryStableUpToLoad: stability?.load ?? null,
-    outages: {
-      ...outages.design,
-      improvements: improvements.map((each) => ({ ...each, monthlyCost: costs.ofImprovement(each) })),
-    },
     journeys,
     nodes,
     edges,
-    data: dataReport(solved, nodes, growth),
-    risks: [],
     warnings: [...unmodeled.warnings, ...analysis.loadLimitWarnings(), ...solution.warnings],
     cost: costs.report,
   };
-  return withOmissions(compiled.resolved.design, report, budget.omitted);
+  return { metrics, omitted: budget.omitted, solved, solvedAtMean, growth, costs, combinedOutages };
 }
 
 function* mapInSteps<Item, Output>(

@@ -3,7 +3,8 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 
 /** The settings that define a rate limit or a connection limit, by component type. */
 const limitSettings: Readonly<Record<string, string>> = {
@@ -36,7 +37,7 @@ export function assumedLimitOf(node: DesignNode, metrics: NodeReport): string | 
   return isCapacitySet ? null : "capacityPerSecond";
 }
 
-export function hasAssumedLimit(design: Design, { nodes }: Pick<AnalysisReport, "nodes">, id: string): boolean {
+export function hasAssumedLimit(design: Design, { nodes }: Pick<HeadlineReport, "nodes">, id: string): boolean {
   const node = design.nodes.get(ownerId(id));
   const metrics = node?.guessed === undefined ? undefined : nodes.find((candidate) => candidate.id === id);
   if (metrics?.limitBasis === "quota" && !metrics.saturated) return false;

@@ -3,12 +3,8 @@ import { hasAutoPartitions } from "#src/core/compile/auto-size.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import {
-  type AnalysisReport,
-  type NodeReport,
-  type SaturationPointReport,
-  utilizationTarget,
-} from "#src/core/results/analysis-report.ts";
+import { type SaturationPointReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { failsBelowLimit, peakRateOf } from "./headline-metrics.ts";
@@ -21,7 +17,7 @@ interface FixedLimit {
 }
 
 /** Returns the component whose auto-sized count sets max throughput, which then follows the entered traffic. */
-export function autoSizedBottleneck(design: Design, report: AnalysisReport): NodeReport | null {
+export function autoSizedBottleneck(design: Design, report: HeadlineReport): NodeHeadline | null {
   const { loadLimit, breakingLoads, journeys, nodes } = report;
   if (loadLimit === null || failsBelowLimit(report)) return null;
   const id = loadLimit.node ?? journeys.find((journey) => journey.id === loadLimit.journey)?.bottleneck;
@@ -33,7 +29,7 @@ export function autoSizedBottleneck(design: Design, report: AnalysisReport): Nod
 }
 
 /** Says that max throughput comes from an auto-sized count, and what limits it next. Empty if it doesn't. */
-export function describeAutoSizedLimit(design: Design, report: AnalysisReport): string {
+export function describeAutoSizedLimit(design: Design, report: HeadlineReport): string {
   const node = autoSizedBottleneck(design, report);
   if (node === null) return "";
   const nodes = new Map(report.nodes.map((each) => [each.id, each]));
@@ -50,7 +46,7 @@ export function describeAutoSizedLimit(design: Design, report: AnalysisReport): 
 function fixedLimitOf(
   design: Design,
   point: SaturationPointReport,
-  metrics: NodeReport | undefined,
+  metrics: NodeHeadline | undefined,
 ): FixedLimit | null {
   const node = design.nodes.get(ownerId(point.node));
   const kind = catalog.get(node?.kind ?? "");

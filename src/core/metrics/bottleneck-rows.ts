@@ -1,7 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import type { AnalysisReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
@@ -23,7 +24,7 @@ export interface BottleneckRow {
 }
 
 /** Returns the first components to saturate as load grows. The first row is that of `bottleneckOf`. */
-export function bottleneckRows(design: Design, report: AnalysisReport, count: number): readonly BottleneckRow[] {
+export function bottleneckRows(design: Design, report: HeadlineReport, count: number): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
   const nodes = indexById(report.nodes);
   return firstToSaturate(report, count).map((point) => {
@@ -44,7 +45,7 @@ export function bottleneckRows(design: Design, report: AnalysisReport, count: nu
 }
 
 /** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
-function firstToSaturate({ breakingLoads }: AnalysisReport, count: number): readonly SaturationPointReport[] {
+function firstToSaturate({ breakingLoads }: HeadlineReport, count: number): readonly SaturationPointReport[] {
   const points = new Map<string, SaturationPointReport>();
   for (const point of breakingLoads) {
     if (points.size === count) break;
@@ -61,7 +62,7 @@ function statusOf(design: Design, node: NodeLoad): Pick<BottleneckRow, "state" |
 }
 
 function utilizationOf(
-  { edges, load }: AnalysisReport,
+  { edges, load }: HeadlineReport,
   point: SaturationPointReport,
   node: NodeLoad | undefined,
 ): number {
@@ -72,7 +73,7 @@ function utilizationOf(
 }
 
 /** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */
-export function describeBottlenecks(design: Design, report: AnalysisReport, count: number): readonly string[] {
+export function describeBottlenecks(design: Design, report: HeadlineReport, count: number): readonly string[] {
   const { loadLimit } = report;
   const sentences = [];
   if (loadLimit !== null && loadLimit.cause !== "saturation") {

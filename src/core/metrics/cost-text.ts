@@ -6,6 +6,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { CostLine, CostReport } from "#src/core/results/cost-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { appendTo, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { costOwnerName } from "./definitions/cost-metrics.ts";
@@ -19,7 +20,7 @@ export interface ElementCost {
 }
 
 /** Returns the nodes and edges with a nonzero cost, most expensive first. A database includes its own replicas. */
-export function costsByElement(design: Design, { cost }: AnalysisReport): readonly ElementCost[] {
+export function costsByElement(design: Design, { cost }: HeadlineReport): readonly ElementCost[] {
   const linesByElement = new Map<string, CostLine[]>();
   for (const line of cost.lines) {
     const key = `${line.of} ${line.of === "node" ? ownerId(line.id) : line.id}`;
@@ -63,7 +64,7 @@ export function costsByResource({ cost }: { readonly cost: Pick<CostReport, "lin
 }
 
 /** Returns text such as "Costs about $4,210/month, 62% from Orders DB (excludes OpenAI)". */
-export function costHeadline(design: Design, report: AnalysisReport): string {
+export function costHeadline(design: Design, report: HeadlineReport): string {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return "No component has a price yet";
   const [mostExpensive] = costsByElement(design, report);
@@ -75,13 +76,13 @@ export function costHeadline(design: Design, report: AnalysisReport): string {
 }
 
 /** Returns a sentence that lists the costs missing from the total, or an empty string if the total is complete. */
-export function formatCostExclusions(design: Design, report: AnalysisReport): string {
+export function formatCostExclusions(design: Design, report: HeadlineReport): string {
   const excluded = excludedCosts(design, report);
   return excluded === null ? "" : `Excludes ${excluded}.`;
 }
 
 /** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
-function excludedCosts(design: Design, { cost: { lines } }: AnalysisReport): string | null {
+function excludedCosts(design: Design, { cost: { lines } }: HeadlineReport): string | null {
   const missing = lines.filter(({ monthlyCost }) => monthlyCost === null);
   const priced = new Set(
     lines.filter(({ of, monthlyCost }) => of === "node" && (monthlyCost ?? 0) > 0).map(({ id }) => id),
@@ -99,13 +100,13 @@ function excludedCosts(design: Design, { cost: { lines } }: AnalysisReport): str
 }
 
 /** Returns the monthly cost minus the budget, or null if either is missing. */
-export function overBudget({ verdict }: AnalysisReport): number | null {
+export function overBudget({ verdict }: HeadlineReport): number | null {
   const slo = verdict.slos.find((result) => result.type === "budget");
   return slo === undefined ? null : slo.actual - slo.target;
 }
 
 /** Describes whether the cost is within budget. Returns null if no budget is set. */
-export function formatBudgetStatus(design: Design, report: AnalysisReport): string | null {
+export function formatBudgetStatus(design: Design, report: HeadlineReport): string | null {
   const over = overBudget(report);
   if (over === null) return null;
   const budget = formatMoney(budgetOf(design));

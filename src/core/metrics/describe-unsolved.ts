@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 
 /**
@@ -8,12 +8,12 @@ import { formatMultiple } from "#src/core/util/format.ts";
  */
 export function describeUnsolved(
   design: Design,
-  report: AnalysisReport,
+  report: HeadlineReport,
 ): { readonly summary: string; readonly cause: string } | null {
   if (report.isUnsolved !== true) return null;
   if (report.omitted?.some(({ what }) => what === "means") === true)
     return { summary: "Only loads were computed", cause: "The analysis reached its work limit" };
-  const busiest = report.nodes.reduce<NodeReport | null>(
+  const busiest = report.nodes.reduce<NodeHeadline | null>(
     (busiestSoFar, node) => (node.demandUtilization > (busiestSoFar?.demandUtilization ?? 1) ? node : busiestSoFar),
     null,
   );

@@ -2,7 +2,7 @@ import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts
 import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
@@ -58,7 +58,7 @@ export function formatSlo(design: Design, slo: SloResult): string {
 }
 
 /** Formats a journey's availability at this load, with enough digits to compare it with its SLO. */
-export function formatJourneyAvailability({ slos }: Verdict, { id, answeredRatio }: JourneyReport): string {
+export function formatJourneyAvailability({ slos }: Verdict, { id, answeredRatio }: JourneyHeadline): string {
   const slo = slos.find((each) => each.type === "availability" && each.journey === id);
   return slo === undefined ? formatAvailability(answeredRatio) : formatSloValues(slo).actual;
 }
@@ -82,7 +82,7 @@ export function missedSlos({ slos }: Verdict): readonly SloResult[] {
 /** Finds the first component to saturate, preferring one with a user-set capacity over one with an assumed capacity. */
 function findOverloadedNode(
   design: Design,
-  report: AnalysisReport,
+  report: HeadlineReport,
 ): { readonly node: string; readonly isAssumed: boolean } | null {
   // If a caller is saturated only because it blocks on a callee, the callee is the cause.
   const causes = new Map(
@@ -97,12 +97,12 @@ function findOverloadedNode(
 }
 
 /** Whether the design is overloaded only at components whose capacity is a default or a guess. */
-export function isOverloadAssumed(design: Design, report: AnalysisReport): boolean {
+export function isOverloadAssumed(design: Design, report: HeadlineReport): boolean {
   return report.verdict.overloaded && findOverloadedNode(design, report)?.isAssumed === true;
 }
 
 /** Whether the component that's about to collapse has a capacity that is only a default or a guess. */
-export function isCollapseAssumed(design: Design, report: AnalysisReport): boolean {
+export function isCollapseAssumed(design: Design, report: HeadlineReport): boolean {
   const { collapse } = report.verdict;
   return collapse !== undefined && hasAssumedLimit(design, report, collapse.node);
 }
@@ -111,7 +111,7 @@ export function isCollapseAssumed(design: Design, report: AnalysisReport): boole
  * Rates the verdict for display. Only "met" earns a check mark. A failure that depends only on an assumed capacity is
  * a reason to check that capacity, so it's "near".
  */
-export function verdictStatus(design: Design, report: AnalysisReport): "met" | "near" | "missed" | "info" {
+export function verdictStatus(design: Design, report: HeadlineReport): "met" | "near" | "missed" | "info" {
   const { verdict, loadLimit, load, nodes } = report;
   if (verdict.passed) {
     if (verdict.coverage.isPartial) return "info";
@@ -139,19 +139,19 @@ const limitNames = { quota: "quota", estimate: "estimated limit", configured: "r
 
 function formatExceededLimit(
   design: Design,
-  { id, rateLimit, demandPerSecond, limitBasis = "quota" }: NodeReport,
+  { id, rateLimit, demandPerSecond, limitBasis = "quota" }: NodeHeadline,
 ): string {
   return `${nodeName(design, id)} gets ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} is ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
 }
 
 /** Returns a sentence about the most throttled component, or null if there is none. */
-export function describeThrottling(design: Design, { nodes }: AnalysisReport): string | null {
+export function describeThrottling(design: Design, { nodes }: HeadlineReport): string | null {
   const node = maxBy(nodes.filter(isThrottled), (item) => item.offeredUtilization);
   return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
 }
 
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "May be overloaded", "Unstable". */
-export function formatVerdict(design: Design, report: AnalysisReport): string {
+export function formatVerdict(design: Design, report: HeadlineReport): string {
   const { verdict } = report;
   if (verdict.unboundedLoopEdge !== undefined) return "Unbounded loop";
   if (verdict.overloaded && verdict.failing !== undefined) return "Failing";
@@ -168,14 +168,14 @@ export function formatVerdict(design: Design, report: AnalysisReport): string {
 }
 
 /** Returns why the check failed, or null if it passed. */
-export function formatFailure(design: Design, report: AnalysisReport): string | null {
+export function formatFailure(design: Design, report: HeadlineReport): string | null {
   const symptom = formatSymptom(design, report);
   const timeout = report.verdict.failing?.timeout;
   if (symptom === null || timeout === undefined) return symptom;
   return `${symptom}. Calls from ${nodeName(design, timeout.caller)} to ${nodeName(design, timeout.callee)} time out after ${formatDurationMs(timeout.ms)}`;
 }
 
-function formatSymptom(design: Design, report: AnalysisReport): string | null {
+function formatSymptom(design: Design, report: HeadlineReport): string | null {
   const { verdict, journeys } = report;
   const loopEdge = design.edges.get(verdict.unboundedLoopEdge ?? "");
   if (loopEdge !== undefined)
@@ -203,7 +203,7 @@ function formatSymptom(design: Design, report: AnalysisReport): string | null {
 /** Returns a phrase that names the cause and can follow "limited by". */
 export function formatLimitCause(
   design: Design,
-  report: AnalysisReport,
+  report: HeadlineReport,
   { cause, node, journey, load }: LoadLimit,
 ): string {
   if (cause === "latency")
@@ -218,22 +218,22 @@ export function formatLimitCause(
 }
 
 /** Formats a multiple of peak load as the editor's total request rate, rounded down: "70,100 req/s". */
-export function formatRateAtLoad(report: AnalysisReport, load: number): string {
+export function formatRateAtLoad(report: HeadlineReport, load: number): string {
   return formatMaxRateOf(load * peakRateOf(report));
 }
 
 /** Example: "70,100 req/s (1.83× peak)". */
-export function formatRateAndLoad(report: AnalysisReport, load: number): string {
+export function formatRateAndLoad(report: HeadlineReport, load: number): string {
   return `${formatRateAtLoad(report, load)} (${formatLimit(load)} peak)`;
 }
 
 /** Returns "at most " if the search for max throughput stopped early, and otherwise an empty string. */
-export function upperBoundPrefix({ loadLimit }: AnalysisReport): string {
+export function upperBoundPrefix({ loadLimit }: HeadlineReport): string {
   return loadLimit?.isUpperBound === true ? "at most " : "";
 }
 
 /** Example: "Max throughput: 70,100 req/s (1.83× peak), set by the latency SLO of Checkout." */
-export function formatLoadLimit(design: Design, report: AnalysisReport, omitsCause = false): string {
+export function formatLoadLimit(design: Design, report: HeadlineReport, omitsCause = false): string {
   const [{ loadLimit }, maxLoad] = [report, maxLoadOf(report)];
   if (report.isMaxLoadWithinTargetsPending === true) return "Computing max throughput.";
   if (failsBelowLimit(report)) return `No max throughput: ${formatFailure(design, report)}.`;
@@ -245,7 +245,7 @@ export function formatLoadLimit(design: Design, report: AnalysisReport, omitsCau
 }
 
 /** Returns the verdict and its cause, with any warnings. `atLoad` describes the report's load: "at peak load". */
-export function formatOutcome(design: Design, report: AnalysisReport, atLoad: string): string {
+export function formatOutcome(design: Design, report: HeadlineReport, atLoad: string): string {
   const { verdict } = report;
   const coverage = describePartialCoverage(design, verdict);
   // An idle component looks healthy, so a pass would say little about this design.
@@ -254,7 +254,7 @@ export function formatOutcome(design: Design, report: AnalysisReport, atLoad: st
   return [result, coverage, throttling].filter((sentence) => sentence !== null).join(" ");
 }
 
-function formatResult(design: Design, report: AnalysisReport, atLoad: string): string {
+function formatResult(design: Design, report: HeadlineReport, atLoad: string): string {
   const failure = formatFailure(design, report);
   if (failure !== null) return `${formatVerdict(design, report)} ${atLoad}: ${failure}.`;
   if (report.verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}.`;
@@ -264,7 +264,7 @@ function formatResult(design: Design, report: AnalysisReport, atLoad: string): s
 }
 
 /** Returns `formatOutcome` followed by max throughput. */
-export function formatHeadline(design: Design, report: AnalysisReport, atLoad: string): string {
+export function formatHeadline(design: Design, report: HeadlineReport, atLoad: string): string {
   const { verdict, loadLimit } = report;
   if (verdict.coverage.reached === 0 || failsBelowLimit(report)) return formatOutcome(design, report, atLoad);
   const isCauseNamed = loadLimit?.cause === "retry-storm" && loadLimit.node === verdict.collapse?.node;
@@ -275,7 +275,7 @@ export function formatHeadline(design: Design, report: AnalysisReport, atLoad: s
 }
 
 /** Whether the worst latency SLO is missed at every load. The headline then already names the limiting journey. */
-function isWorstSloUnreachable({ verdict, loadLimit }: AnalysisReport): boolean {
+function isWorstSloUnreachable({ verdict, loadLimit }: HeadlineReport): boolean {
   const [worst] = missedSlos(verdict);
   if (verdict.overloaded || verdict.collapse || verdict.unboundedLoopEdge !== undefined || worst?.type !== "latency")
     return false;

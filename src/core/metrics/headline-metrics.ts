@@ -1,9 +1,9 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 /** Whether too many requests already fail below the load limit. Spare capacity then isn't usable throughput. */
-export function failsBelowLimit({ verdict, loadLimit, load }: AnalysisReport): boolean {
+export function failsBelowLimit({ verdict, loadLimit, load }: HeadlineReport): boolean {
   return verdict.failing !== undefined && (loadLimit?.load ?? load) >= load;
 }
 
@@ -12,7 +12,7 @@ export function failsBelowLimit({ verdict, loadLimit, load }: AnalysisReport): b
  * retry storm. Returns 0 if no load meets an SLO, and null if the load is unlimited or still being computed, or if
  * `failsBelowLimit` is true.
  */
-export function maxLoadOf(report: AnalysisReport): number | null {
+export function maxLoadOf(report: HeadlineReport): number | null {
   const { loadLimit, maxLoad } = report;
   if (loadLimit === null || failsBelowLimit(report)) return null;
   // A saturation limit is set just below capacity, which would round 2,000 req/s down to 1,990.
@@ -20,23 +20,23 @@ export function maxLoadOf(report: AnalysisReport): number | null {
 }
 
 /** Returns `maxLoadOf` in req/s. Also returns null if there's no traffic. */
-export function maxThroughputOf(report: AnalysisReport): number | null {
+export function maxThroughputOf(report: HeadlineReport): number | null {
   const load = maxLoadOf(report);
   const peakRate = peakRateOf(report);
   return load === null || peakRate === 0 ? null : load * peakRate;
 }
 
 /** Returns the ID of the first component to saturate. If that's a database's replicas, it's the database's ID. */
-export function bottleneckOf({ breaksFirst: [first] }: AnalysisReport): string | null {
+export function bottleneckOf({ breaksFirst: [first] }: HeadlineReport): string | null {
   return first === undefined ? null : ownerId(first);
 }
 
 /** Returns the request rate of all journeys at 1× load, in req/s. */
-export function peakRateOf(report: AnalysisReport): number {
+export function peakRateOf(report: HeadlineReport): number {
   return sumBy(report.journeys, (journey) => journeyPeakRateOf(report, journey));
 }
 
-function journeyPeakRateOf({ load, breakingLoads }: AnalysisReport, journey: JourneyReport): number {
+function journeyPeakRateOf({ load, breakingLoads }: HeadlineReport, journey: JourneyHeadline): number {
   if (journey.closed === null || journey.maxPerSecond === null) return journey.offeredPerSecond / load;
   // Users slow down as queues grow, so use their rate without queueing, which the saturation loads also assume.
   const saturationLoad = breakingLoads.find(({ node }) => node === journey.bottleneck)?.load;

@@ -1,6 +1,6 @@
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
@@ -25,7 +25,7 @@ export interface HeadlineNotice {
 /** Returns a problem that the four tiles don't explain, or null if there is none. */
 export function headlineNotice(
   design: Design,
-  report: AnalysisReport,
+  report: HeadlineReport,
   selectedJourneyId: string | null,
 ): HeadlineNotice | null {
   const unsolved = describeUnsolved(design, report);

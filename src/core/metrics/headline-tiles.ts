@@ -1,7 +1,8 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { type AnalysisReport, type JourneyReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
   capitalize,
@@ -50,7 +51,7 @@ export function emptyTiles(reason: string): MetricTiles {
 }
 
 /** Returns the four key metrics. Latency and availability are those of the selected journey, or else the worst one. */
-export function headlineTiles(design: Design, report: AnalysisReport, selectedJourneyId: string | null): MetricTiles {
+export function headlineTiles(design: Design, report: HeadlineReport, selectedJourneyId: string | null): MetricTiles {
   const slowest = selectedOrWorstJourney(report, selectedJourneyId, "latency");
   const leastAvailable = selectedOrWorstJourney(report, selectedJourneyId, "availability");
   const cost = costTile(design, report);
@@ -77,7 +78,7 @@ export function headlineTiles(design: Design, report: AnalysisReport, selectedJo
 type OverloadStatus = "near" | "missed";
 const overloadLabels = { near: "May be overloaded", missed: "Overloaded" } as const;
 
-function throughputTile(design: Design, report: AnalysisReport, overloadStatus: OverloadStatus): MetricTile {
+function throughputTile(design: Design, report: HeadlineReport, overloadStatus: OverloadStatus): MetricTile {
   if (report.isMaxLoadWithinTargetsPending === true) return emptyTile(labels.throughput, "Computing");
   const { load, loadLimit } = report;
   const base = { label: labels.throughput, metric: { of: "design", figure: "maxThroughput" } } as const;
@@ -128,8 +129,8 @@ function throughputTile(design: Design, report: AnalysisReport, overloadStatus: 
 
 function latencyTile(
   design: Design,
-  report: AnalysisReport,
-  journey: JourneyReport,
+  report: HeadlineReport,
+  journey: JourneyHeadline,
   overloadStatus: OverloadStatus,
 ): MetricTile {
   const subject = journeyName(design, journey.id);
@@ -161,7 +162,7 @@ function latencyTile(
 }
 
 /** Marks a simulated latency with its confidence interval, and one that needs a simulation as an estimate. */
-function withAccuracy(tile: MetricTile, { exactness, latencyMs }: JourneyReport): MetricTile {
+function withAccuracy(tile: MetricTile, { exactness, latencyMs }: JourneyHeadline): MetricTile {
   if (exactness.reason === undefined) return tile;
   const [mark, sentence] = isEstimate(exactness)
     ? ["(estimate)", describeEstimate(exactness)]
@@ -173,7 +174,7 @@ function withAccuracy(tile: MetricTile, { exactness, latencyMs }: JourneyReport)
 type LatencySlo = Extract<SloResult, { readonly type: "latency" }>;
 
 /** Returns the journey's worst SLO if it's missed. Otherwise, prefers the p99 SLO, which matches the tile's value. */
-function displayedLatencySlo({ verdict }: AnalysisReport, journeyId: string): LatencySlo | undefined {
+function displayedLatencySlo({ verdict }: HeadlineReport, journeyId: string): LatencySlo | undefined {
   const slos = sortWorstFirst(verdict.slos).filter(
     (slo): slo is LatencySlo => slo.type === "latency" && slo.journey === journeyId,
   );
@@ -182,8 +183,8 @@ function displayedLatencySlo({ verdict }: AnalysisReport, journeyId: string): La
 
 function availabilityTile(
   design: Design,
-  { verdict }: AnalysisReport,
-  journey: JourneyReport,
+  { verdict }: HeadlineReport,
+  journey: JourneyHeadline,
   overloadStatus: OverloadStatus,
 ): MetricTile {
   const { id, answeredRatio, availability, errorRate, saturated } = journey;
@@ -219,7 +220,7 @@ function availabilityTile(
   return { ...tile, status: "info", detail: availability === 1 ? "No downtime" : `Down ${downtime}/year`, description };
 }
 
-function costTile(design: Design, report: AnalysisReport): MetricTile {
+function costTile(design: Design, report: HeadlineReport): MetricTile {
   const { monthlyTotal } = report.cost;
   if (monthlyTotal === null) return emptyTile(labels.cost, "No prices yet");
   const tile = {

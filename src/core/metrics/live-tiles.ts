@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { formatDurationMs, formatPercent, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
 import type { LiveState } from "./simulation/live-state.ts";
@@ -10,7 +10,7 @@ import { selectedOrWorstJourney } from "./worst-journey.ts";
 /** Returns the tiles that change during a simulation, for the moment at the playhead. */
 export function liveTiles(
   design: Design,
-  report: AnalysisReport,
+  report: HeadlineReport,
   selectedJourneyId: string | null,
   live: Pick<LiveState, "total" | "journeys">,
 ): Omit<MetricTiles, "cost"> {

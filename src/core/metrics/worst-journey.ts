@@ -1,5 +1,5 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { indexById, maxBy } from "#src/core/util/collections.ts";
 import { sortWorstFirst } from "./format-verdict.ts";
 
@@ -8,11 +8,11 @@ import { sortWorstFirst } from "./format-verdict.ts";
  * Without SLOs, that's the slowest or least available journey. Prefers journeys with traffic, and returns null if the
  * report has no journeys.
  */
-export function selectedOrWorstJourney(
-  { journeys, verdict }: AnalysisReport,
+export function selectedOrWorstJourney<Journey extends JourneyHeadline>(
+  { journeys, verdict }: Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] },
   selectedId: string | null,
   metric: "latency" | "availability",
-): JourneyReport | null {
+): Journey | null {
   const selected = journeys.find(({ id }) => id === selectedId);
   if (selected !== undefined) return selected;
   const hasSlo = (id: string): number => Number(verdict.slos.some((slo) => slo.type === metric && slo.journey === id));
@@ -22,7 +22,7 @@ export function selectedOrWorstJourney(
   if (failing !== undefined) return failing;
   const active = indexById(journeys.filter(({ offeredPerSecond }) => offeredPerSecond > 0));
   const [slo] = sortWorstFirst(verdict.slos.filter((each) => each.type === metric && active.has(each.journey)));
-  const badness = (journey: JourneyReport): number =>
+  const badness = (journey: JourneyHeadline): number =>
     metric === "availability" ? 1 - journey.answeredRatio : (journey.latencyMs.p99 ?? 0);
   const worst = slo === undefined || slo.type === "budget" ? maxBy(active.values(), badness) : active.get(slo.journey);
   return worst ?? journeys[0] ?? null;

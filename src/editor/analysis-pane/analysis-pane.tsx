@@ -8,7 +8,7 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useComputing } from "#src/editor/shared/use-computing.ts";
 import { showFindingsOf } from "#src/editor/ui-store/pane-slices.ts";
 import { useShownEditor } from "#src/editor/ui-store/scaling-slices.ts";
-import { EditorContext, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { EditorContext, useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
@@ -51,7 +51,7 @@ export function AnalysisPane({ slots, inspector }: AnalysisPaneProps) {
   const shownEditor = useShownEditor();
   const isExplaining = useStore(shownEditor.session.store, (state) => state.explainedMetric !== null);
   const hasNodes = useSession((state) => state.design.nodes.size > 0);
-  useWhenIdle(hasNodes, preloadViews);
+  useWhenIdle(useIsAnalyzed() && hasNodes, preloadViews);
   const showTab = (id: AnalysisTab) => {
     // Clicking the Risks tab clears its component filter.
     if (id === "risks") showFindingsOf(session, null);

@@ -1,7 +1,7 @@
 import { type JSX, Suspense } from "react";
 import { inspectorSizeSlice } from "#src/editor/shared/show-settings.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import styles from "./inspector-pane.module.css";
 import { type Inspected, useInspected } from "./use-inspected.ts";
@@ -15,10 +15,8 @@ export function InspectorPane(): JSX.Element | null {
   const session = useSessionCommands();
   const inspected = useInspected();
   const isOpen = useUi(inspectorSizeSlice) === "open";
-  useWhenIdle(
-    useSession(({ design }) => design.nodes.size > 0),
-    preload,
-  );
+  const hasNodes = useSession(({ design }) => design.nodes.size > 0);
+  useWhenIdle(useIsAnalyzed() && hasNodes, preload);
   if (inspected === null) return null;
   return (
     <aside className={styles["sheet"]} aria-label="Inspector" data-region="inspector" data-open={isOpen}>

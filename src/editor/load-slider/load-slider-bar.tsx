@@ -42,16 +42,16 @@ export function LoadSliderBar() {
 }
 
 /** Rounds away floating-point differences between loads, which would cause a second render per slider step. */
-function selectPeakRate({ report, design }: SessionState): number {
-  return roundToDigits(report === null ? totalPeakRate(design) : peakRateOf(report), 12);
+function selectPeakRate({ headline, design }: SessionState): number {
+  return roundToDigits(headline === null ? totalPeakRate(design) : peakRateOf(headline), 12);
 }
 
 function SessionLoadSlider() {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);
-  const saturationLoad = useSession((state) => state.report?.maxLoad ?? null);
-  const loadLimit = useSession(({ report }) => (report === null ? null : maxLoadOf(report)));
-  const isLoadLimitPending = useSession((state) => state.report?.isMaxLoadWithinTargetsPending === true);
+  const saturationLoad = useSession((state) => state.headline?.maxLoad ?? null);
+  const loadLimit = useSession(({ headline }) => (headline === null ? null : maxLoadOf(headline)));
+  const isLoadLimitPending = useSession((state) => state.headline?.isMaxLoadWithinTargetsPending === true);
   const isComputing = useComputing();
   const peakRate = useSession(selectPeakRate);
   const scaling = useUi(scalingPlanSlice);

@@ -291,35 +291,37 @@ describe("saving", () => {
 });
 
 describe("analysis", () => {
-  test("requests an analysis for each model revision and drops stale results", () => {
+  test("requests an analysis for each model revision", () => {
     const { session, engine, state } = openSession(designWith("a"));
     session.run("Rename", renameNode, { id: "a", name: "x" });
     expect(engine.requests.map((request) => request.revision)).toEqual([1, 2]);
-    engine.report(1);
-    engine.listener({ type: "curve", revision: 1, points: [] });
-    expect(state()).toMatchObject({ report: null, curve: null });
     engine.report(2);
     expect(state()).toMatchObject({ report: { maxLoad: 2 }, reportRevision: 2 });
   });
 
-  test("keeps one load request in flight, sends only the latest, and limits requests to 60 per second", async () => {
-    const { session, engine } = openSession(designWith());
+  test("a headline updates the cards and leaves the earlier report whole", () => {
+    const { session, engine, state } = openSession(designWith("a", "b"));
+    const reportAt = (load: number) =>
+      ({
+        load,
+        nodes: [
+          { id: "a", demandUtilization: load / 4 },
+          { id: "b", demandUtilization: 0 },
+        ],
+      }) as never;
+    engine.listener({ type: "details", revision: 1, load: 1, report: reportAt(1), pending: 0 });
+    const before = state();
     session.setLoad(2);
-    expect(engine.loads).toEqual([]);
-    engine.report(1, 1);
-    await vi.advanceTimersByTimeAsync(20);
     expect(engine.loads).toEqual([2]);
-    for (const load of [3, 4, 5]) session.setLoad(load);
-    expect(engine.loads).toEqual([2]);
-    engine.report(1, 2);
-    await vi.advanceTimersByTimeAsync(20);
-    expect(engine.loads).toEqual([2, 5]);
-    for (let iteration = 0; iteration < 1000; iteration += 1) {
-      session.setLoad(1 + iteration / 100);
-      engine.report(1, 1);
-      await vi.advanceTimersByTimeAsync(1);
-    }
-    expect(engine.loads.length).toBeLessThanOrEqual(63);
+    engine.listener({ type: "headline", revision: 1, load: 2, headline: reportAt(2) });
+    expect(state()).toMatchObject({ headline: reportAt(2), report: reportAt(1) });
+    expect(state().nodeMetrics.get("a")?.demandUtilization).toBe(0.5);
+    expect(state().nodeMetrics.get("b")).toBe(before.nodeMetrics.get("b"));
+
+    session.setRedaction(["b"]);
+    engine.listener({ type: "headline", revision: 1, load: 1, headline: reportAt(1) });
+    expect(state()).toMatchObject({ headline: null, report: null });
+    expect([...state().nodeMetrics.keys()]).toEqual(["b"]);
   });
 
   test("clamps the load to between 0.1 and 100", () => {
@@ -335,10 +337,10 @@ describe("analysis", () => {
   test("validation problems clear the report, but an engine failure keeps it", () => {
     const { engine, state } = openSession(designWith());
     engine.report(1);
-    engine.listener({ type: "failure", revision: 1, message: "stopped" });
+    engine.listener({ type: "failure", revision: 1, load: 1, message: "stopped" });
     expect(state()).toMatchObject({ analysisFailure: "stopped", report: { maxLoad: 1 } });
     const problem = { code: "bad-value", path: "$", message: "No.", expected: "yes" } as const;
-    engine.listener({ type: "problem", revision: 1, problems: [problem] });
+    engine.listener({ type: "problem", revision: 1, load: 1, problems: [problem] });
     expect(state()).toMatchObject({ report: null, analysisProblems: [problem], analysisFailure: null });
   });
 });

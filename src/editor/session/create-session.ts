@@ -1,14 +1,11 @@
 import { createStore } from "zustand/vanilla";
-import { withOmissions } from "#src/core/compile/results/omissions.ts";
 import { applyChange } from "#src/core/design/change.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { shareStructure } from "#src/core/util/structural-sharing.ts";
-import { createAnalysisScheduler } from "./analysis-scheduler.ts";
+import { createAnalysisController } from "./analysis-controller.ts";
 import { createSaver } from "./autosaver.ts";
 import { createBackgroundAnalyses, idleAnalyses } from "./background-analyses.ts";
 import { createClipboard } from "./clipboard.ts";
@@ -23,13 +20,10 @@ import { collectStepImages, parseEditingState, serializeEditingState } from "./e
 import { trackLastChange } from "./last-change.ts";
 import { createLayoutController } from "./layout-controller.ts";
 import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
-import { createNodeMetricsMerger } from "./node-metrics-merger.ts";
-import type { AnalysisResponse } from "./ports.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
 import { createSimulationController, initialSimulationState } from "./simulation-controller.ts";
-import { withLoadLimit } from "./with-load-limit.ts";
 
 const minLoad = 0.1;
 
@@ -51,6 +45,7 @@ export function createSession(options: SessionOptions): Session {
     selectedEdges: new Set(),
     tool: "select",
     load: 1,
+    headline: null,
     report: null,
     nodeMetrics: new Map(),
     reportRevision: -1,
@@ -122,87 +117,7 @@ export function createSession(options: SessionOptions): Session {
     stopWatchingStorage = isReadOnly ? options.storage.watch(() => void saver.refresh()) : null;
   }
 
-  const clearCurve = () => setState((state) => (state.curve === null ? state : { curve: null }));
-  const analysis = createAnalysisScheduler({
-    engine,
-    clock,
-    current() {
-      const { sizedDesign: design, ...state } = getState();
-      // The sized design can be one edit behind, so it may lack an effect's target.
-      return design === null
-        ? state
-        : { ...state, design, whatIfEffects: pruneWhatIfEffects(design, state.whatIfEffects) };
-    },
-    onResponse: handleAnalysisResponse,
-    onCurveSkipped: clearCurve,
-  });
-
-  const nodeMetricsMerger = createNodeMetricsMerger();
-
-  function handleAnalysisResponse(response: AnalysisResponse): void {
-    const { redaction, nodeMetrics: currentMetrics } = getState();
-    if (redaction !== null && response.type !== "problem" && response.type !== "failure") {
-      if (response.type !== "report") return;
-      setState({
-        ...redactMetrics(redaction, nodeMetricsMerger.withReport(currentMetrics, response)),
-        reportRevision: response.revision,
-        analysisProblems: [],
-        analysisFailure: null,
-      });
-      return;
-    }
-    switch (response.type) {
-      case "loads":
-        setState(({ nodeMetrics }) => ({ nodeMetrics: nodeMetricsMerger.withLoads(nodeMetrics, response) }));
-        return;
-      case "report":
-        setState(({ report, nodeMetrics }) => ({
-          report: shareStructure(
-            report,
-            response.areRisksDeferred ? { ...response.report, risks: report?.risks ?? [] } : response.report,
-          ),
-          nodeMetrics: nodeMetricsMerger.withReport(nodeMetrics, response),
-          reportRevision: response.revision,
-          pendingRiskChecks: response.pending ?? 0,
-          analysisProblems: [],
-          analysisFailure: null,
-        }));
-        return;
-      case "curve":
-        setState({ curve: response.points });
-        return;
-      case "target-load": {
-        const { report, reportRevision } = getState();
-        if (report === null || reportRevision !== response.revision) return;
-        setState({ report: withLoadLimit(report, response) });
-        return;
-      }
-      case "risks": {
-        const { report, reportRevision } = getState();
-        if (report === null || reportRevision !== response.revision || report.load !== response.load) return;
-        const risks = shareStructure(report.risks, response.risks);
-        const updatedReport = withOmissions(getState().design, withRisks(report, risks), response.omitted);
-        setState({ report: updatedReport, pendingRiskChecks: response.pending });
-        return;
-      }
-      case "problem":
-        // Clear the old metrics, or users would think that they apply to the invalid design.
-        setState({
-          report: null,
-          nodeMetrics: new Map(),
-          curve: null,
-          reportRevision: response.revision,
-          pendingRiskChecks: 0,
-          analysisProblems: response.problems,
-          analysisFailure: null,
-        });
-        return;
-      case "failure":
-        setState({ analysisFailure: response.message });
-        return;
-    }
-  }
-
+  const analysis = createAnalysisController(store, engine);
   const backgroundAnalyses = createBackgroundAnalyses({
     engine: options.backgroundAnalysisEngine,
     current: getState,
@@ -338,7 +253,7 @@ export function createSession(options: SessionOptions): Session {
     subscribeToPaths: analysis.subscribeToPaths,
     subscribeToCurve: analysis.subscribeToCurve,
     showPage: (page) => setState({ requestedPage: { page } }),
-    setMetricsVisibility: unlessRedacted((nodeMetricsMerger) => setState({ metricsVisibility: nodeMetricsMerger })),
+    setMetricsVisibility: unlessRedacted((metricsVisibility) => setState({ metricsVisibility })),
     setRedaction(redaction, sizedDesign = null) {
       if (sameJson(redaction, getState().redaction) && sizedDesign === getState().sizedDesign) return;
       if (redaction !== null) simulations.stop();

@@ -9,7 +9,7 @@ async function openWithReport() {
   const emitReport = (pending = 0) => {
     const { modelRevision: revision, load } = state();
     const report = { load, nodes: [], risks: [], maxLoad: engine.requests.length } as never;
-    engine.listener({ type: "report", revision, load, report, pending });
+    engine.listener({ type: "details", revision, load, report, pending });
   };
   const add = (id: string) => session.run("Add", addNode, { node: node(id), kinds: testKinds });
   const sizes = () => {

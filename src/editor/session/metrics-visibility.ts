@@ -22,6 +22,7 @@ export function redactMetrics(
   nodeMetrics: SessionState["nodeMetrics"],
 ): Partial<SessionState> {
   return {
+    headline: null,
     report: null,
     curve: null,
     explainedMetric: null,

@@ -8,9 +8,9 @@ import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
-import type { AnalysisReport, LoadCurvePoint, Risk } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
-import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import type { Result } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
@@ -164,82 +164,56 @@ export interface WriterLock {
   acquire(designId: string, takeOver: boolean): Promise<{ release(): void; readonly lost: Promise<void> } | null>;
 }
 
-export interface AnalysisRequest {
-  readonly revision: number;
-  readonly design: Design;
+/** A design with up to this many nodes always gets a load curve, and gets its details at every load slider step. */
+export const maxSmallDesignNodes = 50;
+
+/** The part of a request that can change without compiling the design again. */
+export interface LoadRequest {
   readonly load: number;
-  /** What-if effects to apply on top of the design. Defaults to none. */
-  readonly supposed?: readonly ScenarioEffect[];
-  /** If true, also computes the load curve, which is slower and arrives in a separate response. */
+  /** Adds the `curve` stage, which costs about 20 analyses. */
   readonly withCurve: boolean;
   /** IDs of the journeys whose paths are included in the report. Defaults to none. */
   readonly pathsOf?: readonly string[];
-  /** Delays the first report until it's refined, for a caller that reads only one. By default, a refined report follows. */
+  /** Sends a large design's details at every load slider step. It affects only when they arrive. */
+  readonly showsDetails?: boolean;
+}
+
+export interface AnalysisRequest extends LoadRequest {
+  readonly revision: number;
+  readonly design: Design;
+  /** What-if effects to apply on top of the design. Defaults to none. */
+  readonly supposed?: readonly ScenarioEffect[];
+  /** Makes `details` the first stage, with final metrics, for a caller that reads only one report. */
   readonly refinesFirst?: boolean;
 }
 
-/** In `detailsOf`, stands for the details of the whole report. */
-export const allDetails = "*";
-
-/** A request for another report of a design that the worker has compiled. */
-export interface LoadRequest extends Pick<AnalysisRequest, "revision" | "load" | "pathsOf"> {
-  readonly withCurve?: boolean;
-  /** The details that are on screen: journey IDs, or `allDetails`. Defaults to none. */
-  readonly detailsOf?: readonly string[];
-}
-
-/** Runs the analysis in a worker. A new request cancels any unfinished work for the previous request. */
+/** Runs the analysis in a worker. A request cancels the previous one, and only the latest design's stages arrive. */
 export interface AnalysisEngine {
   analyze(request: AnalysisRequest): void;
-  /** Changes the load, the requested paths or details, or the curve option, and reuses the model compiled for this revision. */
-  changeLoad(
-    revision: number,
-    load: number,
-    pathsOf?: readonly string[],
-    withCurve?: boolean,
-    detailsOf?: readonly string[],
-  ): void;
+  /** Reuses the latest design. Does nothing if the latest request already covers this one. */
+  changeLoad(request: LoadRequest): void;
   onResponse(listener: (response: AnalysisResponse) => void): () => void;
   dispose(): void;
 }
 
-export type AnalysisResponse =
-  /** Per-node load, sent ahead of the report if the report takes longer than one animation frame to compute. */
-  | { readonly type: "loads"; readonly revision: number; readonly loads: LoadsReport }
-  | {
-      readonly type: "report";
-      readonly revision: number;
-      readonly load: number;
-      readonly report: AnalysisReport;
-      /** The number of rule checks that are still pending and might add findings. Defaults to 0. */
-      readonly pending?: number;
-      /** Set if the report has no risks because the load slider is moving. They follow when it rests. */
-      readonly areRisksDeferred?: true;
-      /** Set if the details outside `detailsOf` are from an earlier load. A complete report follows at rest. */
-      readonly areDetailsDeferred?: true;
-    }
-  | { readonly type: "curve"; readonly revision: number; readonly points: readonly LoadCurvePoint[] }
-  /** The load limit, sent separately if it wasn't ready in time for the report. */
-  | {
-      readonly type: "target-load";
-      readonly revision: number;
-      readonly maxLoadWithinTargets: number | null;
-      readonly loadLimit: LoadLimit | null;
-    }
-  /** Sent after a report with pending rule checks. Contains all findings so far and the number of checks left. */
-  | {
-      readonly type: "risks";
-      readonly revision: number;
-      readonly load: number;
-      readonly risks: readonly Risk[];
-      readonly pending: number;
-      readonly omitted?: AnalysisReport["omitted"];
-    }
-  | { readonly type: "problem"; readonly revision: number; readonly problems: readonly Problem[] }
-  | { readonly type: "failure"; readonly revision: number; readonly message: string };
+/** The `pending` count of a report that no risk rule has checked yet. */
+export const unchecked = Number.POSITIVE_INFINITY;
 
-/** Response types that add to an earlier report. They don't mark the current request as finished. */
-export const followUpResponseTypes: ReadonlySet<AnalysisResponse["type"]> = new Set(["curve", "target-load", "risks"]);
+/** One result of a request. Each is whole, so none is merged into an earlier one. */
+export type AnalysisStage =
+  | { readonly type: "loads"; readonly loads: LoadsReport }
+  | { readonly type: "headline"; readonly headline: HeadlineReport }
+  | {
+      readonly type: "details" | "risks" | "refinement";
+      readonly report: AnalysisReport;
+      /** The number of rule checks that might still add risks. */
+      readonly pending: number;
+    }
+  | { readonly type: "curve"; readonly points: readonly LoadCurvePoint[] }
+  | { readonly type: "problem"; readonly problems: readonly Problem[] }
+  | { readonly type: "failure"; readonly message: string };
+
+export type AnalysisResponse = AnalysisStage & { readonly revision: number; readonly load: number };
 
 /** The parameters of a background analysis, which evaluates many variants of one design. */
 export type BackgroundAnalysisQuery =

@@ -12,12 +12,13 @@ import type { MetricReference } from "#src/core/metrics/definitions/explain-metr
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
 import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
-import type { MetricsByNode } from "./node-metrics-merger.ts";
 import type { PanePage } from "./pane-pages.ts";
 import type { BackgroundAnalysisQuery, BackgroundProgress } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
@@ -123,12 +124,14 @@ export interface SessionState {
   readonly tool: Tool;
   /** The load as a multiple of peak load, from 0.1 to the session's `maxLoad` option. */
   readonly load: number;
+  /** The newest key metrics. They can be ahead of `report`, so a view reads only one of the two. */
+  readonly headline: HeadlineReport | null;
   readonly report: AnalysisReport | null;
   /** The per-node metrics on the canvas. While the load changes, they can be newer than the report. */
-  readonly nodeMetrics: MetricsByNode;
+  readonly nodeMetrics: ReadonlyMap<string, NodeCanvasMetrics>;
   /** The model revision of the report. If it's behind `modelRevision`, the analysis is still running. */
   readonly reportRevision: number;
-  /** The number of rule checks that are still running for this report. */
+  /** The number of rule checks that are still running for this report, or `unchecked`. */
   readonly pendingRiskChecks: number;
   /** The analysis results before and after the latest change. Null until both are complete. */
   readonly lastChange: { readonly before: EvaluatedState; readonly after: EvaluatedState } | null;

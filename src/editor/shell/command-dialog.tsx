@@ -13,7 +13,7 @@ import {
 } from "#src/editor/shared/components/node-suggestions.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { openGuidePage, useGuideIndex } from "#src/editor/ui-store/guide-port.ts";
-import { useActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useActions, useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
@@ -30,7 +30,7 @@ const maxSettingResults = 5;
 
 /** The command palette, which searches actions, the design's components, and component types to add. */
 export function CommandDialog({ open, onClose }: CommandDialogProps) {
-  useWhenIdle(true, preloadSynonyms);
+  useWhenIdle(useIsAnalyzed(), preloadSynonyms);
   return open ? <OpenCommandDialog onClose={onClose} /> : null;
 }
 

@@ -3,7 +3,12 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { isDetailsOpenSlice, showSimulationDetails } from "#src/editor/ui-store/simulation-setup.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useRegisteredActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import {
+  useIsAnalyzed,
+  useRegisteredActions,
+  useSession,
+  useSessionCommands,
+} from "#src/editor/ui-store/use-session.ts";
 import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { injectionActions, simulationActions } from "./simulation-actions.ts";
@@ -23,10 +28,8 @@ export function SimulationStage({ children }: { readonly children?: ReactNode })
   const playback = usePlaybackCommands();
   const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
   const isDetailsOpen = useUi(isDetailsOpenSlice);
-  useWhenIdle(
-    useSession(({ design }) => hasTraffic(design)),
-    player.preload,
-  );
+  const canSimulate = useSession(({ design }) => hasTraffic(design));
+  useWhenIdle(useIsAnalyzed() && canSimulate, player.preload);
   useRegisteredActions(useMemo(() => simulationActions(session), [session]));
   useRegisteredActions(useMemo(() => (isPlayerShown ? injectionActions(session) : []), [session, isPlayerShown]));
   useFocusReturn(isPlayerShown);

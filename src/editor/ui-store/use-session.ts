@@ -27,6 +27,11 @@ export function useSession<Selected>(selector: (state: SessionState) => Selected
   return useStore(useEditor().session.store, selector);
 }
 
+/** True once the first analysis has a report or an error. Preloading waits for it, so that the metrics appear sooner. */
+export function useIsAnalyzed(): boolean {
+  return useSession((state) => state.reportRevision >= 0 || state.analysisFailure !== null);
+}
+
 export function useIsReadOnly(): boolean {
   return useSession((state) => state.saveState.state === "read-only");
 }

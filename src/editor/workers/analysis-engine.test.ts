@@ -5,12 +5,8 @@ import { createFakeWorkers } from "#tests/support/editor/fake-worker.ts";
 import { createAnalysisEngine } from "./analysis-engine.ts";
 
 const request = (revision: number) => ({ revision, design: emptyDesign(), load: 1, withCurve: true });
-const report = (revision: number) => ({
-  type: "report",
-  revision,
-  load: 1,
-  report: { format: "plimsoll-analysis", version: 1 },
-});
+const details = (serial: number, load = 1) => ({ type: "details", serial, load, report: {}, pending: 0 });
+const atLoad = (load: number) => ({ load, withCurve: true });
 
 function setUp() {
   const { workers, startWorker } = createFakeWorkers();
@@ -37,8 +33,8 @@ test("the analysis engine retries once after a worker crash, then reports a fail
   expect(responses).toMatchObject([{ type: "failure", revision: 7 }]);
   expect(workers.length).toBe(2);
   engine.analyze(request(8));
-  workers[2]?.respond(report(8));
-  expect(responses.at(-1)).toMatchObject({ type: "report", revision: 8 });
+  workers[2]?.respond(details(2));
+  expect(responses.at(-1)).toMatchObject({ type: "details", revision: 8 });
 });
 
 test("the analysis engine replaces a worker that spends too long on an outdated design", () => {
@@ -59,18 +55,45 @@ test("an analysis that times out is reported, and a load change restarts it", ()
   vi.advanceTimersByTime(30_000);
   expect(workers[0]?.isTerminated).toBe(true);
   expect(responses).toMatchObject([{ type: "failure", revision: 1 }]);
-  engine.changeLoad(1, 2);
+  engine.changeLoad(atLoad(2));
   expect(workers[1]?.messages).toMatchObject([{ type: "analyse", revision: 1, load: 2 }]);
 });
 
-test("the analysis engine ignores a stopped worker's messages and load changes for other revisions", () => {
+test("stages of an earlier request are dropped, even if it has the same revision", () => {
+  const { workers, responses, engine } = setUp();
+  engine.analyze(request(5));
+  engine.analyze({ ...request(5), supposed: [{ type: "down", target: "db" }] });
+  workers[0]?.respond(details(1));
+  expect(responses).toEqual([]);
+  workers[0]?.respond(details(2));
+  expect(responses).toMatchObject([{ type: "details", revision: 5, load: 1 }]);
+});
+
+test("one load is in flight at a time, only the latest is sent, and at most 60 per second", () => {
+  const { workers, engine } = setUp();
+  const expectSent = (...loads: number[]) => expect(workers[0]?.messages).toMatchObject(loads.map(atLoad));
+  engine.analyze(request(1));
+  engine.changeLoad(atLoad(2));
+  workers[0]?.respond(details(1));
+  expectSent(1);
+  vi.advanceTimersByTime(20);
+  for (const load of [3, 4, 5]) engine.changeLoad(atLoad(load));
+  workers[0]?.respond({ ...details(1), type: "risks" });
+  vi.advanceTimersByTime(20);
+  expectSent(1, 2);
+  workers[0]?.respond(details(1, 2));
+  workers[0]?.respond(details(1, 5));
+  engine.changeLoad(atLoad(5));
+  vi.advanceTimersByTime(20);
+  expectSent(1, 2, 5);
+});
+
+test("the analysis engine ignores a stopped worker's messages", () => {
   const { workers, responses, engine } = setUp();
   engine.analyze(request(1));
   workers[0]?.crash();
-  workers[0]?.respond(report(1));
+  workers[0]?.respond(details(1));
   expect(responses).toEqual([]);
-  engine.changeLoad(99, 2);
-  expect(workers[1]?.messages.length).toBe(1);
   engine.dispose();
   expect(workers[1]?.isTerminated).toBe(true);
 });

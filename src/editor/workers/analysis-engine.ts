@@ -1,121 +1,119 @@
 import { withoutImages } from "#src/core/design/images.ts";
-import {
-  type AnalysisEngine,
-  type AnalysisRequest,
-  type AnalysisResponse,
-  type Clock,
-  followUpResponseTypes,
+import type {
+  AnalysisEngine,
+  AnalysisRequest,
+  AnalysisResponse,
+  AnalysisStage,
+  Clock,
 } from "#src/editor/session/ports.ts";
-import { type AnalysisMessage, parseAnalysisResponse } from "./analysis-protocol.ts";
+import { type AnalysisMessage, createStageDecoder } from "./analysis-protocol.ts";
 import { createWorkerClient, type WorkerLike } from "./client/worker-client.ts";
-import { createResponseDecoder } from "./report-patches.ts";
 
 /** If the worker has been busy for longer than this when a new design arrives, it's restarted. */
 const maxBusyMs = 2000;
-/** The timeout for each response. */
+/** The timeout for the headline, and again for the details. */
 const timeoutMs = 30_000;
+const minLoadIntervalMs = 1000 / 60;
 
 /**
- * Runs the analysis in a worker that starts on the first request. After a crash, the request is retried once in a new
- * worker. A second crash is reported as a failure, and the next design change starts over.
+ * Tracks the latest request, and runs it in a worker that starts on first use. A new design is sent at once. A new load
+ * waits for the metrics of the previous one, so that metrics keep arriving while the slider moves. After a crash, the
+ * request is retried once in a new worker.
  */
 export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessage>, clock: Clock): AnalysisEngine {
   const listeners = new Set<(response: AnalysisResponse) => void>();
   const client = createWorkerClient({ startWorker, onMessage: receive, onFailure: handleCrash });
-  const decode = createResponseDecoder();
-  let latestRequest: AnalysisRequest | null = null;
-  let hasCrashed = false;
+  const decode = createStageDecoder();
+  let latest: (AnalysisRequest & { readonly serial: number }) | null = null;
+  let sent: { readonly request: AnalysisRequest; readonly atMs: number; isAnswered: boolean } | null = null;
   let busySinceMs: number | null = null;
-  let timeout: ReturnType<typeof setTimeout> | null = null;
+  let timeout: ReturnType<typeof setTimeout> | undefined;
+  let loadTimer: ReturnType<typeof setTimeout> | undefined;
+  let hasCrashed = false;
   let isDisposed = false;
 
-  function emit(response: AnalysisResponse): void {
-    for (const listener of listeners) listener(response);
+  function send(type: AnalysisMessage["type"]): void {
+    if (latest === null || isDisposed) return;
+    const { design: _design, ...withoutDesign } = latest;
+    // A restarted worker doesn't have the design.
+    client.post(
+      type === "change-load" && client.isRunning() ? { type, ...withoutDesign } : { type: "analyse", ...latest },
+    );
+    sent = { request: latest, atMs: clock.nowMs(), isAnswered: false };
+    markBusy();
   }
 
-  function stop(): void {
-    client.stop();
-    markIdle();
+  function sendLoadIfChanged(): void {
+    clearTimeout(loadTimer);
+    if (sent === null || sent.request === latest || !sent.isAnswered) return;
+    const delayMs = Math.min(minLoadIntervalMs, sent.atMs + minLoadIntervalMs - clock.nowMs());
+    if (delayMs > 0) loadTimer = setTimeout(sendLoadIfChanged, Math.ceil(delayMs));
+    else send("change-load");
+  }
+
+  function markBusy(): void {
+    busySinceMs ??= clock.nowMs();
+    clearTimeout(timeout);
+    timeout = setTimeout(() => {
+      client.stop();
+      fail(`The analysis timed out after ${timeoutMs / 1000} seconds. Edit or simplify the design to retry.`);
+    }, timeoutMs);
   }
 
   function markIdle(): void {
     busySinceMs = null;
-    if (timeout !== null) clearTimeout(timeout);
-    timeout = null;
-  }
-
-  /**
-   * Returns true if the response finishes the latest request. Early utilization metrics (`loads`) don't, and neither
-   * does a report for an earlier load slider value.
-   */
-  function isFinalResponse(response: AnalysisResponse): boolean {
-    if (response.type === "report")
-      return response.load === latestRequest?.load || response.revision !== latestRequest?.revision;
-    return response.type !== "loads" && !followUpResponseTypes.has(response.type);
-  }
-
-  function restartTimeout(revision: number): void {
-    markIdle();
-    busySinceMs = clock.nowMs();
-    timeout = setTimeout(() => {
-      stop();
-      const seconds = timeoutMs / 1000;
-      const text = `The analysis timed out after ${seconds} seconds. Edit or simplify the design to retry.`;
-      emit({ type: "failure", revision, message: text });
-    }, timeoutMs);
+    clearTimeout(timeout);
   }
 
   function receive(data: unknown): void {
-    const encoded = parseAnalysisResponse(data);
-    if (encoded === null) return;
-    const response = decode(encoded);
-    if (isFinalResponse(response)) markIdle();
-    // This report is for an earlier load slider value. Restart the timeout while waiting for the current one.
-    else if (response.type === "report") restartTimeout(response.revision);
-    if (response.type === "report") hasCrashed = false;
-    emit(response);
+    const stage = decode(data);
+    if (stage === null) return;
+    if (stage.serial === latest?.serial) emit(stage);
+    else if (busySinceMs !== null) busySinceMs = clock.nowMs();
+  }
+
+  function emit(stage: AnalysisStage & { readonly load: number }): void {
+    if (latest === null || sent === null) return;
+    if (stage.load === sent.request.load && stage.type !== "loads" && stage.type !== "curve") {
+      sent.isAnswered = true;
+      markIdle();
+      if (stage.type === "headline") markBusy();
+      sendLoadIfChanged();
+    }
+    const response = { ...stage, revision: latest.revision };
+    for (const listener of listeners) listener(response);
+  }
+
+  function fail(message: string): void {
+    if (sent !== null) emit({ type: "failure", load: sent.request.load, message });
   }
 
   function handleCrash(reason: string): void {
     markIdle();
-    if (latestRequest === null || isDisposed) return;
-    if (hasCrashed) {
-      emit({ type: "failure", revision: latestRequest.revision, message: `The analysis failed: ${reason}` });
-      return;
+    if (hasCrashed) fail(`The analysis failed: ${reason}`);
+    else {
+      hasCrashed = true;
+      send("analyse");
     }
-    hasCrashed = true;
-    post({ type: "analyse", ...latestRequest });
-  }
-
-  function post(message: AnalysisMessage): void {
-    client.post(message);
-    const sinceMs = busySinceMs;
-    restartTimeout(message.revision);
-    busySinceMs = sinceMs ?? busySinceMs;
   }
 
   return {
     analyze(request) {
-      if (isDisposed) return;
-      latestRequest = { ...request, design: withoutImages(request.design) };
+      latest = { ...request, design: withoutImages(request.design), serial: (latest?.serial ?? 0) + 1 };
       hasCrashed = false;
-      if (busySinceMs !== null && clock.nowMs() - busySinceMs > maxBusyMs) stop();
-      post({ type: "analyse", ...latestRequest });
+      if (busySinceMs !== null && clock.nowMs() - busySinceMs > maxBusyMs) {
+        client.stop();
+        markIdle();
+      }
+      send("analyse");
     },
-    changeLoad(revision, load, pathsOf = [], withCurve = false, detailsOf = []) {
-      if (isDisposed || latestRequest === null || latestRequest.revision !== revision) return;
-      latestRequest = { ...latestRequest, load, pathsOf, withCurve: withCurve || latestRequest.withCurve };
-      // A restarted worker doesn't have the design, so send the full request.
-      if (!client.isRunning()) post({ type: "analyse", ...latestRequest });
-      else
-        post({
-          type: "change-load",
-          revision,
-          load,
-          pathsOf,
-          ...(withCurve && { withCurve }),
-          ...(detailsOf.length > 0 && { detailsOf }),
-        });
+    changeLoad(request) {
+      if (latest === null) return;
+      const { load, withCurve, pathsOf = [] } = latest;
+      const hasPaths = (request.pathsOf ?? []).every((id) => pathsOf.includes(id));
+      if (request.load === load && hasPaths && (withCurve || !request.withCurve)) return;
+      latest = { ...latest, ...request };
+      sendLoadIfChanged();
     },
     onResponse(listener) {
       listeners.add(listener);
@@ -123,7 +121,8 @@ export function createAnalysisEngine(startWorker: () => WorkerLike<AnalysisMessa
     },
     dispose() {
       isDisposed = true;
-      stop();
+      client.stop();
+      markIdle();
       listeners.clear();
     },
   };

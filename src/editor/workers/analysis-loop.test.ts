@@ -1,13 +1,12 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { type AnalysisResponse, allDetails } from "#src/editor/session/ports.ts";
-import { createAnalysisLoop } from "./analysis-loop.ts";
-import { parseAnalysisMessage, parseAnalysisResponse } from "./analysis-protocol.ts";
-import { createResponseDecoder } from "./report-patches.ts";
+import { unchecked } from "#src/editor/session/ports.ts";
+import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
+import { createStageDecoder, parseAnalysisMessage } from "./analysis-protocol.ts";
 
 function design(ratePerSecond: number, targetMs?: number): Design {
   return {
@@ -31,115 +30,51 @@ function design(ratePerSecond: number, targetMs?: number): Design {
   };
 }
 
-/**
- * Creates an analysis loop. Its default clock stands still, so no time limit expires. Pass a fast clock to trigger them
- * all.
- */
-function loop(nowMs: () => number = () => 0) {
-  const responses: AnalysisResponse[] = [];
-  const decode = createResponseDecoder();
-  const yieldTurn = () => new Promise<void>((resolve) => setImmediate(resolve));
-  return {
-    responses,
-    ...createAnalysisLoop({
-      catalog,
-      post: (response) => responses.push(decode(structuredClone(response))),
-      yieldToEventLoop: yieldTurn,
-      nowMs,
-    }),
-  };
+/** Every time limit of this loop expires. */
+function slowLoop() {
+  let ms = 0;
+  return startAnalysisLoop(() => (ms += 1000));
 }
 
-const request = (revision: number, subject: Design) =>
-  ({ type: "analyse", revision, design: subject, load: 1, withCurve: true }) as const;
-
-test("the analysis loop sends a report and then the load curve", async () => {
-  const { responses, receive } = loop();
-  await receive(request(1, design(50)));
-  expect(responses.map((response) => response.type)).toEqual(["report", "curve"]);
-  const [report] = responses;
-  expect(report?.type === "report" && report.report.maxLoad).toBeCloseTo(2, 6);
-  for (const response of responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
+test("an edit gets a headline first, and a small design's load change gets its details at once", async () => {
+  const { analyze, changeLoad, types, stages, reports } = startAnalysisLoop();
+  await analyze(design(50, 60), { withCurve: true });
+  await changeLoad(1.5, { withCurve: true });
+  expect(types()).toEqual(["headline", "details", "curve", "details"]);
+  expect(stages[0]).toMatchObject({ headline: { loadLimit: { cause: "latency" } } });
+  expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.75, 6);
 });
 
-test("a load curve that is requested later is sent once and is identical", async () => {
-  const [early, late] = [loop(), loop()];
-  await early.receive(request(1, design(50)));
-  await late.receive({ ...request(1, design(50)), withCurve: false });
-  for (const load of [1, 0.5]) await late.receive({ type: "change-load", revision: 1, load, withCurve: true });
-  expect(late.responses.map((response) => response.type)).toEqual(["report", "report", "curve", "report"]);
-  expect(late.responses[2]).toEqual(early.responses[1]);
+test("a load curve that is interrupted by a load change is sent once and is identical", async () => {
+  const [direct, moved] = [startAnalysisLoop(), slowLoop()];
+  await direct.analyze(design(50), { withCurve: true });
+  await moved.analyze(design(50));
+  void moved.changeLoad(1, { withCurve: true });
+  for (let turn = 0; turn < 8; turn++) await new Promise((resolve) => setImmediate(resolve));
+  for (const load of [0.5, 0.6]) await moved.changeLoad(load, { withCurve: true });
+  expect(moved.stages.filter(({ type }) => type === "curve")).toEqual([{ ...direct.stages[2], load: 0.5 }]);
 });
 
-test("a slow search for the max load within SLOs finishes after the report, and later reports include it", async () => {
-  let ms = 0;
-  const { responses, receive } = loop(() => (ms += 1000));
-  await receive(request(1, design(50, 60)));
-  expect(responses.map((response) => response.type)).toEqual(["loads", "report", "target-load", "curve"]);
-  const [, first, followUp] = responses;
-  expect(first).toMatchObject({ report: { maxLoadWithinTargets: null, isMaxLoadWithinTargetsPending: true } });
+test("a slow search for max throughput doesn't delay the other metrics or change the final report", async () => {
+  const [slow, quick] = [slowLoop(), startAnalysisLoop()];
+  for (const { analyze } of [slow, quick]) await analyze(design(50, 60));
+  const pending = { maxLoadWithinTargets: null, isMaxLoadWithinTargetsPending: true };
+  expect(slow.stages.slice(0, 2)).toMatchObject([{ headline: pending }, { report: pending }]);
   // For one server that handles 100 req/s and receives λ req/s at random (M/M/1), plus 0.5 ms of network latency: p99 =
   // 0.5 ms + ln 100 / (100 − λ) s.
-  const load = followUp?.type === "target-load" ? followUp.maxLoadWithinTargets : null;
-  expect(Math.abs(((load ?? 0) * 50) / (100 - Math.log(100) / 0.0595) - 1)).toBeLessThan(2e-4);
-  await receive({ type: "change-load", revision: 1, load: 0.5 });
-  expect(responses.at(-1)).toMatchObject({ type: "report", report: { maxLoadWithinTargets: load } });
-  expect(followUp).toMatchObject({ loadLimit: { load, cause: "latency" } });
-  for (const response of responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
-
-  const quick = loop();
-  await quick.receive(request(1, design(50, 60)));
-  expect(quick.responses.map((response) => response.type)).toEqual(["report", "curve"]);
-  expect(quick.responses[0]).toMatchObject({ report: { maxLoadWithinTargets: load } });
-});
-
-test("a slow report is preceded by node loads that match it", async () => {
-  let ms = 0;
-  const { responses, receive } = loop(() => (ms += 1000));
-  await receive(request(1, designWithCache()));
-  responses.length = 0;
-  await receive({ type: "change-load", revision: 1, load: 0.7 });
-  const [early, complete] = responses;
-  if (early?.type !== "loads" || complete?.type !== "report") throw new Error("Expected node loads before the report");
-  expect(early.loads.load).toBe(0.7);
-  expect(early.loads.parts.map(({ id }) => id)).toEqual(["client", "api", "cache", "db"]);
-  for (const [index, nodeLoad] of early.loads.parts.entries())
-    expect(complete.report.nodes[index]).toMatchObject(nodeLoad);
-});
-
-test("while the load slider moves, node loads are sent immediately and the previous report still completes", async () => {
-  let ms = 0;
-  const { responses, receive } = loop(() => (ms += 1000));
-  await receive(request(1, design(50)));
-  responses.length = 0;
-  const first = receive({ type: "change-load", revision: 1, load: 0.5 });
-  while (responses.length === 0) await new Promise((resolve) => setImmediate(resolve));
-  void receive({ type: "change-load", revision: 1, load: 0.6 });
-  await first;
-  const sequence = responses.flatMap((response) =>
-    response.type === "loads"
-      ? [["loads", response.loads.load]]
-      : response.type === "report"
-        ? [["report", response.load]]
-        : [],
-  );
-  expect(sequence).toEqual([
-    ["loads", 0.5],
-    ["loads", 0.6],
-    ["report", 0.5],
-    ["report", 0.6],
-  ]);
+  const load = slow.reports().at(-1)?.maxLoadWithinTargets ?? 0;
+  expect(Math.abs((load * 50) / (100 - Math.log(100) / 0.0595) - 1)).toBeLessThan(2e-4);
+  expect(slow.reports().at(-1)).toEqual(quick.reports().at(-1));
 });
 
 test("paths are computed only for the requested journeys", async () => {
-  const { responses, receive } = loop();
-  await receive(request(1, design(50)));
-  expect(responses[0]).toMatchObject({ report: { journeys: [{ paths: [], arePathsPending: true }] } });
-  await receive({ type: "change-load", revision: 1, load: 1, pathsOf: ["j"] });
-  const last = responses.at(-1);
-  const [journey] = last?.type === "report" ? last.report.journeys : [];
-  expect(journey?.paths.map(({ nodes }) => nodes)).toEqual([["client", "api"]]);
-  expect(journey).not.toHaveProperty("arePathsPending");
+  const { analyze, changeLoad, reports } = startAnalysisLoop();
+  await analyze(design(50));
+  await changeLoad(1, { pathsOf: ["j"] });
+  const [before, after] = reports().map(({ journeys }) => journeys[0]);
+  expect(before).toMatchObject({ paths: [], arePathsPending: true });
+  expect(after?.paths.map(({ nodes }) => nodes)).toEqual([["client", "api"]]);
+  expect(after).not.toHaveProperty("arePathsPending");
 });
 
 /**
@@ -172,23 +107,14 @@ function designWithCache(): Design {
   };
 }
 
-test("findings that need a modified design are sent after the report, or with it if time allows", async () => {
-  let ms = 0;
-  const late = loop(() => (ms += 1000));
-  await late.receive(request(1, designWithCache()));
-  const followUp = late.responses.filter((response) => response.type === "risks");
-  const report = late.responses.find((response) => response.type === "report");
-  const rulesOf = (risks: readonly { readonly rule: string }[]) => risks.map(({ rule }) => rule);
-  expect(report?.type === "report" && rulesOf(report.report.risks)).not.toContain("cache.down");
-  expect(report?.type === "report" && report.pending).toBeGreaterThan(0);
-  expect(followUp.at(-1)?.pending).toBe(0);
-  expect(rulesOf(followUp.at(-1)?.risks ?? [])).toContain("cache.down");
-  for (const response of late.responses) expect(parseAnalysisResponse(structuredClone(response))).not.toBeNull();
-
-  const quick = loop();
-  await quick.receive(request(1, designWithCache()));
-  expect(quick.responses.map(({ type }) => type)).toEqual(["report", "curve"]);
-  expect(quick.responses[0]).toMatchObject({ report: { risks: followUp.at(-1)?.risks } });
+test("risks that need a modified design follow the details, or come with them if time allows", async () => {
+  const [slow, quick] = [slowLoop(), startAnalysisLoop()];
+  for (const { analyze } of [slow, quick]) await analyze(designWithCache());
+  const rules = slow.reports().map(({ risks }) => risks.map(({ rule }) => rule));
+  expect(rules[0]).not.toContain("cache.down");
+  expect(rules.at(-1)).toContain("cache.down");
+  expect(slow.stages.at(-1)).toMatchObject({ type: "risks", pending: 0 });
+  expect(quick.reports()).toEqual(slow.reports().slice(-1));
 });
 
 /** Repeats the two-component design until it's too large for risk checks at every load slider step. */
@@ -214,49 +140,29 @@ function largeDesign(): Design {
   };
 }
 
-test("while the load slider moves, a large design's risks and details are throttled, and they follow at rest", async () => {
+test("while the load slider moves, a large design's details are throttled, and they follow at rest", async () => {
   let timeMs = 0;
-  const [moved, direct] = [loop(() => timeMs), loop()];
-  await moved.receive({ ...request(1, largeDesign()), withCurve: false });
-  for (const load of [1.5, 2.5, 3, 3.5]) {
+  const [moved, direct] = [startAnalysisLoop(() => timeMs), startAnalysisLoop()];
+  await moved.analyze(largeDesign());
+  moved.stages.length = 0;
+  for (const load of [1.2, 1.5, 2.5, 3]) {
     timeMs += 300;
-    await moved.receive({ type: "change-load", revision: 1, load });
+    void moved.changeLoad(load, { showsDetails: load === 3 });
+    await moved.untilCount(moved.stages.length + 2);
   }
-  const reports = moved.responses.filter((response) => response.type === "report");
-  expect(reports.map(({ areRisksDeferred }) => areRisksDeferred === true)).toEqual([false, true, true, false, true]);
-  expect(reports.at(-1)?.pending).toBeGreaterThan(0);
-
-  await direct.receive({ ...request(1, largeDesign()), load: 3.5, withCurve: false });
-  const [expected] = direct.responses.filter((response) => response.type === "report");
-  expect(expected?.report.risks.length).toBeGreaterThan(0);
-  expect(reports.map(({ areDetailsDeferred }) => areDetailsDeferred === true)).toEqual([
-    false,
-    true,
-    true,
-    false,
-    true,
+  await moved.changeLoad(3.5);
+  expect(moved.stages.filter(({ type }) => type !== "loads")).toMatchObject([
+    { headline: { load: 1.2 } },
+    { headline: { load: 1.5 } },
+    { report: { load: 2.5 }, pending: 0 },
+    { report: { load: 3, risks: [] }, pending: unchecked },
+    { headline: { load: 3.5 } },
+    { report: { load: 3.5 }, pending: 0 },
   ]);
-  await vi.waitFor(() => expect(moved.responses.at(-1)).toEqual(expected), { timeout: 30_000 });
-});
-
-test("while the load slider moves, a report has the details that are on screen", async () => {
-  const [moved, direct] = [loop(), loop()];
-  const large = largeDesign();
-  const [shown = ""] = large.journeys.keys();
-  const lastReport = ({ responses }: typeof moved) =>
-    responses.findLast((response) => response.type === "report")?.report;
-  await direct.receive({ ...request(1, large), load: 1.5, withCurve: false });
-  const expected = lastReport(direct);
-  await moved.receive({ ...request(1, large), withCurve: false });
-  const first = lastReport(moved);
-
-  await moved.receive({ type: "change-load", revision: 1, load: 1.5, detailsOf: [shown] });
-  expect(lastReport(moved)?.journeys[0]).toEqual(expected?.journeys[0]);
-  expect(lastReport(moved)?.journeys[1]?.breakdown).toEqual(first?.journeys[1]?.breakdown);
-  expect(expected?.journeys[1]?.breakdown).not.toEqual(first?.journeys[1]?.breakdown);
-
-  await moved.receive({ type: "change-load", revision: 1, load: 1.5, detailsOf: [allDetails] });
-  expect(lastReport(moved)).toEqual({ ...expected, risks: [] });
+  await direct.analyze(largeDesign(), { load: 3.5 });
+  expect(moved.reports().at(-1)).toEqual(direct.reports().at(-1));
+  const [early] = direct.stages;
+  expect(direct.reports()[0]).toMatchObject({ nodes: early?.type === "loads" && early.loads.parts });
 });
 
 test("an empty design has no risks, so it doesn't need the risk rules", () => {
@@ -265,44 +171,25 @@ test("an empty design has no risks, so it doesn't need the risk rules", () => {
 });
 
 test("only the latest of several queued designs is analyzed", async () => {
-  const { responses, receive } = loop();
-  const first = receive(request(1, design(50)));
-  for (let revision = 2; revision <= 5; revision += 1) void receive(request(revision, design(50 + revision)));
-  await first;
-  expect(responses.map((response) => response.revision)).toEqual([5, 5]);
+  const { analyze, stages } = startAnalysisLoop();
+  await Promise.all([51, 52, 53].map((rate) => analyze(design(rate))));
+  expect(stages.map(({ serial }) => serial)).toEqual([3, 3]);
 });
 
-test("a newer design cancels the previous design's load curve", async () => {
-  const { responses, receive } = loop();
-  const first = receive(request(1, design(50)));
-  while (!responses.some((response) => response.type === "report"))
-    await new Promise((resolve) => setImmediate(resolve));
-  void receive(request(2, design(60)));
-  await first;
-  expect(responses.map((response) => [response.type, response.revision])).toEqual([
-    ["report", 1],
-    ["report", 2],
-    ["curve", 2],
-  ]);
-});
-
-test("a load change is ignored unless it's for the current revision", async () => {
-  const { responses, receive } = loop();
-  await receive(request(3, design(50)));
-  await receive({ type: "change-load", revision: 3, load: 1.5 });
-  await receive({ type: "change-load", revision: 2, load: 1.7 });
-  const reports = responses.filter((response) => response.type === "report");
-  expect(reports.map((response) => response.load)).toEqual([1, 1.5]);
-  expect(reports.at(-1)?.report.nodes.find((node) => node.id === "api")?.utilization).toBeCloseTo(0.75, 6);
+test("an edit cancels the previous design's risks and load curve", async () => {
+  const { analyze, stages, untilCount } = slowLoop();
+  const first = analyze(designWithCache(), { withCurve: true });
+  await untilCount(2);
+  await Promise.all([first, analyze(design(60))]);
+  expect(stages.filter(({ serial }) => serial === 1).map(({ type }) => type)).toEqual(["headline", "details"]);
+  expect(stages[2]).toMatchObject({ type: "headline", serial: 2 });
 });
 
 test("the protocol parsers reject malformed messages", () => {
-  expect(
-    parseAnalysisMessage({ type: "analyse", revision: 1.5, load: 1, withCurve: true, design: design(1) }),
-  ).toBeNull();
-  expect(parseAnalysisMessage({ type: "change-load", revision: 1, load: Number.NaN })).toBeNull();
-  expect(parseAnalysisMessage({ type: "analyse", revision: 1, load: 1, withCurve: true, design: {} })).toBeNull();
+  const valid = { type: "analyse", serial: 1, revision: 1, load: 1, withCurve: true, design: design(1) };
+  expect(parseAnalysisMessage(structuredClone(valid))).not.toBeNull();
+  for (const error of [{ revision: 1.5 }, { type: "change-load", load: Number.NaN }, { design: {} }])
+    expect(parseAnalysisMessage({ ...valid, ...error })).toBeNull();
   expect(parseAnalysisMessage("change-load")).toBeNull();
-  expect(parseAnalysisResponse({ type: "report", revision: 1, load: 1, report: {} })).toBeNull();
-  expect(parseAnalysisMessage(structuredClone(request(1, design(1))))).not.toBeNull();
+  for (const data of ["details", { type: "details", patch: {} }]) expect(createStageDecoder()(data)).toBeNull();
 });

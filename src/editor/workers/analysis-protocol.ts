@@ -1,14 +1,21 @@
 import * as v from "valibot";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
-import type { AnalysisRequest, LoadRequest } from "#src/editor/session/ports.ts";
-import type { EncodedResponse } from "./report-patches.ts";
+import { applyJsonPatch, diffJson, type JsonPatch } from "#src/core/util/json-patch.ts";
+import { shareStructure } from "#src/core/util/structural-sharing.ts";
+import type { AnalysisRequest, AnalysisStage, LoadRequest } from "#src/editor/session/ports.ts";
 
-/** A message from the main thread to the analysis worker. */
-export type AnalysisMessage =
+/** A message to the analysis worker. `serial` counts the designs sent, because a what-if keeps the revision. */
+export type AnalysisMessage = { readonly serial: number } & (
   | ({ readonly type: "analyse" } & AnalysisRequest)
-  | ({ readonly type: "change-load" } & LoadRequest);
+  | ({ readonly type: "change-load" } & LoadRequest)
+);
 
-const revision = v.pipe(v.number(), v.integer());
+type SentStage = AnalysisStage & { readonly serial: number; readonly load: number };
+
+/** A message from the worker: a stage, or its changes since the same design's last stage of that shape. */
+export type StageMessage = SentStage | { readonly type: AnalysisStage["type"]; readonly patch: JsonPatch };
+
+const integer = v.pipe(v.number(), v.integer());
 const load = v.pipe(v.number(), v.finite(), v.gtValue(0));
 
 /** Checks only that `nodes`, `edges`, and `journeys` are maps. The main thread validated their contents on load. */
@@ -29,63 +36,24 @@ export const whatIfEffectsSchema = v.custom<readonly ScenarioEffect[]>(
   (value) => Array.isArray(value) && value.every((effect) => typeof effect === "object" && "type" in effect),
 );
 
-const ids = v.exactOptional(v.pipe(v.array(v.string()), v.readonly()));
+const loadRequest = {
+  serial: integer,
+  load,
+  withCurve: v.boolean(),
+  pathsOf: v.exactOptional(v.pipe(v.array(v.string()), v.readonly())),
+  showsDetails: v.exactOptional(v.boolean()),
+};
 
 const messageSchema = v.variant("type", [
   v.object({
     type: v.literal("analyse"),
-    revision,
-    load,
-    withCurve: v.boolean(),
+    ...loadRequest,
+    revision: integer,
     design: shallowDesignSchema,
     supposed: v.exactOptional(whatIfEffectsSchema),
-    pathsOf: ids,
     refinesFirst: v.exactOptional(v.boolean()),
   }),
-  v.object({
-    type: v.literal("change-load"),
-    revision,
-    load,
-    pathsOf: ids,
-    detailsOf: ids,
-    withCurve: v.exactOptional(v.boolean()),
-  }),
-]);
-
-const list = v.custom<readonly never[]>((value) => Array.isArray(value));
-
-const responseSchema = v.variant("type", [
-  v.object({ type: v.literal("loads"), revision, loads: v.looseObject({ load, parts: list }) }),
-  v.object({
-    type: v.literal("report"),
-    revision,
-    load,
-    report: v.looseObject({ format: v.literal("plimsoll-analysis"), version: v.literal(1) }),
-    pending: v.exactOptional(v.pipe(v.number(), v.integer())),
-  }),
-  v.object({
-    type: v.literal("report"),
-    revision,
-    load,
-    patch: v.custom((value) => typeof value === "object" && value !== null),
-  }),
-  v.object({ type: v.literal("curve"), revision, points: list }),
-  v.object({
-    type: v.literal("risks"),
-    revision,
-    load,
-    risks: list,
-    pending: v.pipe(v.number(), v.integer()),
-    omitted: v.exactOptional(list),
-  }),
-  v.object({
-    type: v.literal("target-load"),
-    revision,
-    maxLoadWithinTargets: v.nullable(v.number()),
-    loadLimit: v.nullable(v.looseObject({ load: v.number() })),
-  }),
-  v.object({ type: v.literal("problem"), revision, problems: list }),
-  v.object({ type: v.literal("failure"), revision, message: v.string() }),
+  v.object({ type: v.literal("change-load"), ...loadRequest }),
 ]);
 
 /** Returns null if the data isn't a valid analysis message. */
@@ -94,10 +62,32 @@ export function parseAnalysisMessage(data: unknown): AnalysisMessage | null {
   return parsed.success ? parsed.output : null;
 }
 
-/**
- * Returns null if the data isn't a valid analysis response. The worker is trusted, so reports aren't validated field by
- * field.
- */
-export function parseAnalysisResponse(data: unknown): EncodedResponse | null {
-  return v.is(responseSchema, data) ? (data as unknown as EncodedResponse) : null;
+const shapeOf = ({ type }: StageMessage): string => (type === "risks" || type === "refinement" ? "details" : type);
+
+/** Returns the worker's encoder. Every result must reach one decoder, in order. */
+export function createStageEncoder(): (stage: SentStage) => StageMessage {
+  const previous = new Map<string, SentStage>();
+  return (stage) => {
+    const before = previous.get(shapeOf(stage));
+    previous.set(shapeOf(stage), stage);
+    return before?.serial === stage.serial ? { type: stage.type, patch: diffJson(before, stage) ?? {} } : stage;
+  };
+}
+
+/** The worker is trusted, so its stages aren't validated field by field. */
+const stageSchema = v.object({ type: v.string() });
+
+/** Returns the page's decoder, which gives null for other data. It can outlive a worker, whose first stages are whole. */
+export function createStageDecoder(): (data: unknown) => SentStage | null {
+  const previous = new Map<string, SentStage>();
+  return (data) => {
+    if (!v.is(stageSchema, data)) return null;
+    const message = data as StageMessage;
+    const before = previous.get(shapeOf(message));
+    // Keep the objects that the session has, so that it can skip the unchanged parts by identity.
+    const stage =
+      "patch" in message ? before && applyJsonPatch(before, message.patch) : shareStructure(before, message);
+    if (stage !== undefined) previous.set(shapeOf(message), stage);
+    return stage ?? null;
+  };
 }

@@ -11,6 +11,7 @@ import type {
   BackgroundAnalysisResponse,
   DesignStorage,
   LayoutEngine,
+  LoadRequest,
   StorageError,
   UnsavedEdits,
 } from "#src/editor/session/ports.ts";
@@ -120,7 +121,7 @@ class RecordingEngine implements AnalysisEngine {
   analyze(request: AnalysisRequest): void {
     this.requests.push(request);
   }
-  changeLoad(_revision: number, load: number): void {
+  changeLoad({ load }: LoadRequest): void {
     this.loads.push(load);
   }
   onResponse(listener: (response: AnalysisResponse) => void): () => void {
@@ -130,7 +131,7 @@ class RecordingEngine implements AnalysisEngine {
   dispose(): void {}
   report(revision: number, load = 1): void {
     const report = { maxLoad: revision, nodes: [] } as never;
-    this.listener({ type: "report", revision, load, report });
+    this.listener({ type: "details", revision, load, report, pending: 0 });
   }
 }
 

@@ -95,10 +95,14 @@ export function edgeFailureRate({ callsOfEdge }: CompiledDesign, solution: Solut
   return sumBy(callsOfEdge[edge] ?? [], (call) => solution.calls[call]?.failedPerSecond ?? 0);
 }
 
-export function edgeReports({ compiled, solution }: SolvedDesign, costs: Costs): readonly EdgeReport[] {
+export function edgeReports(
+  { compiled, solution }: SolvedDesign,
+  costs: Costs,
+  withExactness: boolean,
+): readonly EdgeReport[] {
   return compiled.resolved.edges.map((edge) => {
     const callsPerSecond = edgeCallRate(compiled, solution, edge.index);
-    const exactness = lowestAccuracy(compiled, solution, edge.index);
+    const exactness = withExactness ? lowestAccuracy(compiled, solution, edge.index) : undefined;
     const { pool = null, link = null } = compiled.stationsOfEdge.get(edge.index) ?? {};
     const onLink = link === null ? undefined : solution.stations[link];
     return {

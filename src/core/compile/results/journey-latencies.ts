@@ -28,6 +28,7 @@ export function journeyLatencies(
   { latencyTargets }: JourneyEntry,
   journey: JourneyResult,
   isBrief = false,
+  isOnlyP99 = false,
 ): JourneyLatencies {
   const distribution = hasRequests(journey) ? journey.distribution : null;
   const wantedLevels = latencyTargets.map(({ percentile }) =>
@@ -36,7 +37,7 @@ export function journeyLatencies(
   // Omitting p99.9 from a brief report doesn't change the other percentiles, because they're computed first, in
   // ascending order.
   const skipsHighest = isBrief && wantedLevels.every((level) => (level ?? 0) < highestLevel);
-  const reportedLevels = skipsHighest ? levels.slice(0, -1) : levels;
+  const reportedLevels = isOnlyP99 ? [0.99] : skipsHighest ? levels.slice(0, -1) : levels;
   const found =
     distribution === null
       ? null
@@ -45,7 +46,9 @@ export function journeyLatencies(
     latencyMs:
       found === null || distribution === null
         ? unknown
-        : namedPercentiles(distribution.meanMs, found.slice(0, reportedLevels.length)),
+        : isOnlyP99
+          ? { ...unknown, mean: distribution.meanMs, p99: found[0] ?? null }
+          : namedPercentiles(distribution.meanMs, found.slice(0, reportedLevels.length)),
     targets: latencyTargets.map(({ percentile, ms }, index) => {
       const actualMs = wantedLevels[index] === null ? null : (found?.[reportedLevels.length + index] ?? null);
       // A journey with no requests meets its SLOs.

@@ -21,13 +21,15 @@ interface JourneyReportOptions {
   readonly pathsOf?: readonly string[];
   readonly isBrief?: boolean;
   readonly withFlows?: boolean;
+  readonly withBreakdown: boolean;
+  readonly isHeadline: boolean;
 }
 
 export function journeyReporter(
   { compiled, solution, loadIndependent, unmodeled }: SolvedDesign,
   costs: Costs,
   budget: ReportBudget,
-  { pathsOf, isBrief = false, withFlows = false }: JourneyReportOptions,
+  { pathsOf, isBrief = false, withFlows = false, withBreakdown, isHeadline }: JourneyReportOptions,
 ): (journey: JourneyResult, index: number) => JourneyReport {
   const { model } = compiled;
   const nodeId = (node: number): string => model.nodeIds[node] ?? "";
@@ -35,7 +37,7 @@ export function journeyReporter(
     const entry = model.journeys[index];
     if (entry === undefined) throw new Error(`No journey ${index}`);
     const id = model.journeyIds[index] ?? "";
-    const latencies = (): ReturnType<typeof journeyLatencies> => journeyLatencies(entry, journey, isBrief);
+    const latencies = (): ReturnType<typeof journeyLatencies> => journeyLatencies(entry, journey, isBrief, isHeadline);
     // Skip the compute budget if there are no percentiles to compute, unless that's because the budget already ran out.
     const isFree = !hasRequests(journey) || (journey.distribution === null && solution.isConverged);
     const { latencyMs, targets } = isFree
@@ -56,7 +58,7 @@ export function journeyReporter(
       availability,
       saturated,
     });
-    const { monthlyCost, costPerMillionRequests } = costs.ofJourney(index);
+    const { monthlyCost, costPerMillionRequests } = isHeadline ? noCosts : costs.ofJourney(index);
     const hasPaths = pathsOf === undefined || pathsOf.includes(id);
     return {
       id,
@@ -79,7 +81,7 @@ export function journeyReporter(
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
       ...(!hasPaths && { arePathsPending: true as const }),
       ...(withFlows && { flow: flowReport(model, journey.flow) }),
-      breakdown: journey.breakdown.map((entry) => ({
+      breakdown: (withBreakdown ? journey.breakdown : []).map((entry) => ({
         node: nodeId(entry.node),
         visits: entry.visits,
         serviceMs: entry.serviceMs + entry.delayMs,
@@ -93,6 +95,7 @@ export function journeyReporter(
   };
 }
 
+const noCosts = { monthlyCost: null, costPerMillionRequests: null };
 const noLatency: NodeLatency = { visits: 0, addedMs: 0, ownMs: 0 };
 
 export function flowReport({ nodeIds, edgeIds }: AnalysisModel, flow: JourneyFlow): JourneyFlowReport {

@@ -16,7 +16,11 @@ const labels: Readonly<Record<Omission["what"], string>> = {
 };
 
 /** Adds omissions to the report, with a single warning that describes all of them. */
-export function withOmissions(design: Design, report: AnalysisReport, added: readonly Omission[] = []): AnalysisReport {
+export function withOmissions<Report extends Pick<AnalysisReport, "omitted" | "warnings">>(
+  design: Design,
+  report: Report,
+  added: readonly Omission[] = [],
+): Report {
   if (added.length === 0) return report;
   const omitted = [
     ...new Map([...(report.omitted ?? []), ...added].map((omission) => [JSON.stringify(omission), omission])).values(),

@@ -1,5 +1,5 @@
 import { Suspense } from "react";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { useIsAnalyzed, useSession } from "#src/editor/ui-store/use-session.ts";
 import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 
 const AssumptionsPreview = lazyComponent<object>(
@@ -9,5 +9,6 @@ const AssumptionsPreview = lazyComponent<object>(
 /** The Assumptions section of the Overview tab. It loads lazily because an empty design doesn't need it. */
 export function TopAssumptions() {
   const hasNodes = useSession((state) => state.design.nodes.size > 0);
-  return <Suspense>{hasNodes ? <AssumptionsPreview /> : null}</Suspense>;
+  const isAnalyzed = useIsAnalyzed();
+  return <Suspense>{hasNodes && isAnalyzed ? <AssumptionsPreview /> : null}</Suspense>;
 }

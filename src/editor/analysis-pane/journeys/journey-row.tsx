@@ -72,8 +72,8 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
   );
 });
 
-function p99Of({ report }: SessionState, id: string): { readonly text: string; readonly isMissed: boolean } | null {
-  const journey = report?.journeys.find((candidate) => candidate.id === id);
+function p99Of({ headline }: SessionState, id: string): { readonly text: string; readonly isMissed: boolean } | null {
+  const journey = headline?.journeys.find((candidate) => candidate.id === id);
   if (journey === undefined || journey.offeredPerSecond === 0) return null;
   const { latencyMs, saturated, targets } = journey;
   const text = latencyMs.p99 !== null ? formatCompactDuration(latencyMs.p99) : saturated ? "∞" : NO_VALUE;

@@ -32,17 +32,17 @@ const SaturationInterval = lazyComponent<object>(
 /** Lists the first components to saturate. During a simulation, lists the busiest ones at the playhead. */
 export function Bottlenecks() {
   const design = useSession((state) => state.design);
-  const report = useSession((state) => state.report);
+  const headline = useSession((state) => state.headline);
   // A large design's utilization arrives well before its first report.
-  const earlyLoads = useSession((state) => (state.report === null ? state.nodeMetrics : null));
+  const earlyLoads = useSession((state) => (state.headline === null ? state.nodeMetrics : null));
   const live = useUi(playbackSlice, (state) => state.live);
   const hasRanges = useHasRanges();
-  const analysis = live === null ? report : null;
+  const analysis = live === null ? headline : null;
   const rows =
     analysis === null
       ? busiestRows(design, live?.nodes ?? earlyLoads ?? new Map(), maxRows, live?.bottleneck)
       : bottleneckRows(design, analysis, maxRows);
-  if (report === null && rows.length === 0) return null;
+  if (headline === null && rows.length === 0) return null;
   const notes = analysis === null ? [] : describeBottlenecks(design, analysis, maxRows);
   const columnTitles = (
     <span className={styles["titles"]} aria-hidden="true">

@@ -32,18 +32,18 @@ function describeMissingReport({ design, analysisProblems, analysisFailure }: Se
 
 function useTiles(): Tiles {
   const design = useSession((state) => state.design);
-  const report = useSession((state) => state.report);
+  const headline = useSession((state) => state.headline);
   const reason = useSession(describeMissingReport);
   const journeyId = useUi(selectedJourneySlice);
   const live = useUi(playbackSlice, (state) => state.live);
   const tiles = useMemo(
-    () => (report === null ? emptyTiles(reason) : headlineTiles(design, report, journeyId)),
-    [design, report, journeyId, reason],
+    () => (headline === null ? emptyTiles(reason) : headlineTiles(design, headline, journeyId)),
+    [design, headline, journeyId, reason],
   );
   // Max throughput arrives shortly after the rest of the report. Keep its last value, so that edits don't blank it.
   const [throughput, setThroughput] = useState(tiles.throughput);
-  const isStale = report?.isMaxLoadWithinTargetsPending === true && throughput.metric !== undefined;
+  const isStale = headline?.isMaxLoadWithinTargetsPending === true && throughput.metric !== undefined;
   if (!isStale && throughput !== tiles.throughput) setThroughput(tiles.throughput);
-  if (report !== null && live !== null) return { ...tiles, ...liveTiles(design, report, journeyId, live) };
+  if (headline !== null && live !== null) return { ...tiles, ...liveTiles(design, headline, journeyId, live) };
   return isStale ? { ...tiles, throughput } : tiles;
 }

@@ -52,10 +52,10 @@ const overloadLinks = {
 function VerdictNotice() {
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
-  const report = useSession((state) => state.report);
+  const headline = useSession((state) => state.headline);
   const journeyId = useUi(selectedJourneySlice);
   const isSimulating = useUi(playbackSlice, ({ live }) => live !== null);
-  const notice = report === null || isSimulating ? null : headlineNotice(design, report, journeyId);
+  const notice = headline === null || isSimulating ? null : headlineNotice(design, headline, journeyId);
   if (notice === null) return null;
   const link = notice.overload === undefined ? null : overloadLinks[notice.overload];
   return (
@@ -68,7 +68,7 @@ function VerdictNotice() {
 
 /** Lists what the model ignores or approximates in this design. */
 function ModelWarnings() {
-  const warnings = useSession((state) => state.report?.warnings);
+  const warnings = useSession((state) => state.headline?.warnings);
   if (warnings === undefined || warnings.length === 0) return null;
   return (
     <PaneDetails summary={warnings.length === 1 ? "1 model warning" : `${warnings.length} model warnings`}>

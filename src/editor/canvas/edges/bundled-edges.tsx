@@ -27,7 +27,7 @@ import { lineClassName, stateProps } from "./edge-line.tsx";
 /** Renders many edges as a few SVG paths when zoomed out. Screen readers get the edges from the canvas outline. */
 export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edges: readonly FlowEdge[] }) {
   const { canvas } = useCanvasTools();
-  const report = useSession((state) => state.report);
+  const headline = useSession((state) => state.headline);
   const hasMetrics = useSession(shouldShowMetrics);
   const live = useUi(playbackSlice, (state) => state.live);
   const blast = useUi(blastRadiusSlice);
@@ -41,9 +41,9 @@ export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edg
     const targetState =
       blastEdgeState(blast, record) ??
       liveEdgeState(live, record) ??
-      stateOfEdgesInto(hasMetrics ? nodeReport(report, target) : undefined);
+      stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined);
     edgeStyles.set(id, {
-      strokeStyle: strokeStyleOf(record, edgeReport(report, id)),
+      strokeStyle: strokeStyleOf(record, edgeReport(headline, id)),
       state: displayedEdgeState(record, targetState, journeyEdges?.has(id) === true),
       isDimmed: isUnchangedEdge(comparison, id, target) || isEdgeOffSlide(slide, source, target),
       isSelected: selected,

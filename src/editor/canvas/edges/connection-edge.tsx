@@ -49,15 +49,15 @@ export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected 
 
 /** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
 function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge) {
-  const { design, report } = state;
+  const { design, headline } = state;
   const hasMetrics = shouldShowMetrics(state);
-  const { mode, condition, conditionByJourney, hitRatio } = edgeReport(report, id) ?? {};
+  const { mode, condition, conditionByJourney, hitRatio } = edgeReport(headline, id) ?? {};
   return {
     hasMetrics,
     isReadOnly: state.saveState.state === "read-only",
     sourceName: nameOf(design, source),
     targetName: nameOf(design, target),
-    targetState: stateOfEdgesInto(hasMetrics ? nodeReport(report, target) : undefined),
+    targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
     // The label depends on these.
     journeys: design.journeys,
     mode,
@@ -77,7 +77,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const { id, source, target } = record;
   const { session, canvas } = useCanvasTools();
   const facts = useSession(useShallow((state: SessionState) => sessionFactsOf(state, record)));
-  const { design, report: analysis } = session.store.getState();
+  const { design, headline: analysis } = session.store.getState();
   const report = edgeReport(analysis, id);
   const isFar = useCanvas((state) => state.detail !== "full");
   const isInsertTarget = useCanvas((state) => state.insertInto === id);
@@ -183,13 +183,13 @@ interface EdgeDescriptionProps {
 
 /** The screen reader text. It includes the call rate, so it's the only piece that the load slider rerenders. */
 function EdgeDescription({ record, text: { chip, label }, hasMetrics, isOnJourney }: EdgeDescriptionProps) {
-  useSession(({ report }) => edgeReport(report, record.id)?.callsPerSecond);
-  const { design, report } = useSessionCommands().store.getState();
+  useSession(({ headline }) => edgeReport(headline, record.id)?.callsPerSecond);
+  const { design, headline } = useSessionCommands().store.getState();
   const phrases = [label, chip === "" ? "" : `guessed: ${chip}`, isOnJourney ? "in the selected journey" : ""];
   const text = phrases.filter((phrase) => phrase !== "").join(", ");
   return (
     <desc id={descriptionId(record.id)}>
-      {describeEdgeForScreenReader(design, record, text, hasMetrics ? report : null)}
+      {describeEdgeForScreenReader(design, record, text, hasMetrics ? headline : null)}
     </desc>
   );
 }

@@ -84,7 +84,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
 }
 
 function LabelWithRate({ id, label }: { readonly id: string; readonly label: string }) {
-  const analyzed = useSession(({ report }) => edgeReport(report, id)?.callsPerSecond);
+  const analyzed = useSession(({ headline }) => edgeReport(headline, id)?.callsPerSecond);
   const rate = useUi(playbackSlice, ({ live }) => live?.edgeRates.get(id)) ?? analyzed;
   return [label, rate === undefined ? "" : formatRateOf(rate)].filter((text) => text !== "").join(", ");
 }

@@ -48,7 +48,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
   update();
   const stops = [
     session.store.subscribe((state, before) => {
-      const isSame = state.design.nodes === before.design.nodes && state.report === before.report;
+      const isSame = state.design.nodes === before.design.nodes && state.headline === before.headline;
       if (!isSame || shouldShowMetrics(state) !== shouldShowMetrics(before)) update();
     }),
     canvas.subscribe((state, before) => {
@@ -69,15 +69,15 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
 function collectDecorations(session: Session, size: ScreenSize): DecorationsByNode {
   if (size === "far") return new Map();
   const state = session.store.getState();
-  const report = shouldShowMetrics(state) ? state.report : null;
+  const headline = shouldShowMetrics(state) ? state.headline : null;
   const { live } = uiStore(session).get(playbackSlice);
   const steps = uiStore(session).get(journeyHighlightSlice)?.path?.stepByNode;
-  const bottleneck = live === null ? report && bottleneckOf(report) : live.bottleneck;
+  const bottleneck = live === null ? headline && bottleneckOf(headline) : live.bottleneck;
   const expandedId = uiStore(session).get(expandedNodeSlice);
   const decorations = new Map<string, CardDecorations>();
   const { shownAs, members } = displayedGroups(session);
   for (const node of state.design.nodes.values()) {
-    const [metrics, liveNode] = [nodeReport(report, node.id), live?.nodes.get(node.id)];
+    const [metrics, liveNode] = [nodeReport(headline, node.id), live?.nodes.get(node.id)];
     const status = liveNode === undefined ? stateOfEdgesInto(metrics) : liveStateOfEdgesInto(liveNode);
     const kind = catalog.get(node.kind);
     const sheets =

@@ -7,7 +7,7 @@ import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -102,7 +102,7 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     const hasChanged =
       current.design.edges !== before.design.edges ||
       current.design.journeys !== before.design.journeys ||
-      !hasSameRouting(current.report, before.report) ||
+      !hasSameRouting(current.headline, before.headline) ||
       shouldShowMetrics(current) !== shouldShowMetrics(before);
     if (hasChanged && refreshLabelTexts()) update();
   });
@@ -168,7 +168,7 @@ function shapesOf(text: string, scale: number): readonly ChipShape[] {
 /** Maps each edge to its inferred values and its label, joined by a newline. A string is cheap to compare and cache. */
 function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const state = session.store.getState();
-  const { design, report } = state;
+  const { design, headline } = state;
   const hasMetrics = shouldShowMetrics(state);
   const hasChips = uiStore(session).get(presentationSlice) === null;
   const { live } = uiStore(session).get(playbackSlice);
@@ -179,12 +179,12 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
     const merged = groups.merged.get(edge.id) ?? [];
     const hasRate = hasMetrics && edge.drawnOnly !== true;
     if (merged.length > (hasRate ? 0 : 1)) {
-      const rate = sumBy(merged, ({ id }) => edgeReport(report, id)?.callsPerSecond ?? 0);
+      const rate = sumBy(merged, ({ id }) => edgeReport(headline, id)?.callsPerSecond ?? 0);
       // This text only reserves the space for one line, so it has nothing to wrap at.
       labelTexts.set(edge.id, `\n${(hasRate ? formatRateOf(rate) : "0 connections").replace(/\W/g, "t")}`);
       continue;
     }
-    const metrics = edgeReport(report, edge.id);
+    const metrics = edgeReport(headline, edge.id);
     const [hitRatio, isCut] = [disturbedHitRatio(metrics, live), live?.cutEdges.has(edge.id) === true];
     const hasWrites = writesOver(highlight, edge.id);
     const { chip, label } = edgeTextOf(design, edge, metrics, { hasMetrics, hasChips, hitRatio, isCut, hasWrites });
@@ -214,7 +214,7 @@ function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonl
 }
 
 /** Returns true if two reports give every connection the same label, as they do after a change of load. */
-function hasSameRouting(first: AnalysisReport | null, second: AnalysisReport | null): boolean {
+function hasSameRouting(first: HeadlineReport | null, second: HeadlineReport | null): boolean {
   if (first === second) return true;
   if (first === null || first.edges.length !== second?.edges.length) return false;
   return first.edges.every(({ id, condition, conditionByJourney, hitRatio }, index) => {

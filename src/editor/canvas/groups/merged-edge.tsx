@@ -50,7 +50,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   const placement = useCanvas(({ labels }) => labels.get(id));
   const isFar = useCanvas(({ detail }) => detail !== "full");
   const isEditing = useCanvas(({ renaming }) => renaming === id);
-  const report = useSession((state) => state.report);
+  const headline = useSession((state) => state.headline);
   const hasMetrics = useSession(shouldShowMetrics);
   const live = useUi(playbackSlice, (state) => state.live);
   const blast = useUi(blastRadiusSlice);
@@ -72,7 +72,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
   if (route === undefined) return null;
 
   const { design } = session.store.getState();
-  const visibleReport = hasMetrics ? report : null;
+  const visibleReport = hasMetrics ? headline : null;
   const state = worstEdgeState(
     edges.map((edge) => {
       const analyzed = stateOfEdgesInto(nodeReport(visibleReport, edge.target));
@@ -103,7 +103,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
         <path className={styles["halo"]} d={path} />
         <EdgeLine
           points={points}
-          strokeStyle={strokeStyleOf(record, edgeReport(report, id))}
+          strokeStyle={strokeStyleOf(record, edgeReport(headline, id))}
           state={state}
           isLive={live !== null}
         />

@@ -59,7 +59,7 @@ function Bar({ journeyId, path }: JourneyHighlight) {
 }
 
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
-  const isSaturated = useSession(({ report }) => report?.journeys.find(({ id }) => id === journeyId)?.saturated);
+  const isSaturated = useSession(({ headline }) => headline?.journeys.find(({ id }) => id === journeyId)?.saturated);
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
   // Steps 4a and 4b count once, so that the total matches the last badge.
   const lastNumber = Number.parseInt(steps.at(-1)?.label ?? "0", 10);

@@ -3,15 +3,15 @@ import { layoutName } from "#src/core/appearance/card-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isCard, isContainerKind, nameOf } from "../canvas-store.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
-import { hasFindings } from "../report-by-id.ts";
 import styles from "./floating-names.module.css";
 import { layoutNameLabels, type NameLabelRequest } from "./layout-name-labels.ts";
 
@@ -37,11 +37,13 @@ export function FloatingNames() {
 /** Shows the full name of the only selected node if the node truncates it. */
 function FullNameIfTruncated() {
   const size = useCanvas((state) => state.size);
+  const [selectedId = ""] = useSession((state) => state.selectedNodes);
+  const hasRisk = useWorstSeverity(selectedId) !== null;
   const name = useSession((state) => {
     const [id, ...others] = state.selectedNodes;
     const node = state.design.nodes.get(id ?? "");
     if (node?.name === undefined || others.length > 0 || size === "far" || !isCard(node)) return null;
-    const options = { level: size, isSketch: !shouldShowMetrics(state), hasRisk: hasFindings(state.report, node.id) };
+    const options = { level: size, isSketch: !shouldShowMetrics(state), hasRisk };
     return layoutName(node.name, options).isTruncated ? node.name : null;
   });
   return name === null ? null : <SelectedNodeName name={name} />;
@@ -67,13 +69,13 @@ function SelectedNodeName({ name }: { readonly name: string }) {
 
 function ZoomedOutNames() {
   const design = useCanvas((state) => state.groups.design);
-  const report = useSession((state) => (shouldShowMetrics(state) ? state.report : null));
+  const headline = useSession((state) => (shouldShowMetrics(state) ? state.headline : null));
   const selected = useSession((state) => state.selectedNodes);
   const hovered = useSettledHover();
   const boxes = useCanvas((state) => state.boxes);
   const defaultLabels = useMemo(
-    () => [...containerLabels(design), ...overloadedNodeLabels(design, report)],
-    [design, report],
+    () => [...containerLabels(design), ...overloadedNodeLabels(design, headline)],
+    [design, headline],
   );
   const activeIds = unique([...(hovered === null ? [] : [hovered]), ...selected]).filter((id) => design.nodes.has(id));
   // With several nodes selected, their labels get priority but are omitted if they overlap.
@@ -149,8 +151,8 @@ function containerLabels(design: Design): readonly NameLabelRequest[] {
     .map(({ id }) => createLabelRequest(design, id, false));
 }
 
-function overloadedNodeLabels(design: Design, report: AnalysisReport | null): readonly NameLabelRequest[] {
-  return (report?.nodes ?? [])
+function overloadedNodeLabels(design: Design, headline: HeadlineReport | null): readonly NameLabelRequest[] {
+  return (headline?.nodes ?? [])
     .filter((node) => design.nodes.has(node.id) && node.capacityPerSecond !== null && loadStateOf(node) === "over")
     .map(({ id }) => createLabelRequest(design, id, false));
 }

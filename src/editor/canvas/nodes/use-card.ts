@@ -51,8 +51,8 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
   }
   let card: CardAppearance | null = null;
   let lastInputs: readonly unknown[] = [];
-  return ({ design, report, nodeMetrics, whatIfEffects, redaction, sizedDesign }) => {
-    const visibleReport = hasMetrics ? report : null;
+  return ({ design, headline, nodeMetrics, whatIfEffects, redaction, sizedDesign }) => {
+    const visibleReport = hasMetrics ? headline : null;
     const facts = designFactsOf(design, catalog, id);
     const metrics = hasMetrics ? nodeMetrics.get(id) : undefined;
     const reportFacts = visibleReport === null ? undefined : reportFactsOf(visibleReport, id);

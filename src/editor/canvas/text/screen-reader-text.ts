@@ -5,8 +5,8 @@ import { defaultEdgeMode } from "#src/core/compile/resolve/resolve-edges.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Severity } from "#src/core/results/finding.ts";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { nameOf } from "../canvas-store.ts";
 import { edgeReport } from "../report-by-id.ts";
@@ -76,7 +76,7 @@ export function describeEdgeForScreenReader(
   design: Design,
   edge: DesignEdge,
   label: string,
-  report: AnalysisReport | null,
+  report: HeadlineReport | null,
 ): string {
   const metrics = edgeReport(report, edge.id);
   const phrases = [`${nameOf(design, edge.source)} to ${nameOf(design, edge.target)}`];

@@ -1,6 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { isOverload, openRisks, openRisksOf } from "#src/core/risks/open-risks.ts";
+import { unchecked } from "#src/editor/session/ports.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { defineSlice, uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 
@@ -16,21 +17,24 @@ const findingsOf = ({ report }: SessionState): readonly Risk[] => report?.risks 
  */
 export const findingsSlice = defineSlice<readonly Risk[]>((session) => {
   let timer: ReturnType<typeof setTimeout> | null = null;
+  let partial = noFindings;
   const show = (findings: readonly Risk[]): void => uiStore(session).set(findingsSlice, findings);
   function showPartialList(): void {
     timer = null;
     const state = session.store.getState();
-    const found = new Set(findingsOf(state).map(findingKey));
-    const unchecked = uiStore(session)
+    const found = new Set(partial.map(findingKey));
+    const earlier = uiStore(session)
       .get(findingsSlice)
       .filter((risk) => !found.has(findingKey(risk)) && risk.nodes.every((id) => state.design.nodes.has(id)))
       // Overloads are known immediately, so a missing one is resolved.
       .filter((risk) => !isOverload(risk));
-    show([...findingsOf(state), ...unchecked]);
+    show([...partial, ...earlier]);
   }
   session.store.subscribe((state, previous) => {
+    if (state.pendingRiskChecks === unchecked) return;
     if (findingsOf(state) === findingsOf(previous) && state.pendingRiskChecks === previous.pendingRiskChecks) return;
     if (state.pendingRiskChecks > 0 && state.report !== null) {
+      partial = findingsOf(state);
       timer ??= setTimeout(showPartialList, maxStaleMs);
       return;
     }

@@ -1,9 +1,6 @@
-import { withOmissions } from "#src/core/compile/results/omissions.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { withRisks } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { AnalysisEngine } from "#src/editor/session/ports.ts";
-import { withLoadLimit } from "#src/editor/session/with-load-limit.ts";
 
 /** A design's analysis report at peak load, or the reason that there isn't one. */
 export type VersionAnalysis =
@@ -14,7 +11,7 @@ export type VersionAnalysis =
 export interface VersionAnalyzer {
   /**
    * Analyzes designs one at a time. Resolves to null if `isNeeded` returns false when the design's turn starts.
-   * `onMetrics` receives the report early if risk checks or max throughput are still pending.
+   * `onMetrics` receives the report early if risk checks are still pending.
    */
   analyze(
     design: Design,
@@ -25,35 +22,23 @@ export interface VersionAnalyzer {
 
 /** @param engine An analysis engine that nothing else uses, because each request cancels the previous one. */
 export function createVersionAnalyzer(engine: AnalysisEngine): VersionAnalyzer {
-  let requestCount = 0;
   let queue: Promise<unknown> = Promise.resolve();
 
   function runAnalysis(design: Design, onMetrics: (analysis: VersionAnalysis) => void): Promise<VersionAnalysis> {
-    requestCount += 1;
-    const revision = requestCount;
-    let report: AnalysisReport | null = null;
-    let hasAllRisks = false;
     return new Promise((resolve) => {
       const finish = (analysis: VersionAnalysis): void => {
         unsubscribe();
         resolve(analysis);
       };
       const unsubscribe = engine.onResponse((response) => {
-        if (response.revision !== revision) return;
         if (response.type === "problem") finish({ report: null, unavailableReason: "the design can't be analyzed" });
         if (response.type === "failure") finish({ report: null, unavailableReason: response.message });
-        if (response.type === "report") {
-          report = response.report;
-          hasAllRisks = (response.pending ?? 0) === 0;
-        } else if (response.type === "risks" && response.pending === 0 && report !== null) {
-          report = withOmissions(design, withRisks(report, response.risks), response.omitted);
-          hasAllRisks = true;
-        } else if (response.type === "target-load" && report !== null) report = withLoadLimit(report, response);
-        else return;
-        if (hasAllRisks && report.isMaxLoadWithinTargetsPending !== true) finish({ report, hasAllRisks });
-        else onMetrics({ report, hasAllRisks });
+        if (!("report" in response)) return;
+        const analysis = { report: response.report, hasAllRisks: response.pending === 0 };
+        if (analysis.hasAllRisks) finish(analysis);
+        else onMetrics(analysis);
       });
-      engine.analyze({ revision, design, load: 1, withCurve: false, refinesFirst: true });
+      engine.analyze({ revision: 0, design, load: 1, withCurve: false, refinesFirst: true });
     });
   }
 

@@ -22,7 +22,7 @@ class ManualEngine implements AnalysisEngine {
   /** Reports the last requested design as invalid. */
   respondInvalid(): void {
     const revision = this.requests.at(-1)?.revision ?? -1;
-    for (const listener of this.listeners) listener({ type: "problem", revision, problems: [] });
+    for (const listener of this.listeners) listener({ type: "problem", revision, load: 1, problems: [] });
   }
 }
 

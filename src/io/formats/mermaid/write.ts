@@ -4,7 +4,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
-import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
@@ -29,7 +29,7 @@ export interface FlowchartOptions {
 export function writeMermaid(
   design: Design,
   catalog: Catalog,
-  report: AnalysisReport | null,
+  report: HeadlineReport | null,
   { hasMetrics = false }: FlowchartOptions = {},
 ): string | null {
   if (design.edges.size > maxEdges) return null;
@@ -79,7 +79,7 @@ function shapeOf(kind: ComponentKind | undefined): readonly [open: string, close
   return kind?.category === "messaging" ? ["[[", "]]"] : ["[", "]"];
 }
 
-function formatLoad(design: Design, node: NodeReport | undefined): string {
+function formatLoad(design: Design, node: NodeHeadline | undefined): string {
   if (node === undefined || node.capacityPerSecond === null || node.arrivalsPerSecond === 0) return "";
   return describeUtilization(design, node);
 }

@@ -45,6 +45,12 @@ export function dataReport(
   };
 }
 
+/** Returns only `DataReport.sharding`, which the cards show. */
+export function shardingAt({ compiled, solution }: SolvedDesign, nodes: readonly NodeReport[]): DataReport["sharding"] {
+  const replicas = replicaLagsAt(compiled, solution).map(({ report }) => report);
+  return shardingReports({ compiled, solution, nodes, replicas }, operationRates(compiled, solution));
+}
+
 function quorumAt(compiled: CompiledDesign, solution: Solution, node: ResolvedNode): QuorumReport | null {
   const quorum = node.kind.quorum(node.rawSettings);
   if (quorum === null) return null;

@@ -1,0 +1,128 @@
+import type { StoreApi } from "zustand/vanilla";
+import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import { type NodeCanvasMetrics, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { shareStructure } from "#src/core/util/structural-sharing.ts";
+import { pruneWhatIfEffects } from "./edit-controller.ts";
+import { redactMetrics } from "./metrics-visibility.ts";
+import { tabOfPage } from "./pane-pages.ts";
+import { type AnalysisEngine, type AnalysisResponse, type LoadRequest, maxSmallDesignNodes } from "./ports.ts";
+import type { Session, SessionState } from "./session.ts";
+
+interface AnalysisController extends Pick<Session, "subscribeToPaths" | "subscribeToCurve"> {
+  designChanged(): void;
+  loadChanged(): void;
+  close(): void;
+}
+
+/** Requests the analysis of the open design, and stores each stage that arrives. */
+export function createAnalysisController(store: StoreApi<SessionState>, engine: AnalysisEngine): AnalysisController {
+  const subscriptions = new Set<Partial<LoadRequest>>();
+  const loadChanged = (): void => engine.changeLoad(loadRequest());
+
+  function loadRequest(): LoadRequest {
+    const { design, load, selectedNodes, selectedEdges, explainedMetric, requestedPage } = store.getState();
+    const isOverview = tabOfPage(requestedPage?.page ?? "overview") === "overview";
+    return {
+      load,
+      withCurve: design.nodes.size <= maxSmallDesignNodes || [...subscriptions].some(({ withCurve }) => withCurve),
+      pathsOf: unique([...subscriptions].flatMap(({ pathsOf = [] }) => pathsOf)),
+      showsDetails: !isOverview || explainedMetric !== null || selectedNodes.size + selectedEdges.size > 0,
+    };
+  }
+
+  function subscribe(subscription: Partial<LoadRequest>): () => void {
+    subscriptions.add(subscription);
+    loadChanged();
+    return () => void subscriptions.delete(subscription);
+  }
+
+  return {
+    designChanged() {
+      const { design, sizedDesign, modelRevision: revision, whatIfEffects, curve } = store.getState();
+      // The sized design can be one edit behind, so it may lack an effect's target.
+      const supposed = sizedDesign === null ? whatIfEffects : pruneWhatIfEffects(sizedDesign, whatIfEffects);
+      const request = loadRequest();
+      engine.analyze({ ...request, revision, design: sizedDesign ?? design, supposed });
+      if (!request.withCurve && curve !== null) store.setState({ curve: null });
+    },
+    loadChanged,
+    subscribeToPaths: (journey) => subscribe({ pathsOf: [journey] }),
+    subscribeToCurve: () => subscribe({ withCurve: true }),
+    close: engine.onResponse((response) =>
+      store.setState((state) => {
+        const update = applyStage(state, response);
+        const { redaction, nodeMetrics } = { ...state, ...update };
+        return redaction === null ? update : { ...update, ...redactMetrics(redaction, nodeMetrics) };
+      }),
+    ),
+  };
+}
+
+/** A stage replaces whole reports and never merges into one, so no report has values from two loads. */
+function applyStage(state: SessionState, stage: AnalysisResponse): Partial<SessionState> {
+  switch (stage.type) {
+    case "loads":
+      return { nodeMetrics: cardMetrics(state, stage.loads.parts) };
+    case "headline":
+      return withHeadline(state, shareStructure(state.headline, stage.headline));
+    case "details":
+    case "risks":
+    case "refinement": {
+      const report = shareStructure(state.report, stage.report);
+      return {
+        ...withHeadline(state, report),
+        report,
+        reportRevision: stage.revision,
+        pendingRiskChecks: stage.pending,
+      };
+    }
+    case "curve":
+      return { curve: stage.points };
+    case "problem":
+      // Clear the old metrics, or users would think that they apply to the invalid design.
+      return {
+        ...withHeadline(state, null),
+        report: null,
+        curve: null,
+        reportRevision: stage.revision,
+        pendingRiskChecks: 0,
+        analysisProblems: stage.problems,
+      };
+    case "failure":
+      return { analysisFailure: stage.message };
+  }
+}
+
+const noProblems: SessionState["analysisProblems"] = [];
+
+function withHeadline(state: SessionState, headline: HeadlineReport | null): Partial<SessionState> {
+  const nodeMetrics = cardMetrics(state, headline?.nodes ?? []);
+  return { headline, nodeMetrics, analysisProblems: noProblems, analysisFailure: null };
+}
+
+/** Unchanged entries keep their identity, so that only changed cards render. Availability doesn't depend on the load. */
+function cardMetrics(
+  { nodeMetrics }: SessionState,
+  rows: readonly (NodeLoad & { readonly availability?: number })[],
+): SessionState["nodeMetrics"] {
+  return new Map(
+    withReplicaLoads(rows).map((row) => {
+      const { id, arrivalsPerSecond, capacityPerSecond, demandPerSecond, demandUtilization, saturated } = row;
+      const { autoSized, instances = null, blockedBy, blocksCallers } = row;
+      const before = nodeMetrics.get(id);
+      const metrics: NodeCanvasMetrics = {
+        id,
+        availability: row.availability ?? before?.availability ?? 1,
+        arrivalsPerSecond,
+        capacityPerSecond,
+        demandPerSecond,
+        demandUtilization,
+        saturated,
+        ...(autoSized && { instances, autoSized }),
+        ...(blockedBy === undefined ? blocksCallers && { blocksCallers } : { blockedBy }),
+      };
+      return [id, shareStructure(before, metrics)];
+    }),
+  );
+}

@@ -1,0 +1,162 @@
+import type { IncrementalReport } from "#src/core/analysis/full-report.ts";
+import {
+  headlineInSteps,
+  loadCurve,
+  loadsAt,
+  type PreparedAnalysis,
+  reportInSteps,
+} from "#src/core/compile/analyze.ts";
+import { markEstimates } from "#src/core/compile/refinement/model-gap.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import { type AnalysisStage, type LoadRequest, maxSmallDesignNodes, unchecked } from "#src/editor/session/ports.ts";
+
+/** The worker reads its messages at this interval, which is half a 60 Hz frame. */
+export const sliceMs = 8;
+/** A small design's headline waits at most this long for max throughput. */
+const loadSearchMs = 250;
+/** The details wait this long after a headline, which leaves the CPU to the page while it draws the headline. */
+const drawMs = 30;
+/** Slow stages start after this long without a request, so that no step of theirs delays the next keystroke. */
+const restMs = 200;
+/** While risk checks run, their results so far are sent at this interval. */
+const progressIntervalMs = 250;
+/** While the load slider moves, a large design's details and risks are updated at this interval. */
+const movingIntervalMs = 750;
+/** Size limit of the cache of finished reports, in total nodes. */
+const maxCachedNodes = 20_000;
+
+/** Yields a stage to send, a promise to wait for, or nothing. The caller can cancel at every yield. */
+export type Steps<Value = void> = Generator<AnalysisStage | Promise<unknown> | undefined, Value, undefined>;
+
+export interface StageContext {
+  readonly catalog: Catalog;
+  readonly nowMs: () => number;
+  readonly sleep: (ms: number) => Promise<void>;
+}
+
+type Refine = (report: AnalysisReport) => AnalysisReport;
+
+/** Returns the stage generator of one compiled design. Each run computes everything at one load. */
+export function createStages(
+  analysis: PreparedAnalysis,
+  { catalog, nowMs, sleep }: StageContext,
+  refinesFirst = false,
+): (request: LoadRequest) => Steps {
+  const { size } = analysis.compiled.resolved.design.nodes;
+  const isLarge = size > maxSmallDesignNodes;
+  const finished = new GenerationalCache<AnalysisReport>(Math.min(64, Math.ceil(maxCachedNodes / Math.max(1, size))));
+  /** By load. An entry is null if the analytic report is final. */
+  const refinements = new GenerationalCache<Refine | null, number>(64);
+  /** Null once it's sent. The curve covers all loads, so a run continues where the last one was canceled. */
+  let curveSteps: ReturnType<typeof loadCurve> | null = loadCurve(analysis);
+  let lastDetailsMs: number | null = null;
+
+  function* stages(request: LoadRequest): Steps {
+    const { load, pathsOf = [] } = request;
+    if (refinesFirst) yield* findRefinement(load, null);
+    const key = () => [load, Boolean(refinements.peek(load)), ...pathsOf].join(" ");
+    let report = finished.peek(key());
+    if (report === undefined) {
+      report = yield* checkRisks("details", yield* computeMetrics(request));
+      finished.set(key(), report, 1);
+    } else yield { type: "details", report, pending: 0 };
+
+    while (request.withCurve && curveSteps !== null) {
+      const { done, value } = curveSteps.next();
+      if (done === true) curveSteps = null;
+      yield value && { type: "curve", points: value };
+    }
+
+    if (refinements.peek(load) !== undefined) return;
+    yield sleep(restMs);
+    yield* findRefinement(load, report);
+    if (refinements.peek(load)) finished.set(key(), yield* checkRisks("refinement", yield* buildReport(request)), 1);
+  }
+
+  /** Sends what's worth showing before the risk rules run, and returns the report for them to check. */
+  function* computeMetrics(request: LoadRequest): Steps<AnalysisReport> {
+    const { load, showsDetails } = request;
+    const startMs = nowMs();
+    const isEdit = lastDetailsMs === null;
+    const isMoving = isLarge && lastDetailsMs !== null && startMs < lastDetailsMs + movingIntervalMs;
+    // An analytic headline would briefly replace metrics that are already refined.
+    if (!refinesFirst && !refinements.peek(load)) {
+      if (isLarge) yield { type: "loads", loads: loadsAt(analysis, load) };
+      else if (isEdit) while (nowMs() < startMs + loadSearchMs && !analysis.advanceLoadSearch()) yield;
+      if (isEdit || (isMoving && !showsDetails)) {
+        yield { type: "headline", headline: yield* headlineInSteps(analysis, load) };
+        yield sleep(isMoving ? restMs : drawMs);
+      }
+    }
+    const report = yield* buildReport(request);
+    if (!isMoving) lastDetailsMs = nowMs();
+    const isPending = report.isMaxLoadWithinTargetsPending === true;
+    if (isPending || (isMoving && showsDetails)) {
+      yield { type: "details", report, pending: unchecked };
+      if (!isEdit) yield sleep(restMs);
+    }
+    if (!isPending) return report;
+    while (!analysis.advanceLoadSearch()) yield;
+    return yield* buildReport(request);
+  }
+
+  function* buildReport({ load, pathsOf = [] }: LoadRequest): Steps<AnalysisReport> {
+    const report = yield* reportInSteps(analysis, load, { mayBePending: true, pathsOf, withFlows: true });
+    return refinements.peek(load)?.(report) ?? report;
+  }
+
+  /** Sends the report with the risks that are quick to find, and then with those that need more solves. */
+  function* checkRisks(type: "details" | "refinement", report: AnalysisReport): Steps<AnalysisReport> {
+    // An empty design has no risks, so it doesn't download the rules.
+    if (size === 0) {
+      yield { type, report, pending: 0 };
+      return report;
+    }
+    const { startRiskChecks } = yield* waitFor(import("#src/core/analysis/full-report.ts"));
+    const quickUntilMs = nowMs() + sliceMs;
+    const checks = startRiskChecks(analysis, catalog, report);
+    let checked = yield* checkUntil(checks, quickUntilMs);
+    lastDetailsMs = nowMs();
+    yield { type, ...checked };
+    if (checked.pending > 0 && !refinesFirst) yield sleep(restMs);
+    while (checked.pending > 0) {
+      checks.step();
+      checked = yield* checkUntil(checks, nowMs() + progressIntervalMs);
+      yield { type: "risks", ...checked };
+    }
+    return checked.report;
+  }
+
+  function* checkUntil(checks: IncrementalReport, untilMs: number): Steps<{ report: AnalysisReport; pending: number }> {
+    do yield;
+    while (nowMs() < untilMs && !checks.step());
+    return { report: checks.report(), pending: checks.pending() };
+  }
+
+  /** Simulates where no formula comes close. Until that ends, it marks the affected metrics of `shown` as estimates. */
+  function* findRefinement(load: number, shown: AnalysisReport | null): Steps {
+    // If a script can't be downloaded, the analytic result stays, labeled as an approximation.
+    const checks = yield* waitFor(import("#src/core/compile/refinement/find-model-gaps.ts").catch(() => null));
+    while (!analysis.advanceLoadSearch()) yield;
+    const gaps = checks?.findModelGaps(analysis, load) ?? [];
+    if (gaps.length === 0) return void refinements.set(load, null, 1);
+    const mark: Refine = (report) => markEstimates(analysis, report, gaps);
+    if (shown !== null) yield { type: "refinement", report: mark(shown), pending: 0 };
+    const simulator = yield* waitFor(import("#src/core/compile/refinement/compute-refinement.ts").catch(() => null));
+    const analytic = shown ?? (yield* reportInSteps(analysis, load, { pathsOf: [] }));
+    const found = simulator && (yield* simulator.computeRefinement(analysis, catalog, analytic, gaps));
+    refinements.set(load, found ? (report) => mark(simulator.applyRefinement(analysis, report, found)) : mark, 1);
+  }
+
+  return stages;
+}
+
+function* waitFor<Value>(promise: Promise<Value>): Steps<Value> {
+  let result: Value | undefined;
+  yield promise.then((value) => {
+    result = value;
+  });
+  return result as Value;
+}

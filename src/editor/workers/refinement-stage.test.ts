@@ -1,0 +1,43 @@
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { isEstimate } from "#src/core/metrics/describe-refinement.ts";
+import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
+import { designOf, reportOf } from "../../../tests/models/design-reports.ts";
+import { boundedQueueDesign } from "../../../tests/models/refinement/designs.ts";
+
+const design = designOf(boundedQueueDesign());
+
+const labelOf = ({ exactness }: JourneyReport): string => (isEstimate(exactness) ? "estimate" : exactness.kind);
+
+const describeReport = ({ load, journeys }: AnalysisReport): string => `${load} ${journeys.map(labelOf)}`;
+
+test("refines only the load that the slider settles on, and remembers the result", async () => {
+  const { analyze, changeLoad, reports, untilCount } = startAnalysisLoop();
+  void analyze(design, { load: 0.9 });
+  await untilCount(2);
+  await changeLoad(1);
+  const refined = reports().at(-1);
+  for (const load of [0.01, 1]) await changeLoad(load, { pathsOf: ["j"] });
+  expect(reports().map(describeReport)).toEqual([
+    "0.9 approximation",
+    "1 approximation",
+    "1 estimate",
+    "1 simulated",
+    "0.01 approximation",
+    "1 simulated",
+  ]);
+
+  const { analysis, report } = reportOf(boundedQueueDesign());
+  const { journeys, nodes, verdict, loadLimit } = refinedReport({ analysis, catalog, report });
+  expect(refined).toMatchObject({ nodes, verdict, loadLimit });
+  expect(reports().at(-1)?.journeys).toMatchObject(journeys);
+});
+
+test("with refinesFirst, sends only the final report", async () => {
+  const { analyze, reports, types } = startAnalysisLoop();
+  for (const load of [1, 0.01]) await analyze(design, { load, refinesFirst: true });
+  expect(types()).toEqual(["details", "details"]);
+  expect(reports().map(describeReport)).toEqual(["1 simulated", "0.01 approximation"]);
+});
