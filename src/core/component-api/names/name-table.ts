@@ -1,4 +1,4 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { groupBy, appendTo } from "#src/core/util/collections.ts";
 import { separateCamelCase, wordsOf } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
@@ -85,10 +85,12 @@ function buildIndex(): Map<string, NameEntry[]> {
   return entriesByKey;
 }
 
+const entriesByKind = groupBy(nameEntries, ({ kind }) => kind);
+
 /** Returns a type's English names in lowercase, for search. */
 export function namesOfKind(kind: string): string[] {
-  return nameEntries
-    .filter((entry) => entry.kind === kind && entry.scope !== "preset-only" && !entry.isTranslation)
+  return (entriesByKind.get(kind) ?? [])
+    .filter((entry) => entry.scope !== "preset-only" && !entry.isTranslation)
     .flatMap(({ forms }) => forms.map((form) => form.toLowerCase()));
 }
 

@@ -8,7 +8,7 @@ import {
 } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
 import { forEachStep } from "./program-walk.ts";
-import type { RoutineGraph } from "./routine-graph.ts";
+import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
 
 const MAX_ITERATIONS = 1000;
 const TOLERANCE = 1e-13;
@@ -46,9 +46,8 @@ export function staticOutcomes(
   };
   for (let index = graph.components.length - 1; index >= 0; index--) {
     const members = graph.components[index] ?? [];
-    const [only] = members;
-    if (members.length === 1 && only !== undefined && !(graph.callees[only] ?? []).includes(only)) {
-      updateOutcomes(only);
+    if (!isCallLoop(members, graph)) {
+      members.forEach(updateOutcomes);
       continue;
     }
     // Solve call cycles by fixed-point iteration, starting from no failures.

@@ -18,6 +18,7 @@ export interface ParallelOutcome {
  * succeeds nor fails.
  */
 export function parallelOutcome(branches: readonly BranchOutcome[], needed: number | null): ParallelOutcome {
+  if (branches.every(({ succeeded, failed }) => succeeded === 1 && failed === 0)) return { succeeded: 1, failed: 0 };
   if (needed === null) {
     let succeeded = 1;
     let noFailure = 1;

@@ -1,6 +1,8 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import type { Program } from "../model/analysis-model.ts";
 
+const none: readonly never[] = [];
+
 /** Visits every step of a request handler in pre-order. */
 export function forEachStep(program: Program, visit: (step: Program) => void): void {
   visit(program);
@@ -31,7 +33,7 @@ export function childSteps(program: Program): readonly Program[] {
     case "send":
     case "reject":
     case "limit":
-      return [];
+      return none;
     default:
       return assertNever(program, "program");
   }
@@ -70,5 +72,5 @@ export function callsOf(step: Program): readonly { readonly call: number; readon
       { call: step.callOnMiss, isSync: true },
     ];
   }
-  return [];
+  return none;
 }

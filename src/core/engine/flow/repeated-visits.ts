@@ -61,7 +61,9 @@ export function findRepeatedVisits(model: AnalysisModel, graph: RoutineGraph, tr
         return ofCall(program.call);
       case "sequence": {
         const steps = program.steps.map((step) => walk(step, rate));
-        const all = mix(steps);
+        const visiting = steps.filter(({ size }) => size > 0);
+        if (visiting.length < 2) return visiting[0] ?? noVisits;
+        const all = mix(visiting);
         for (const [station, total] of all) {
           if (steps.some((step) => step.get(station) === total)) continue;
           const visits = steps.map((step) => step.get(station) ?? 0);

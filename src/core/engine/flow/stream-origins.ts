@@ -310,9 +310,12 @@ function addTo(sum: Map<number, number> | undefined, mix: OriginMix, rate: numbe
 }
 
 function normalized(rates: ReadonlyMap<number, number> | undefined): OriginMix {
-  const total = rates === undefined ? 0 : [...rates.values()].reduce((sum, rate) => sum + rate, 0);
+  let total = 0;
+  for (const rate of rates?.values() ?? []) total += rate;
   if (rates === undefined || total <= 0) return externalMix;
-  return new Map([...rates].map(([origin, rate]) => [origin, rate / total]));
+  const mix = new Map<number, number>();
+  for (const [origin, rate] of rates) mix.set(origin, rate / total);
+  return mix;
 }
 
 function difference(before: OriginMix, after: OriginMix): number {

@@ -81,7 +81,9 @@ export function buildFlowEquivalent(
   maxPopulation: number,
   metricsFor: (population: number) => PopulationMetrics,
 ): FlowEquivalentServer {
-  return Array.from({ length: maxPopulation + 1 }, (_, population) => metricsFor(population));
+  const server: PopulationMetrics[] = [];
+  for (let population = 0; population <= maxPopulation; population++) server.push(metricsFor(population));
+  return server;
 }
 
 export function buildDelayServer(stationCount: number, maxPopulation: number, delayMs: number): FlowEquivalentServer {
@@ -115,29 +117,60 @@ export function buildQueueServer(
 export function convolve(first: FlowEquivalentServer, second: FlowEquivalentServer): FlowEquivalentServer {
   const scale = Math.min(throughputOf(first.at(-1)), throughputOf(second.at(-1)));
   const [firstWeights, secondWeights] = [weightsOf(first, scale), weightsOf(second, scale)];
-  const [firstQueuesAt, secondQueuesAt] = [firstQueueing(first), firstQueueing(second)];
+  const [firstQueues, secondQueues] = [queuesOf(first, firstWeights), queuesOf(second, secondWeights)];
   let previousTotal = 0;
   return buildFlowEquivalent(first.length - 1, (population) => {
     let total = 0;
     for (let inFirst = 0; inFirst <= population; inFirst++)
       total += (firstWeights[inFirst] ?? 0) * (secondWeights[population - inFirst] ?? 0);
     const metrics = zeroMetrics(first[0]?.length ?? 0);
-    for (let inFirst = 0; inFirst <= population; inFirst++) {
-      const probability = ((firstWeights[inFirst] ?? 0) * (secondWeights[population - inFirst] ?? 0)) / total;
-      if (probability < NEGLIGIBLE) continue;
-      if (inFirst >= firstQueuesAt) addMetrics(metrics, first[inFirst], probability);
-      if (population - inFirst >= secondQueuesAt) addMetrics(metrics, second[population - inFirst], probability);
-    }
+    addQueues(metrics, firstQueues, secondWeights, population, total);
+    // Two identical groups contribute equally.
+    if (first === second) addMetrics(metrics, metrics, 1);
+    else addQueues(metrics, secondQueues, firstWeights, population, total);
     metrics[0] = (scale * previousTotal) / total;
     previousTotal = total;
     return metrics;
   });
 }
 
-/** Returns the lowest request count at which a request queues. Below it, every metric but the throughput is 0. */
-function firstQueueing(server: FlowEquivalentServer): number {
-  const population = server.findIndex((metrics) => metrics.some((value, index) => index > 0 && value !== 0));
-  return population < 0 ? server.length : population;
+/** A metrics table with the bounds of its nonzero queue metrics, which are a small part of it. */
+interface Queues {
+  readonly server: FlowEquivalentServer;
+  readonly weights: Float64Array;
+  readonly minPopulation: number;
+  readonly minIndex: number;
+  readonly maxIndex: number;
+}
+
+function queuesOf(server: FlowEquivalentServer, weights: Float64Array): Queues {
+  let [minPopulation, minIndex, maxIndex] = [server.length, server[0]?.length ?? 0, 0];
+  server.forEach((metrics, population) => {
+    for (let index = 1; index < metrics.length; index++) {
+      if (metrics[index] === 0) continue;
+      minPopulation = Math.min(minPopulation, population);
+      minIndex = Math.min(minIndex, index);
+      maxIndex = Math.max(maxIndex, index);
+    }
+  });
+  return { server, weights, minPopulation, minIndex, maxIndex };
+}
+
+/** Adds one group's queue metrics, averaged over the ways to split `population` between it and another group. */
+function addQueues(
+  sum: PopulationMetrics,
+  { server, weights, minPopulation, minIndex, maxIndex }: Queues,
+  otherWeights: Float64Array,
+  population: number,
+  totalWeight: number,
+): void {
+  for (let inside = minPopulation; inside <= population; inside++) {
+    const probability = ((weights[inside] ?? 0) * (otherWeights[population - inside] ?? 0)) / totalWeight;
+    const metrics = server[inside];
+    if (probability < NEGLIGIBLE || metrics === undefined) continue;
+    for (let index = minIndex; index <= maxIndex; index++)
+      sum[index] = (sum[index] ?? 0) + probability * (metrics[index] ?? 0);
+  }
 }
 
 /** Combines `count` identical, equally loaded resources into one metrics table. */

@@ -172,8 +172,8 @@ function firstPassageDown(up: number, within: Matrix, down: Matrix): Matrix {
     const back = multiply(lower, higher, multiply(higher, lower));
     higher = multiply(higher, higher);
     lower = multiply(lower, lower);
-    const exitRates = rowSums(higher);
-    for (const [i, sum] of rowSums(lower).entries()) exitRates[i] = (exitRates[i] ?? 0) + sum;
+    const lowerSums = rowSums(lower);
+    const exitRates = rowSums(higher).map((sum, i) => sum + (lowerSums[i] ?? 0));
     const factored = factorGth(back, exitRates);
     solveGth(factored, higher);
     solveGth(factored, lower);
@@ -187,5 +187,5 @@ function firstPassageDown(up: number, within: Matrix, down: Matrix): Matrix {
 }
 
 function cloneMatrix({ rows, columns, cells }: Matrix): Matrix {
-  return { rows, columns, cells: Float64Array.from(cells) };
+  return { rows, columns, cells: cells.slice() };
 }
