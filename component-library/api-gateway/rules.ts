@@ -105,6 +105,9 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
       gatewayHeadroom >= nextBottleneck.headroom
     )
       return null;
+    const { instances, instancesRecommended = 0 } = node.metrics;
+    const unblocking =
+      Math.floor(((instances ?? 1) * Math.min(minHeadroom, nextBottleneck.headroom)) / gatewayHeadroom) + 1;
     const isRateLimited = (node.metrics.rateLimit?.utilization ?? 0) > node.metrics.unclippedUtilization;
     return {
       title: `${node.name} saturates before its downstream services`,
@@ -121,14 +124,7 @@ const bottleneck: FailureRule<ApiGatewaySettings> = {
         : `Add an instance of ${node.name}, which is stateless.`,
       prevention: "Size the gateway above the combined capacity of its services, and move slow work out of it.",
       // Offer no fix if the gateway is rate limited, because more instances don't raise the limit.
-      ...(isRateLimited
-        ? {}
-        : setInstancesFix(
-            node,
-            Math.floor(
-              ((node.metrics.instances ?? 1) * Math.min(minHeadroom, nextBottleneck.headroom)) / gatewayHeadroom,
-            ) + 1,
-          )),
+      ...(isRateLimited ? {} : setInstancesFix(node, Math.max(unblocking, instancesRecommended))),
     };
   },
 };

@@ -1,7 +1,7 @@
 import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import type { WebsocketGatewaySettings } from "./settings.ts";
 

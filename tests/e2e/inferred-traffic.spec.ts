@@ -92,7 +92,7 @@ test("only writes reach the payment provider of a web shop, and two clicks chang
     await expect(canvas.getByText("writes only", { exact: true })).toBeVisible();
     await expect(payments).toHaveAccessibleName(/, writes only, 20 per second/);
     const sized = page.getByRole("region", { name: "Auto-sized components" });
-    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "10");
+    await expect(sized.getByRole("textbox")).toHaveAttribute("placeholder", "9");
     await sized.getByRole("button", { name: "Pin all" }).click();
     await expect(sized).toContainText("No component is auto-sized.");
   });

@@ -6,6 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import type { InstancePlan, PlanOptions } from "#src/core/planning/instances/instance-plan.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { type DesignText, serves } from "../models/design-reports.ts";
 import { randomDesign } from "../models/random-designs.ts";
@@ -40,13 +41,7 @@ function planOf(design: Design, options: PlanOptions = {}): InstancePlan {
 }
 
 function withInstances(design: Design, counts: Readonly<Record<string, number>>): Design {
-  const nodes = new Map(design.nodes);
-  for (const [id, instances] of Object.entries(counts)) {
-    const node = nodes.get(id);
-    if (node === undefined) throw new Error(`No node ${id}`);
-    nodes.set(id, { ...node, settings: { ...node.settings, instances } });
-  }
-  return { ...design, nodes };
+  return Object.entries(counts).reduce((changed, [id, instances]) => updateNode(changed, id, { instances }), design);
 }
 
 function applyPlan(design: Design, plan: InstancePlan): Design {

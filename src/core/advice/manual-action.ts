@@ -1,6 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { rankByCriticality } from "#src/core/metrics/availability-text.ts";
 import {
   formatSlo,
@@ -9,12 +10,7 @@ import {
   missedSlos,
   sloMetric,
 } from "#src/core/metrics/format-verdict.ts";
-import {
-  type AnalysisReport,
-  type NodeReport,
-  type Risk,
-  utilizationTarget,
-} from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";

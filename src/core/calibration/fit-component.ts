@@ -2,7 +2,7 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { LatencyKey } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";

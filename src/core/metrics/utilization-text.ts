@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { type NodeReport, type SaturationPointReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { NodeReport, SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import { isThrottled, type NodeDemand, type NodeLoad } from "#src/core/results/loads-report.ts";
 import { formatCount, formatDurationMs, formatUtilization } from "#src/core/util/format.ts";
 

@@ -1,6 +1,6 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";

@@ -8,12 +8,12 @@ import type { Design, DesignEdge, DesignNode, Scenario, Settings } from "#src/co
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { serviceName } from "#src/core/inference/rules/target-groups.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { appendTo, definedFields, sum } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportRows } from "./import-rows.ts";

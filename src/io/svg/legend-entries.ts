@@ -2,7 +2,7 @@ import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
 import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type Severity, severityTitles } from "#src/core/results/finding.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { drawRiskIcon } from "./draw-card.ts";

@@ -5,7 +5,7 @@ import { solveTraffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";

@@ -1,5 +1,6 @@
 import { nodeName } from "#src/core/design/names.ts";
-import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
   formatCount,

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { isDerivedId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SeriesPoint, SimulationLogEntry } from "#src/core/results/simulation-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";

@@ -2,6 +2,7 @@ import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { adaptiveTimeoutMs, phiOfExponential } from "#src/core/engine/sizing/availability-estimates.ts";
 import { serversByLittle } from "#src/core/engine/sizing/server-count.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import {
   maxFixedWindowBurst,
   maxTokenBucketRequests,
@@ -17,7 +18,6 @@ import {
   requirementOrDefault,
   requirementTerm,
 } from "#src/core/metrics/definitions/formula.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { describeUnset, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet, ruleOfThumb } from "./estimate-row.ts";
 import { utilizationTargetTerm } from "./server-rows.ts";

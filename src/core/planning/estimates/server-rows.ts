@@ -2,7 +2,7 @@ import type { RequiredRates } from "#src/core/compile/requirement-estimates.ts";
 import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { meanInSystem, recommendedPoolSize, serversByLittle } from "#src/core/engine/sizing/server-count.ts";
-import { countAtTarget, recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
+import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import {
   buildFormula,
   constantTerm,
@@ -12,7 +12,6 @@ import {
   requirementTerm,
   roundedUp,
 } from "#src/core/metrics/definitions/formula.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { ConnectionPoolSummary, DesignCapacity } from "./design-capacity.ts";
 import {

@@ -183,22 +183,13 @@ function findViolation(
     }
   }
   const [miss] = findSloMisses(trial, trial.solution(), waived);
-  switch (miss?.type) {
-    case undefined:
-      return null;
-    case "latency":
-      return {
-        of: "latency",
-        journey: miss.journey,
-        percentile: miss.percentile,
-        ms: miss.targetMs,
-        actualMs: miss.actualMs,
-      };
-    case "availability":
-      return { of: "availability", journey: miss.journey, target: miss.target, actual: miss.actual };
-    case "retry-storm":
-      return limitViolation(miss.node, `a retry storm would overload ${nameOf(miss.node)}`);
-  }
+  if (miss === undefined) return null;
+  if (miss.type === "retry-storm")
+    return limitViolation(miss.node, `a retry storm would overload ${nameOf(miss.node)}`);
+  const { type: of, journey } = miss;
+  return of === "latency"
+    ? { of, journey, percentile: miss.percentile, ms: miss.targetMs, actualMs: miss.actualMs }
+    : { of, journey, target: miss.target, actual: miss.actual };
 }
 
 function limitViolation(node: string, description: string | null): PlanViolation | null {

@@ -4,7 +4,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
 import type { ChangedDesign } from "#src/core/component-api/rules/rule-facts.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { once } from "#src/core/util/once.ts";
 import { designWithoutNode, restrictToSubgraph } from "#src/core/what-if/remove-node.ts";
 import { affectedByEffects, journeyGroupsOf } from "#src/core/what-if/scenario-analysis.ts";

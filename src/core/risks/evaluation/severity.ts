@@ -4,8 +4,8 @@ import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { assumedLimitOf, isRateLimited } from "#src/core/metrics/assumed-limits.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { type Severity, severities } from "#src/core/results/finding.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

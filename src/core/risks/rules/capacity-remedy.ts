@@ -2,7 +2,8 @@ import { scaleOutFix } from "#src/core/component-api/rules/database/scale-out.ts
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { addInstancesFix } from "#src/core/component-api/rules/fixes.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { isDatabase } from "#src/core/sizing/data-access.ts";
 import { machineSettingsFor, machineSizes } from "#src/core/sizing/machine-size.ts";
 import { hotShardAdvice } from "#src/core/sizing/scalable-nodes.ts";

@@ -1,5 +1,6 @@
 import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
-import { type EdgeReport, type EdgeResourceReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { EdgeReport, EdgeResourceReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 

@@ -2,7 +2,7 @@ import { roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
 import { totalConcurrencyOf } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";

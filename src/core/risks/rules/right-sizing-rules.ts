@@ -1,7 +1,7 @@
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatDurationMs, formatMoney, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
 

@@ -3,7 +3,7 @@ import { type KindRule, solveWhatIf } from "#src/core/component-api/rules/failur
 import type { ChangedDesign, DesignFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import {
   formatDurationMs,
   formatMoney,

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { usePlaybackCommands } from "#src/editor/ui-store/playback.ts";

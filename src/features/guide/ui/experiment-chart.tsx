@@ -1,4 +1,4 @@
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import type { SolvedExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { explainExperiment } from "#src/features/guide/model/experiments/describe-experiment.ts";

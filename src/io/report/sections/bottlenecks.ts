@@ -1,8 +1,8 @@
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";

@@ -1,6 +1,5 @@
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { maxReplicasPerShard, maxShards } from "../../sharding.ts";
 import type { NodeFacts } from "../rule-facts.ts";

@@ -2,7 +2,7 @@ import { insertPooler } from "#src/core/component-api/insert-pooler.ts";
 import { put } from "#src/core/design/commands/command-result.ts";
 import { isOnCanvas } from "#src/core/design/ids.ts";
 import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { containerFor } from "#src/core/sizing/data-access.ts";
 import type { Propose } from "#src/core/sizing/move-context.ts";
 import { formatCount } from "#src/core/util/format.ts";

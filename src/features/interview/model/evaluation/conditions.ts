@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { availabilityTargetOf, budgetOf } from "#src/core/design/slo-targets.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { appliesAtLevel, type Condition, type Level, type Question, type Test } from "../questions/question.ts";

@@ -1,8 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { countAtTarget, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatCount, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { readingOf } from "../../evaluation/analyzed-design.ts";
 import { toleranceFactor } from "../../round/estimates.ts";
