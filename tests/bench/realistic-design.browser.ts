@@ -1,0 +1,83 @@
+import { readFileSync } from "node:fs";
+import { type Browser, expect, test } from "@playwright/test";
+import { dropFile, loadSlider } from "../e2e/support/editor.ts";
+import { compareEditors, readWhenIdle } from "./support/compare-editors.ts";
+import { linkedSystemsFile } from "./support/linked-systems.ts";
+
+// Measures elapsed time from an input event until all four tiles have their final text, so it needs a quiet machine.
+
+const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
+const rates = ["2100", "2300", "1800", "2200", "1900"];
+
+test("opening and editing a realistic design", async ({ browser }) => {
+  await compareEditors("food, ms until the tiles update", async (url) => {
+    const { page, timeToTiles, timeSlider } = await openHome(browser, url);
+    const openingMs = await timeToTiles(() => dropFile(page, "food.plimsoll.json", food));
+    const typingMs: number[] = [];
+    for (const rate of rates) {
+      await page.getByLabel("Rate of Browse").focus();
+      await page.keyboard.press("ControlOrMeta+a");
+      typingMs.push(await timeToTiles(() => page.keyboard.insertText(rate)));
+    }
+    const slider = await timeSlider();
+    await page.close();
+    const medianMs = typingMs.sort((first, second) => first - second)[rates.length >> 1] ?? Number.NaN;
+    return { "opening the file": openingMs, "typing a rate": medianMs, ...slider };
+  });
+});
+
+test("the load slider of a large design", async ({ browser }) => {
+  await compareEditors("300 components, ms until the tiles update", async (url) => {
+    const { page, timeToTiles, timeSlider } = await openHome(browser, url);
+    const openingMs = await timeToTiles(() => dropFile(page, "large.plimsoll.json", linkedSystemsFile(300)));
+    const slider = await timeSlider();
+    await page.close();
+    return { "opening the file": openingMs, ...slider };
+  });
+});
+
+/** Opens the home page as a first-time visitor. */
+async function openHome(browser: Browser, url: string) {
+  const system = await browser.newBrowserCDPSession();
+  const clock = async (): Promise<number> => {
+    const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+    return processInfo.reduce((sum, { cpuTime }) => sum + 1000 * cpuTime, 0);
+  };
+  const page = await browser.newPage();
+  await page.addInitScript(markInputsAndTiles);
+  await page.goto(url);
+  await expect(page.getByRole("button", { name: "New design" })).toBeVisible();
+  await readWhenIdle(page, clock);
+
+  async function timeToTiles(act: () => Promise<void>): Promise<number> {
+    await page.evaluate(() => performance.clearMarks());
+    await act();
+    const marks = (name: string) =>
+      page.evaluate((name) => performance.getEntriesByName(name).map(({ startTime }) => startTime), name);
+    do await readWhenIdle(page, clock);
+    while ((await marks("tiles")).length === 0);
+    return Math.max(...(await marks("tiles"))) - Math.min(...(await marks("action")));
+  }
+
+  async function timeSlider(): Promise<Record<string, number>> {
+    await loadSlider(page).focus();
+    const timeSteps = (count: number) =>
+      timeToTiles(async () => {
+        for (let step = 0; step < count; step++) await page.keyboard.press("ArrowLeft", { delay: 30 });
+      });
+    return { "one load slider step": await timeSteps(1), "eight steps in a row": await timeSteps(8) };
+  }
+
+  return { page, timeToTiles, timeSlider };
+}
+
+function markInputsAndTiles(): void {
+  localStorage.setItem("plimsoll.panes", JSON.stringify({ isRightFolded: false }));
+  for (const type of ["drop", "input", "keydown"]) addEventListener(type, () => performance.mark("action"), true);
+  let shown = "";
+  new MutationObserver(() => {
+    const text = document.querySelector('[aria-label="Key metrics"]')?.textContent ?? "";
+    if (text !== shown && !text.includes("Computing")) performance.mark("tiles");
+    shown = text;
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+}
