@@ -8,7 +8,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
 import { type Decision, replaceGuess } from "./decide-guess.ts";
-import { type Guess, type GuessKey, guessId, isMinor } from "./guess.ts";
+import { type Guess, type GuessKey, guessId, isMinor, isTraitGuess } from "./guess.ts";
 import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
 
 export interface GuessTrialOptions {
@@ -81,7 +81,11 @@ const maxTrials = 40;
 /** Finds the guesses whose alternatives change whether the design is overloaded or meets its SLOs. */
 export function findVerdictChanges(state: SolvedState): VerdictChanges {
   const { design, analysis, report } = state;
-  const guesses = sortByRisk(listGuesses(design, report), state);
+  // Traits change no metric.
+  const guesses = sortByRisk(
+    listGuesses(design, report).filter(({ type }) => !isTraitGuess(type)),
+    state,
+  );
   const size = Math.max(design.nodes.size + design.edges.size, analysis.compiled.model.calls.length);
   const budget = new VariantBudget(report.isUnsolved === true ? 0 : Math.min(maxTrials, workBudget / size));
   const changes: Record<string, boolean> = {};

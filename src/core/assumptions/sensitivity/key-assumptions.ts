@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-level.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
+import { once } from "#src/core/util/once.ts";
 import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { applyVariations } from "./apply-variations.ts";
@@ -47,7 +48,10 @@ export function findKeyAssumptions(state: SolvedState, isFast = false): readonly
   for (const candidate of findAssumptionCandidates(state, metrics).slice(0, trials)) {
     const subgraph = affectedSubgraph(sized, candidate.of === "requirements" ? [] : [candidate.id]);
     const isSkipped = (isFast && subgraph.nodes.size > largeDesignNodes) || state.report.omitted !== undefined;
-    const tried = isSkipped ? undefined : budget.run(() => tryAlternative(state, subgraph, candidate, metrics));
+    const minWeight = weighted.map(({ weight }) => weight).sort((a, b) => b - a)[maxReported - 1] ?? 0;
+    const tried = isSkipped
+      ? undefined
+      : budget.run(() => tryAlternative(state, subgraph, candidate, metrics, minWeight));
     if (tried === undefined) {
       const { affectedMetric, estimatedEffect, ...value } = candidate;
       weighted.push({ value: { ...value, before: affectedMetric, after: null }, weight: estimatedEffect });
@@ -69,37 +73,43 @@ export function findKeyAssumptions(state: SolvedState, isFast = false): readonly
     .map(({ value }) => value);
 }
 
+/** The score for flipping the verdict, in addition to the size of the change. */
+const flipScore = 2;
+
+/** Returns the most affected metric, if any. Doesn't compute a metric whose weight can't exceed `minWeight`. */
 function tryAlternative(
   state: SolvedState,
   subgraph: Design,
   { affectedMetric, estimatedEffect: _, ...candidate }: AssumptionCandidate,
   metrics: readonly VerdictMetric[],
+  minWeight: number,
 ): readonly WeightedAssumption[] {
   const changed = withAlternative(state, subgraph, candidate);
-  const variant = changed && evaluateVariant(state, { design: changed }, state.report.load);
-  if (variant === null) return [];
-  return metrics
-    .filter(({ type }) => (type === "unanswered") === (affectedMetric.type === "unanswered"))
-    .flatMap((before) => {
-      const after = { ...before, value: readMetric(state, variant, before) };
-      // Score the change on a log2 scale, capped at 2× for latency and 4× for other metrics. Unbounded latency means an
-      // overload, which the load limit describes better.
-      const change = Math.min(before.type === "wait" ? 1 : 2, Math.abs(Math.log2(after.value / before.value)));
-      const flipsVerdict = allowanceUsedBy(before) > 1 !== allowanceUsedBy(after) > 1;
-      if (!(change > minLog2Change) && !flipsVerdict) return [];
-      // Ignore a metric that moves the opposite way from what's expected. For example, lower concurrency at the same
-      // capacity implies faster requests.
-      const isWorse = after.value > before.value !== (before.type === "limit");
-      if (isWorse === allowanceUsedBy(affectedMetric) > 1) return [];
-      const weight = (change + (flipsVerdict ? 2 : 0)) * verdictWeightOf(before, metrics);
-      // Halve the weight of an inferred call condition, such as "on cache miss", because it's usually correct.
-      return [
-        { value: { ...candidate, before, after }, weight: candidate.setting === "condition" ? weight / 2 : weight },
-      ];
-    })
-    .filter(({ value: { after } }) => Number.isFinite(after.value) || after.type !== "wait")
-    .sort((a, other) => other.weight - a.weight)
-    .slice(0, 1);
+  const evaluate = once(() => changed && evaluateVariant(state, { design: changed }, state.report.load));
+  let best: WeightedAssumption | undefined;
+  for (const before of metrics) {
+    if ((before.type === "unanswered") !== (affectedMetric.type === "unanswered")) continue;
+    // Score the change on a log2 scale, capped at 2× for latency and 4× for other metrics.
+    const maxChange = before.type === "wait" ? 1 : 2;
+    const metricWeight = verdictWeightOf(before, metrics);
+    const variant = (maxChange + flipScore) * metricWeight > Math.max(minWeight, best?.weight ?? 0) ? evaluate() : null;
+    if (variant === null) continue;
+    const after = { ...before, value: readMetric(state, variant, before) };
+    // Unbounded latency means an overload, which the load limit describes better.
+    if (after.type === "wait" && !Number.isFinite(after.value)) continue;
+    const change = Math.min(maxChange, Math.abs(Math.log2(after.value / before.value)));
+    const flipsVerdict = allowanceUsedBy(before) > 1 !== allowanceUsedBy(after) > 1;
+    if (!(change > minLog2Change) && !flipsVerdict) continue;
+    // Ignore a metric that moves the opposite way from what's expected. For example, lower concurrency at the same
+    // capacity implies faster requests.
+    const isWorse = after.value > before.value !== (before.type === "limit");
+    if (isWorse === allowanceUsedBy(affectedMetric) > 1) continue;
+    // Halve the weight of an inferred call condition, such as "on cache miss", because it's usually correct.
+    const weight =
+      ((change + (flipsVerdict ? flipScore : 0)) * metricWeight) / (candidate.setting === "condition" ? 2 : 1);
+    if (best === undefined || weight > best.weight) best = { value: { ...candidate, before, after }, weight };
+  }
+  return best === undefined ? [] : [best];
 }
 
 /** Returns the design with the alternative value, or null if that value conflicts with other settings. */
