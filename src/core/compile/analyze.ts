@@ -2,7 +2,7 @@ import type { Design, Problem } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
 import type { RetryStability } from "#src/core/engine/solve/limits/retry-stability.ts";
-import { computeSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
+import { computeSaturationLoads, findMaxLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { solveJourneys } from "#src/core/engine/solve/solve-model.ts";
@@ -18,7 +18,7 @@ import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
-import { once } from "#src/core/util/once.ts";
+import { lazyFields, once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
@@ -53,6 +53,8 @@ export interface PreparedAnalysis {
   readonly unmodeled: UnmodeledSettings;
   loadLimitWarnings(): readonly string[];
   readonly breaksFirst: readonly SaturationPointReport[];
+  /** The first load in `breaksFirst`, without computing the others. Null if nothing saturates. */
+  maxLoad(): number | null;
   /** The analysis at each journey's mean rate, computed on first use. Null if no journey defines a peak. */
   atMean(): PreparedAnalysis | null;
   /**
@@ -101,10 +103,13 @@ export function prepareAnalysis(
   // If finding every saturation load takes too much computation, check only the resources that don't block on
   // downstream calls.
   const saturationLoads = once(() => allSaturationLoads() ?? computeSaturationLoads({ ...prepared.value, steps: [] }));
-  const fixed = once(() => computeLoadIndependent(compiled.value, prepared.value, saturationLoads()));
+  const loadIndependent = computeLoadIndependent(compiled.value, prepared.value, saturationLoads);
+  const unmodeled = once(() => findUnmodeledSettings(compiled.value));
   const breaksFirst = once(() => saturationOrderOf(compiled.value, saturationLoads()));
-  const collapse = once(() => retryCollapse(compiled.value, prepared.value, saturationLoads(), fixed().retrySafeLoads));
-  const search = searchLoads(prepared.value, () => fixed().retrySafeLoads.size > 0);
+  const collapse = once(() =>
+    retryCollapse(compiled.value, prepared.value, saturationLoads(), loadIndependent.retrySafeLoads),
+  );
+  const search = searchLoads(prepared.value, allSaturationLoads, () => loadIndependent.retrySafeLoads);
   let searchResults: LoadSearches | null = null;
   const advanceSearch = (): boolean => {
     const step = searchResults === null ? search.next() : null;
@@ -115,29 +120,25 @@ export function prepareAnalysis(
     while (searchResults === null) advanceSearch();
     return searchResults;
   };
-  let mean: PreparedAnalysis | null | undefined;
   return succeed({
-    atMean: () => {
-      mean ??= meanAnalysis(design, catalog, state);
-      return mean;
-    },
+    atMean: once(() => meanAnalysis(design, catalog, state)),
     compiled: compiled.value,
     prepared: prepared.value,
-    get loadIndependent() {
-      return fixed();
-    },
-    unmodeled: findUnmodeledSettings(compiled.value),
+    loadIndependent,
+    unmodeled: lazyFields<UnmodeledSettings>({ nodes: () => unmodeled().nodes, warnings: () => unmodeled().warnings }),
     loadLimitWarnings: once(() => findLoadLimitWarnings(compiled.value, saturationLoads())),
     get breaksFirst() {
       return breaksFirst();
     },
+    maxLoad: once(() => {
+      const load = stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => findMaxLoad(prepared.value));
+      return load === undefined ? findMaxLoad({ ...prepared.value, steps: [] }) : load;
+    }),
     maxLoadWithinTargets: () => finishSearch().latency?.load ?? saturationLoads()[0]?.load ?? null,
     loadLimit: once(() => {
       const { latency, retries, isComplete } = finishSearch();
       const limit = loadLimitOf(compiled.value, breaksFirst()[0], latency, retries, collapse());
-      return limit === null || (isComplete && allSaturationLoads() !== undefined)
-        ? limit
-        : { ...limit, isUpperBound: true };
+      return limit === null || isComplete ? limit : { ...limit, isUpperBound: true };
     }),
     retryCollapse: collapse,
     retryStability: () => finishSearch().retries,
@@ -152,11 +153,6 @@ function meanAnalysis(design: Design, catalog: Catalog, state?: ScenarioState): 
   const meanState = state === undefined ? undefined : { ...state, design: withoutPeaks(state.design) };
   const prepared = prepareAnalysis(meanDesign, catalog, meanState);
   return prepared.ok ? prepared.value : null;
-}
-
-function finiteMin(loads: Iterable<number>): number | null {
-  const min = Math.min(...loads);
-  return finiteOrNull(min);
 }
 
 function solveAt({ prepared, compiled, loadIndependent, unmodeled }: PreparedAnalysis, load: number): SolvedDesign {
@@ -244,7 +240,7 @@ export function* headlineInSteps(
 /** With `isHeadline`, the fields that `HeadlineReport` omits are left empty. */
 function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: ReportOptions, isHeadline = false) {
   const hasTargets = analysis.prepared.model.journeys.some(({ latencyTargets }) => latencyTargets.length > 0);
-  const needsSearch = hasTargets || analysis.loadIndependent.retrySafeLoads.size > 0;
+  const needsSearch = analysis.loadIndependent.retrySafeLoads.size > 0 || hasTargets;
   const isPending = options.mayBePending === true && needsSearch && !analysis.isMaxLoadWithinTargetsKnown();
   const stability = isPending ? null : analysis.retryStability();
   const { compiled, loadIndependent, unmodeled, breaksFirst } = analysis;
@@ -286,7 +282,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     ...(isPending && { isMaxLoadWithinTargetsPending: true as const }),
     breaksFirst: breaksFirst.map(({ node }) => node),
     breakingLoads: breaksFirst,
-    retrySafeUpToLoad: finiteMin(loadIndependent.retrySafeLoads.values()),
+    retrySafeUpToLoad: finiteOrNull(Math.min(...loadIndependent.retrySafeLoads.values())),
     retryStableUpToLoad: stability?.load ?? null,
     journeys,
     nodes,

@@ -10,16 +10,23 @@ export interface LoadSearches {
   readonly isComplete: boolean;
 }
 
-/** Searches for the loads at which a latency SLO is missed and a retry storm starts. Yields after each solve. */
+/**
+ * Searches for the loads at which a latency SLO is missed and a retry storm starts. Yields after each solve.
+ * @param saturationLoads in ascending order, or undefined if they take too much computation
+ */
 export function* searchLoads(
   prepared: PreparedModel,
-  hasRetries: () => boolean,
+  saturationLoads: () => readonly { readonly load: number }[] | undefined,
+  retrySafeLoads: () => ReadonlyMap<number, number>,
 ): Generator<undefined, LoadSearches, undefined> {
-  const latency = yield* withinBudget(prepared, searchMaxLoadWithinSlos(prepared));
+  const loads = saturationLoads();
+  if (loads === undefined) return { latency: null, retries: null, isComplete: false };
+  const limit = loads[0]?.load ?? null;
+  const latency = yield* withinBudget(prepared, searchMaxLoadWithinSlos(prepared, limit));
   let retries: RetryStability | null | undefined = null;
-  if (hasRetries()) {
+  if (retrySafeLoads().size > 0) {
     yield;
-    retries = yield* withinBudget(prepared, searchRetryStability(prepared));
+    retries = yield* withinBudget(prepared, searchRetryStability(prepared, limit, retrySafeLoads()));
   }
   const isComplete = latency !== undefined && retries !== undefined;
   return { latency: latency ?? null, retries: retries ?? null, isComplete };

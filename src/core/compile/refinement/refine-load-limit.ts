@@ -60,7 +60,11 @@ function* refineLatencyLimit(
       return { ...target, ms: Math.max(0, (target.ms - offsetMs) / factor) };
     }),
   }));
-  const search = yield* searchLoads({ ...prepared, model: { ...prepared.model, journeys } }, () => false);
+  const search = yield* searchLoads(
+    { ...prepared, model: { ...prepared.model, journeys } },
+    () => report.breakingLoads,
+    () => new Map(),
+  );
   const found = search.latency ?? { load: report.maxLoad ?? Number.POSITIVE_INFINITY, journey: null };
   const missing = targetsOf.findIndex((targets) => targets.some(({ met }) => !met));
   const latency =

@@ -7,7 +7,9 @@ import { clamp } from "#src/core/util/numbers.ts";
 export const emptyProgram: Program = { op: "sequence", steps: [] };
 
 export function sequenceOf(steps: readonly Program[]): Program {
-  const flat = steps.some(({ op }) => op === "sequence") ? steps.flatMap((step) => (step.op === "sequence" ? step.steps : step)) : steps;
+  const flat = steps.some(({ op }) => op === "sequence")
+    ? steps.flatMap((step) => (step.op === "sequence" ? step.steps : step))
+    : steps;
   return flat.length === 1 && flat[0] !== undefined ? flat[0] : { op: "sequence", steps: flat };
 }
 

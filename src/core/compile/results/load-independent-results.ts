@@ -6,6 +6,7 @@ import { retryAmplification, retrySafeLoads } from "#src/core/engine/solve/limit
 import type { SaturationLoad } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import { lazyFields, once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { peakToMeanRatio } from "../peak-rates.ts";
 import { outagesOfDesign } from "./availability/outages.ts";
@@ -14,14 +15,13 @@ import { findHotShards } from "./hot-shards.ts";
 import { peakBacklogReporter } from "./peak-backlogs.ts";
 import type { LoadIndependent } from "./solved-design.ts";
 
+/** Each field is computed on first use. */
 export function computeLoadIndependent(
   compiled: CompiledDesign,
   prepared: PreparedModel,
-  saturationLoads: readonly SaturationLoad[],
+  saturationLoads: () => readonly SaturationLoad[],
 ): LoadIndependent {
   const { model, resolved } = compiled;
-  const breakingLoad = new Array<number>(model.nodeIds.length).fill(Number.POSITIVE_INFINITY);
-  for (const { node, load } of saturationLoads) breakingLoad[node] = load;
   const ratePerSecond = prepared.model.journeys.map((journey) => journey.ratePerSecond);
   const { journeys } = resolved.design;
   // Weight yearly availability by each journey's mean rate, not its peak rate.
@@ -29,20 +29,24 @@ export function computeLoadIndependent(
     const journey = journeys.get(model.journeyIds[index] ?? "");
     return journey === undefined ? rate : rate / peakToMeanRatio(journey);
   });
-  const outages = outagesOfDesign(compiled, meanRates);
-  return {
+  const outages = once(() => outagesOfDesign(compiled, meanRates));
+  return lazyFields<LoadIndependent>({
     outages,
-    journeyAvailability: outages.journeyAvailability,
-    saturationLoad: breakingLoad,
-    hotShards: findHotShards(compiled, prepared),
-    waitsFor: blockingCausesOf(saturationLoads),
-    ratePerSecond,
-    boundsOfUsers: (journey, load) => closedJourneyBounds(prepared, journey, load),
-    peakBacklogsAt: (solution) => peakBacklogReporter(compiled, prepared, solution),
-    nodesOfJourney: model.journeys.map((journey) => visitedNodes(model, journey.routine)),
-    retrySafeLoads: retrySafeLoads(prepared),
-    retryAmplification: retryAmplification(prepared),
-  };
+    journeyAvailability: () => outages().journeyAvailability,
+    saturationLoad: () => {
+      const loads = model.nodeIds.map(() => Number.POSITIVE_INFINITY);
+      for (const { node, load } of saturationLoads()) loads[node] = load;
+      return loads;
+    },
+    hotShards: () => findHotShards(compiled, prepared),
+    waitsFor: () => blockingCausesOf(saturationLoads()),
+    ratePerSecond: () => ratePerSecond,
+    boundsOfUsers: () => (journey, load) => closedJourneyBounds(prepared, journey, load),
+    peakBacklogsAt: () => (solution) => peakBacklogReporter(compiled, prepared, solution),
+    nodesOfJourney: () => model.journeys.map((journey) => visitedNodes(model, journey.routine)),
+    retrySafeLoads: () => retrySafeLoads(prepared),
+    retryAmplification: () => retryAmplification(prepared),
+  });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { groupBy, appendTo } from "#src/core/util/collections.ts";
+import { appendTo, groupBy } from "#src/core/util/collections.ts";
 import { separateCamelCase, wordsOf } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";

@@ -15,7 +15,7 @@ import { quantiles } from "../latency/quantile.ts";
 import type { AnalysisModel, CallSite, Program } from "../model/analysis-model.ts";
 import type { Solution } from "../model/solution.ts";
 import { Evaluation } from "./evaluation.ts";
-import { computeSaturationLoads } from "./limits/saturation-loads.ts";
+import { computeSaturationLoads, findMaxLoad } from "./limits/saturation-loads.ts";
 import { prepareModel } from "./prepare-model.ts";
 import { solveModel } from "./solve-model.ts";
 import { computeNextConditions } from "./update-outcome-probabilities.ts";
@@ -145,6 +145,18 @@ describe("random models", () => {
       cases,
     );
     expect(reusedCount).toBeGreaterThan(cases.numRuns);
+  });
+
+  it("have the same max load if only the lowest saturation load is searched", () => {
+    fc.assert(
+      fc.property(models, ({ plans, rate }) => {
+        const result = prepareModel(modelOf(plans, rate));
+        if (!result.ok) throw new Error("unbounded");
+        const [first] = computeSaturationLoads(result.value);
+        expect(Number(findMaxLoad(result.value)) / Number(first?.load)).toBeCloseTo(1, 8);
+      }),
+      cases,
+    );
   });
 
   it("conserve flow, complete no more than the offered load, and produce no NaN", () => {

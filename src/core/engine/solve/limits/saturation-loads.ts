@@ -1,7 +1,7 @@
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
+import { finiteOrNull, roundToDigits } from "#src/core/util/numbers.ts";
 import { Evaluation } from "../evaluation.ts";
 import { findMinInstances } from "../pools/autoscaled-pools.ts";
 import { outermostPools, stationsIn } from "../pools/worker-pools.ts";
@@ -54,12 +54,10 @@ export function computeSaturationLoads(prepared: PreparedModel): readonly Satura
       ...(upperBound !== null && { upperBound }),
     });
   });
-  prepared.model.limiters.forEach((limiter, index) => {
-    const offered = prepared.unthrottled.limiterArrivals[index] ?? 0;
-    const load = offered > 0 ? limitPerSecond(limiter) / offered : Number.POSITIVE_INFINITY;
-    const lowestLoad = byNode.get(limiter.node)?.load ?? Number.POSITIVE_INFINITY;
-    if (load < lowestLoad)
-      byNode.set(limiter.node, { node: limiter.node, load, edge: null, station: null, blockedBy: null });
+  limiterSaturationLoads(prepared).forEach((load, index) => {
+    const node = prepared.model.limiters[index]?.node ?? -1;
+    const lowestLoad = byNode.get(node)?.load ?? Number.POSITIVE_INFINITY;
+    if (load < lowestLoad) byNode.set(node, { node, load, edge: null, station: null, blockedBy: null });
   });
   const sorted = [...byNode.values()].sort(
     (a, b) =>
@@ -82,9 +80,17 @@ function roundForTies(load: number): number {
   return roundToDigits(load, 9);
 }
 
-/** Returns the lowest saturation load, or null if the load is unlimited. */
+/** Returns the lowest saturation load, or null if the load is unlimited. This is faster than computing them all. */
 export function findMaxLoad(prepared: PreparedModel): number | null {
-  return computeSaturationLoads(prepared)[0]?.load ?? null;
+  const { loads } = stationSaturationLoads(prepared, true);
+  return finiteOrNull(Math.min(...loads, ...limiterSaturationLoads(prepared)));
+}
+
+function limiterSaturationLoads({ model, unthrottled }: PreparedModel): readonly number[] {
+  return model.limiters.map((limiter, index) => {
+    const offered = unthrottled.limiterArrivals[index] ?? 0;
+    return offered > 0 ? limitPerSecond(limiter) / offered : Number.POSITIVE_INFINITY;
+  });
 }
 
 /**
@@ -121,9 +127,12 @@ function findBlocker(
 
 /**
  * Returns each station's saturation load (infinite if idle). For blocking stations, also returns it without downstream
- * queueing.
+ * queueing. With `isOnlyLowest`, a load above the lowest can be too low.
  */
-function stationSaturationLoads(prepared: PreparedModel): {
+function stationSaturationLoads(
+  prepared: PreparedModel,
+  isOnlyLowest = false,
+): {
   readonly loads: readonly number[];
   readonly uncontended: ReadonlyMap<number, UncontendedLimits>;
 } {
@@ -138,6 +147,8 @@ function stationSaturationLoads(prepared: PreparedModel): {
     );
     return workMs > 0 ? (effectiveServers(station) * 1000) / workMs : Number.POSITIVE_INFINITY;
   });
+  const nested = new Set(prepared.workerPools.flatMap(stationsIn));
+  let lowest = Math.min(...loads);
   for (const [stepIndex, step] of prepared.steps.entries()) {
     for (const station of step.blockingStations) {
       const dependencies = collectDependencies(prepared, stepIndex);
@@ -154,15 +165,15 @@ function stationSaturationLoads(prepared: PreparedModel): {
         [...dependencies.blockingStations].filter((other) => !innerPools.includes(other)),
       );
       const idleCapacity = capacityAt(0);
-      const load = blockingSaturationLoad(
-        capacityAt,
-        idleCapacity,
-        station,
-        { ...dependencies, blockingStations },
-        loads,
-      );
+      const isAboveLowest = isOnlyLowest && idleCapacity > lowest && capacityAt(lowest) > lowest;
+      const load = isAboveLowest
+        ? lowest
+        : blockingSaturationLoad(capacityAt, idleCapacity, station, { ...dependencies, blockingStations }, loads);
+      // An outer pool can still raise a nested pool's load.
+      if (!nested.has(station)) lowest = Math.min(lowest, load);
       loads[station] = load;
       for (const other of innerPools) loads[other] = Math.max(load, loads[other] ?? load);
+      if (isOnlyLowest) continue;
       const others = [...dependencies.nonBlockingStations, ...dependencies.blockingStations].filter(
         (other) => other !== station,
       );
