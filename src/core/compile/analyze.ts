@@ -259,7 +259,9 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   yield;
   const combinedOutages = once(() => loadIndependent.outages.details().combined(options.isBrief === true));
   const outages = isHeadline ? [] : combinedOutages().nodes;
-  const reportOf = withDisplayedSolve(() => nodeReporter(solved, stability, costs, outages, budget));
+  const reportOf = withDisplayedSolve(() =>
+    nodeReporter(solved, stability, costs, outages, isHeadline ? null : budget),
+  );
   const nodeMetrics = yield* mapInSteps(compiled.resolved.nodes, (node) => withDisplayedSolve(() => reportOf(node)));
   const nodes = withCollapseTimes(nodeMetrics, analysis.retryCollapse(), load);
   // The verdict reads the breakdown to tell throttled requests from failed ones.

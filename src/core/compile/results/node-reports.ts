@@ -54,7 +54,8 @@ export function nodeReporter(
   stability: RetryStability | null,
   costs: Costs,
   outages: readonly NodeOutages[],
-  budget: ReportBudget,
+  /** Null skips the latency distributions. */
+  budget: ReportBudget | null,
 ): (node: ResolvedNode) => NodeReport {
   const { compiled, solution, loadIndependent, unmodeled } = solved;
   const metricsOf = metricsOfNodes(solved, budget);
@@ -135,7 +136,7 @@ type TrafficMetrics = Pick<
 
 type NodeLatencies = Pick<NodeReport, "residenceMs"> & { readonly waitMs: Pick<NodeReport["waitMs"], "p99"> };
 
-function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, budget: ReportBudget) {
+function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, budget: ReportBudget | null) {
   const trafficOf = trafficOfNodes(compiled, solution);
   const demandOf = nodeDemands(compiled, solution, () => loadIndependent.waitsFor);
   const routers = upstreamRouters(compiled.resolved);
@@ -145,6 +146,7 @@ function metricsOfNodes({ compiled, solution, loadIndependent }: SolvedDesign, b
   const lateRejections = lateRejectionsByNode(compiled, solution);
   const fleets = once(() => fleetsOf(compiled.resolved));
   const latenciesOf = (node: ResolvedNode, station: StationResult, shaper: StationResult | null): NodeLatencies => {
+    if (budget === null) return withoutSteadyState;
     const { index } = node;
     const waiting = addLatencies(shaper?.waitDistribution, station.waitDistribution);
     const residence = addLatencies(
