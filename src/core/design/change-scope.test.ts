@@ -24,11 +24,11 @@ const cases: readonly (readonly [string, Design, ChangeScope])[] = [
   ["moving a component", applyCommand(base, moveNodes, { positions }), "drawing"],
   ["adding a note", applyCommand(base, addAnnotation, { annotation: { id: "n1", type: "note" }, kinds }), "drawing"],
   ["renaming the design", applyCommand(base, renameDesign, { name: "Another" }), "drawing"],
-  ["renaming a component", applyCommand(base, renameNode, { id: first, name: "Another" }), "words"],
-  ["setting a rationale", applyCommand(base, setReason, { id: second, reason: "It must be here" }), "words"],
-  ["changing a requirement", applyCommand(base, setRequirements, { requirements: { peakFactor: 7 } }), "figures"],
-  ["reordering calls", applyCommand(base, reorderEdge, { id: "e2", index: 1 }), "figures"],
-  ["adding a component", applyCommand(base, addNode, { node: { id: "new", kind: "cache" }, kinds }), "figures"],
+  ["renaming a component", applyCommand(base, renameNode, { id: first, name: "Another" }), "text"],
+  ["setting a rationale", applyCommand(base, setReason, { id: second, reason: "It must be here" }), "text"],
+  ["changing a requirement", applyCommand(base, setRequirements, { requirements: { peakFactor: 7 } }), "metrics"],
+  ["reordering calls", applyCommand(base, reorderEdge, { id: "e2", index: 1 }), "metrics"],
+  ["adding a component", applyCommand(base, addNode, { node: { id: "new", kind: "cache" }, kinds }), "metrics"],
 ];
 
 test.each(cases)("changeScopeOf returns the expected scope for %s", (_, changed, scope) => {
@@ -39,8 +39,8 @@ test.each(cases)("changeScopeOf returns the expected scope for %s", (_, changed,
 test("changeScopeOf returns the widest scope among combined changes", () => {
   const renamed = applyCommand(base, renameNode, { id: first, name: "Another" });
   const moved = applyCommand(renamed, moveNodes, { positions });
-  expect(changeScopeOf(diffDesigns(base, moved))).toBe("words");
+  expect(changeScopeOf(diffDesigns(base, moved))).toBe("text");
   const service = [...base.nodes.values()].find(({ kind }) => kind === "service")?.id ?? "";
   const withSetting = applyCommand(moved, setSetting, { id: service, key: "instances", value: 17, kinds });
-  expect(changeScopeOf(diffDesigns(base, withSetting))).toBe("figures");
+  expect(changeScopeOf(diffDesigns(base, withSetting))).toBe("metrics");
 });

@@ -6,9 +6,9 @@ import type { TableName } from "./document.ts";
 /**
  * The reach of an edit: only the diagram's appearance, text in findings (names and reasons), or the computed metrics.
  */
-export type ChangeScope = "drawing" | "words" | "figures";
+export type ChangeScope = "drawing" | "text" | "metrics";
 
-const scopes = ["drawing", "words", "figures"] as const;
+const scopes = ["drawing", "text", "metrics"] as const;
 
 interface TableScope {
   /** The effect of adding, removing, or reordering a record in this table. */
@@ -18,9 +18,9 @@ interface TableScope {
 }
 
 const scopesByTable: Readonly<Record<TableName, TableScope>> = {
-  journeys: { recordScope: "figures", fields: { name: "words", measurements: "drawing" } },
+  journeys: { recordScope: "metrics", fields: { name: "text", measurements: "drawing" } },
   nodes: {
-    recordScope: "figures",
+    recordScope: "metrics",
     fields: {
       position: "drawing",
       size: "drawing",
@@ -31,15 +31,15 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
       from: "drawing",
       imported: "drawing",
       measurements: "drawing",
-      name: "words",
-      reason: "words",
-      failureAnswers: "words",
+      name: "text",
+      reason: "text",
+      failureAnswers: "text",
     },
   },
-  edges: { recordScope: "figures", fields: { route: "drawing", from: "drawing", imported: "drawing", name: "words" } },
+  edges: { recordScope: "metrics", fields: { route: "drawing", from: "drawing", imported: "drawing", name: "text" } },
   annotations: { recordScope: "drawing", fields: {} },
-  scenarios: { recordScope: "figures", fields: { name: "words" } },
-  decisions: { recordScope: "words", fields: {} },
+  scenarios: { recordScope: "metrics", fields: { name: "text" } },
+  decisions: { recordScope: "text", fields: {} },
   entities: { recordScope: "drawing", fields: {} },
   endpoints: { recordScope: "drawing", fields: {} },
   images: { recordScope: "drawing", fields: {} },
@@ -47,7 +47,7 @@ const scopesByTable: Readonly<Record<TableName, TableScope>> = {
 
 /** Returns the widest effect of a change. Ignores the design's name and metadata, which never appear in findings. */
 export function changeScopeOf({ name: _, about: __, requirements, prices, ...tables }: Change): ChangeScope {
-  if (requirements !== undefined || prices !== undefined) return "figures";
+  if (requirements !== undefined || prices !== undefined) return "metrics";
   return widestScope(
     Object.entries(tables).map(([name, change]) => tableScopeOf(scopesByTable[name as TableName], change)),
   );

@@ -147,9 +147,9 @@ export function createSession(options: SessionOptions): Session {
   }
 
   /** Starts a new analysis. If only labels changed, existing results carry over to the new revision. */
-  function invalidateAnalysis(scope: "words" | "figures"): void {
+  function invalidateAnalysis(scope: "text" | "metrics"): void {
     const modelRevision = getState().modelRevision + 1;
-    if (scope === "words") {
+    if (scope === "text") {
       backgroundAnalyses.carryOverResults(modelRevision);
       simulations.carryOverResults(modelRevision);
     } else {

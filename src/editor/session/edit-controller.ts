@@ -65,7 +65,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     nextSelection = selection(),
     isUndo = false,
   ): void {
-    const scope = changesTraits(difference) ? "figures" : changeScopeOf(difference);
+    const scope = changesTraits(difference) ? "metrics" : changeScopeOf(difference);
     setState(({ revision, whatIfEffects }) => ({
       design,
       revision: revision + 1,
@@ -73,7 +73,7 @@ export function createEditController(options: EditControllerOptions): EditContro
       ...historyState(history.steps()),
       ...pruneSelection(design, nextSelection),
     }));
-    if (scope === "words" && fieldEdit !== null) {
+    if (scope === "text" && fieldEdit !== null) {
       fieldEdit.hasTextChanges = true;
     } else if (scope !== "drawing") {
       if (fieldEdit !== null) fieldEdit.hasTextChanges = false;
@@ -176,7 +176,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     if (fieldEdit?.field !== field) return;
     const { hasTextChanges } = fieldEdit;
     fieldEdit = null;
-    if (hasTextChanges) onInvalidate("words");
+    if (hasTextChanges) onInvalidate("text");
   }
 
   return {

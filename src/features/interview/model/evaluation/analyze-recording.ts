@@ -44,7 +44,7 @@ export interface RecordingAnalysis extends SketchReading {
 export function isAttempted({ events }: Recording, design: Design): boolean {
   return (
     [...design.journeys.keys()].some((id) => isJourneyConnected(design, id)) &&
-    eventsOf(events, "design").some(({ cause, change }) => cause === undefined && changeScopeOf(change) === "figures")
+    eventsOf(events, "design").some(({ cause, change }) => cause === undefined && changeScopeOf(change) === "metrics")
   );
 }
 

@@ -50,7 +50,7 @@ function findCommitment({ question, events }: Recording): EventOf<"design"> | un
     ({ change, cause }) =>
       cause === undefined &&
       (question.kind === "repair"
-        ? changeScopeOf(change) === "figures"
+        ? changeScopeOf(change) === "metrics"
         : change.nodes?.records.some(({ after }) => catalog.get(after?.kind ?? "")?.role === "store")),
   );
 }
