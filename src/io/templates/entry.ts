@@ -1,3 +1,5 @@
+import entries from "./entries.json" with { type: "json" };
+
 /** A template's gallery metadata. Its design file is `<id>.plimsoll.json`. */
 export interface TemplateEntry {
   readonly id: string;
@@ -14,9 +16,4 @@ export interface TemplateGroup {
   readonly entries: readonly TemplateEntry[];
 }
 
-export const entry = (id: string, title: string, summary: string, ...tags: readonly string[]): TemplateEntry => ({
-  id,
-  title,
-  summary,
-  tags,
-});
+export const templateGroups: readonly TemplateGroup[] = entries;
