@@ -10,7 +10,7 @@ import { loadCurve } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { definedFields, runToEnd } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { withStressedStates } from "#src/core/what-if/stressed-states.ts";
@@ -49,7 +49,7 @@ export function reportContextOf(
   { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
   run: RunTask = (_, work) => runToEnd(work),
 ): ReportContext {
-  const state = solvedStateOf(design, { load, ...(scenario !== undefined && { scenario }) });
+  const state = solvedStateOf(design, { load, ...definedFields({ scenario }) });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
   const charted = chartedJourneys({ report }).map(({ id }) => id);

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
 import {
   type ChecklistItem,
@@ -83,8 +83,7 @@ export async function printDrills(
 }
 
 function formatDrill(design: Design, { consequence, answers, own, alike }: PrintedDrill): string {
-  const similarNote =
-    alike.length === 0 ? "" : ` The same applies to ${alike.map((id) => nodeName(design, id)).join(", ")}.`;
+  const similarNote = alike.length === 0 ? "" : ` The same applies to ${nodeNames(design, alike).join(", ")}.`;
   return [
     `What happens if ${formatOutageName(design, consequence.loss)} fails?${similarNote}`,
     ...failureSteps.map((step) => `  ${stepTitles[step].title}: ${own[step] ?? answers[step]}`),

@@ -1,7 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { whatIfFormat } from "#src/api/results.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import {
   conclusiveRemovals,
@@ -41,7 +42,7 @@ export async function printWhatIf(
   const outages = assessOutages(prepareDesign(file, design, options.scenario), catalog, {
     load: options.load,
     withSpared: true,
-    ...(options.first !== undefined && { first: options.first }),
+    ...definedFields({ first: options.first }),
   });
   const result = withProgress("Analyzing outages", outages);
   print(
@@ -68,7 +69,7 @@ function formatSummary(design: Design, result: WhatIf): string {
       formatSlowestP99(consequence),
     ];
   });
-  const singlePoints = result.singlePoints.map((id) => nodeName(design, id));
+  const singlePoints = nodeNames(design, result.singlePoints);
   const harmful = smallestOutages.filter(({ verdict }) => verdict !== "fine");
   return [
     `${design.name} at ${formatMultiple(result.load)} peak load`,

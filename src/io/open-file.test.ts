@@ -2,8 +2,8 @@ import { deflateSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "./open-file.ts";
 import { renderSvg } from "./svg/render-svg.ts";
 
 const design = await templateDesign("primary-replicas");

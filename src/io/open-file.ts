@@ -1,6 +1,4 @@
-import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
-import type { KindDirectory } from "#src/core/design/kind-directory.ts";
-import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import type { Result } from "#src/core/util/result.ts";
 import { type InputFile, identifyFile } from "./files/identify-file.ts";
 import { type OpenedDesign, type OpenFailure, type OpenOptions, toOpenedDesign } from "./files/opened-design.ts";
 import { type ReadContext, readFiles } from "./files/read-files.ts";
@@ -22,12 +20,4 @@ const readersOf: ReadContext["readersOf"] = ({ folder }) => ({
 export function openFiles(files: readonly InputFile[], options: OpenOptions): Result<OpenedDesign, OpenFailure> {
   const identified = files.map((file) => identifyFile(file, options.kinds));
   return toOpenedDesign(readFiles(identified, { ...options, readersOf }), options);
-}
-
-/** Opens one file and accepts every guess. */
-export function openFile(name: string, bytes: Uint8Array, kinds: KindDirectory): DesignReadResult {
-  const opened = openFiles([{ path: name, bytes }], { kinds });
-  if (!opened.ok) return fail(opened.problem.problems);
-  const { design, notes } = opened.value;
-  return { ...succeed(design), ...(notes.length > 0 && { notes: notes.map(({ file: _, ...note }) => note) }) };
 }

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { openFile } from "#src/io/open-file.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contentOf } from "#tests/support/io/text-syntax.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 

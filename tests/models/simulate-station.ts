@@ -1,6 +1,6 @@
 import { EventQueue } from "#src/core/engine/simulation/kernel/event-queue.ts";
 import { QuantileSketch } from "#src/core/engine/simulation/kernel/quantile-sketch.ts";
-import { randomStream } from "#src/core/engine/simulation/random-streams.ts";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { littlesLawGap, TimeAverage } from "#tests/support/engine/time-average.ts";
 

@@ -1,5 +1,5 @@
 import { useId, useState } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { describeSavedDesign } from "#src/editor/shared/backup-text.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useState, useSyncExternalStore } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { EditorContext, useAction, useIsReadOnly } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";

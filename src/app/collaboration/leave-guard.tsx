@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { guardRoute, navigate, type Route } from "../route.ts";

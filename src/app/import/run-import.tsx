@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Position } from "#src/core/design/document.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ChosenFile, FileOutcome, ImportEngine } from "#src/editor/import/import-engine.ts";
 import { describeWorkerFailure, fileNameOf, pastedTextPath } from "#src/editor/import/import-text.ts";
 import { ProblemsDialog } from "#src/editor/import/problems-dialog.tsx";

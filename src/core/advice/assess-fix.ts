@@ -7,6 +7,7 @@ import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit, type ReportChange, toleratedErrorRate } from "#src/core/risks/exceeded-limit.ts";
 import { type ImpactMetric, impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { outageOf } from "#src/core/risks/risk-failure.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 
@@ -68,19 +69,20 @@ function remainingRisks(risk: Risk, { before, after }: ReportChange): readonly R
 function improvementOf(metric: ImpactMetric, risk: Risk, { before, after }: ReportChange): string | null {
   const { name, read, format, isHigherBetter = false } = metric;
   const earlier = new Map(read(before, risk));
-  const [best] = read(after, risk)
-    .flatMap(([id, to]) => {
+  const best = maxBy(
+    read(after, risk).flatMap(([id, to]) => {
       const from = earlier.get(id) ?? to;
       const [worse, better] = isHigherBetter ? [to, from] : [from, to];
       return better < worse * (1 - minImprovement) ? [{ from, to, gain: worse - better }] : [];
-    })
-    .sort((first, second) => second.gain - first.gain);
+    }),
+    (item) => item.gain,
+  );
   if (best === undefined) return null;
   return `${isHigherBetter ? "Raises" : "Lowers"} ${name} from ${format(best.from)} to ${format(best.to)}.`;
 }
 
 function estimatedImprovement({ budgetShare }: Risk, remaining: readonly Risk[]): string | null {
-  const budgetFraction = remaining.reduce((sum, risk) => sum + risk.budgetShare, 0);
+  const budgetFraction = sumBy(remaining, (risk) => risk.budgetShare);
   return budgetFraction < budgetShare * (1 - minImprovement)
     ? `Lowers the estimated error budget use from ${formatPercent(budgetShare)} to ${formatPercent(budgetFraction)}.`
     : null;

@@ -15,6 +15,7 @@ import type { SloResult } from "#src/core/results/verdict-report.ts";
 import type { ReportChange } from "#src/core/risks/exceeded-limit.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { listMetricChanges, type MetricChange } from "#src/core/risks/metric-changes.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -80,15 +81,17 @@ function capacityChange(design: Design, risks: readonly Risk[], { before, after 
 
 /** Describes the journey that saves the most downtime. */
 function downtimeChange(design: Design, { before, after }: ReportChange): string | null {
-  const [best] = before.journeys
-    .map((from) => ({ from, to: after.journeys.find(({ id }) => id === from.id) ?? from }))
-    .filter(
-      ({ from, to }) =>
-        from.downtimeMinutesPerYear > to.downtimeMinutesPerYear * minFactor &&
-        formatDowntime(from) !== formatDowntime(to),
-    )
-    .map((pair) => ({ ...pair, saved: pair.from.downtimeMinutesPerYear - pair.to.downtimeMinutesPerYear }))
-    .sort((first, second) => second.saved - first.saved);
+  const best = maxBy(
+    before.journeys
+      .map((from) => ({ from, to: after.journeys.find(({ id }) => id === from.id) ?? from }))
+      .filter(
+        ({ from, to }) =>
+          from.downtimeMinutesPerYear > to.downtimeMinutesPerYear * minFactor &&
+          formatDowntime(from) !== formatDowntime(to),
+      )
+      .map((pair) => ({ ...pair, saved: pair.from.downtimeMinutesPerYear - pair.to.downtimeMinutesPerYear })),
+    (item) => item.saved,
+  );
   if (best === undefined) return null;
   const subject = before.journeys.length === 1 ? "Downtime" : `Downtime of ${journeyName(design, best.from.id)}`;
   return `${subject} falls from ${formatDowntime(best.from)} to ${formatDowntime(best.to)} per year`;

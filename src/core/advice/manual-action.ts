@@ -1,6 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { rankByCriticality } from "#src/core/metrics/availability-text.ts";
 import {
@@ -14,6 +15,7 @@ import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysi
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
   formatMoney,
@@ -95,12 +97,13 @@ function rateLimitAdvice(design: Design, node: NodeReport): Advice | null {
 }
 
 function capacityAdvice(design: Design, report: AnalysisReport): Advice | null {
-  const [node] = report.nodes
-    .filter(
+  const node = maxBy(
+    report.nodes.filter(
       (candidate) =>
         candidate.waitsFor === null && candidate.blockedBy === undefined && candidate.demandUtilization >= 1,
-    )
-    .sort((first, second) => second.demandUtilization - first.demandUtilization);
+    ),
+    (item) => item.demandUtilization,
+  );
   return node === undefined ? null : (rateLimitAdvice(design, node) ?? overloadAdvice(design, report, node));
 }
 
@@ -128,7 +131,7 @@ function sloAdvice(
 ): Advice | null {
   const { target, actual } = formatSloValues(slo);
   if (slo.type === "budget") {
-    const [node] = report.nodes.toSorted((first, second) => (second.monthlyCost ?? 0) - (first.monthlyCost ?? 0));
+    const node = maxBy(report.nodes, (item) => item.monthlyCost ?? 0);
     if (node === undefined) return null;
     return {
       node: node.id,
@@ -149,16 +152,17 @@ function sloAdvice(
       benefit: `It causes ${formatPercent(cause.criticality, { digits: 2 })} of the downtime, and ${goal}`,
     };
   }
-  const [largest] = (journey?.breakdown ?? [])
-    .flatMap(({ node, waitMs, serviceMs, networkMs }) => [
+  const largest = maxBy(
+    (journey?.breakdown ?? []).flatMap(({ node, waitMs, serviceMs, networkMs }) => [
       { node, ms: waitMs ?? 0, what: "queueing at" },
       { node, ms: serviceMs, what: "the processing time of" },
       { node, ms: networkMs, what: "the network latency to" },
-    ])
-    .sort((first, second) => second.ms - first.ms);
+    ]),
+    (item) => item.ms,
+  );
   if (largest === undefined) return null;
   const name = nodeName(design, largest.node);
-  const isThirdParty = catalog.get(design.nodes.get(largest.node)?.kind ?? "")?.role === "external";
+  const isThirdParty = kindOfNode(design, catalog, largest.node)?.role === "external";
   return {
     node: largest.node,
     title: isThirdParty ? `Call ${name} asynchronously, or relax the SLO` : `Reduce ${largest.what} ${name}`,

@@ -5,6 +5,7 @@ import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { affectedSubgraph, type SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { assessFix, rulesToRecheck } from "./assess-fix.ts";
@@ -20,7 +21,7 @@ export function offeredFixes(state: SolvedState): OfferedFixes {
   const risksByEdit = new Map<string, Risk[]>();
   for (const risk of openRisks(state.report.risks)) {
     const edit = JSON.stringify(risk.fix?.edit);
-    if (risk.fix !== null) risksByEdit.set(edit, [...(risksByEdit.get(edit) ?? []), risk]);
+    if (risk.fix !== null) appendTo(risksByEdit, edit, risk);
   }
   const offered: Record<string, Fix> = {};
   const budget = stageBudget(state.analysis.prepared, maxVerifiedFixes);

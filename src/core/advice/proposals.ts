@@ -12,6 +12,7 @@ import type { Fix } from "#src/core/results/finding.ts";
 import { impactMetricOf } from "#src/core/risks/impact-metrics.ts";
 import { isOverload, openRisks } from "#src/core/risks/open-risks.ts";
 import { significantRisks } from "#src/core/risks/rank-findings.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
@@ -128,8 +129,12 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
     if (risk.fix === null) continue;
     const { pattern, subjects } = splitTitle(design, risk.fix);
     const topic = topicOf(risk.fix.edit, impactMetricOf(risk)?.name);
-    const group: FixGroup = groups.get(pattern) ?? { topic, subjects: new Set(), edits: new Map(), risks: [] };
-    groups.set(pattern, group);
+    const group = getOrCreate(groups, pattern, () => ({
+      topic,
+      subjects: new Set<string>(),
+      edits: new Map(),
+      risks: [],
+    }));
     for (const subject of subjects) group.subjects.add(subject);
     group.edits.set(JSON.stringify(risk.fix.edit), risk.fix.edit);
     group.risks.push(risk);
@@ -152,7 +157,7 @@ function splitTitle(design: Design, { title, edit }: Fix): { pattern: string; su
   const nodeIds = Object.keys(edit.nodeSettings ?? {});
   const edgeIds = [...Object.keys(edit.edgeSettings ?? {}), ...Object.keys(edit.edgeTargets ?? {})];
   const edges = [...edgeIds.flatMap((id) => design.edges.get(id) ?? []), ...(edit.newEdges ?? [])];
-  const namesOf = (ids: readonly string[]) => [...new Set(ids.map((id) => nodeName(design, ownerId(id))))];
+  const namesOf = (ids: readonly string[]) => unique(ids.map((id) => nodeName(design, ownerId(id))));
   const callees = namesOf(edges.map(({ target }) => target).filter((id) => design.nodes.has(id)));
   const known = [...namesOf(nodeIds), ...callees, ...namesOf(edges.map(({ source }) => source))];
   const padded = `${title} `;

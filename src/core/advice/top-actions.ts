@@ -8,6 +8,7 @@ import { missedSlos, sloUsage } from "#src/core/metrics/format-verdict.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
@@ -145,7 +146,7 @@ function bestCorrection(state: SolvedState, shown: AnalysisReport, budget: Varia
   }
   const costOf = ({ variant }: Step): number => variant.report().cost.monthlyTotal ?? 0;
   const best = steps
-    .sort((first, second) => costOf(first) - costOf(second))
+    .sort(ascending(costOf))
     .reduce<Step | null>(
       (chosen, step) =>
         chosen === null || isCloserToPassing(step.variant.report(), chosen.variant.report()) ? step : chosen,

@@ -12,6 +12,7 @@ import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-re
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 
 /** `journey`: on the selected journey. `over`: into an overloaded component. `down`: into one that's down, or cut. */
 export type EdgeState = "normal" | "journey" | "over" | "down";
@@ -108,7 +109,7 @@ function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeR
   if (settings.quorum !== undefined) labels.push(`quorum ${settings.quorum}`);
   if (settings.timeoutMs !== undefined) labels.push(`timeout ${formatDurationMs(settings.timeoutMs)}`);
   if (settings.retries !== undefined && settings.retries > 0)
-    labels.push(settings.retries === 1 ? "1 retry" : `${settings.retries} retries`);
+    labels.push(formatQuantity(settings.retries, "retry", "retries"));
   if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
   if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
   return labels.filter((label) => label !== "").join(", ");

@@ -8,6 +8,7 @@ import {
 } from "#src/core/engine/sizing/sizing-policy.ts";
 import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "./compile-design.ts";
 import type { Fleet } from "./fleet.ts";
 import type { ResolvedNode } from "./resolve/resolved-design.ts";
@@ -131,9 +132,7 @@ function busyServers(prepared: PreparedModel, steps: readonly SolveStep[], load:
     const arrivals = unthrottled.arrivals[index] ?? 0;
     if (arrivals === 0) return 0;
     if (holds.length > 0) return (arrivals * (solved[index]?.meanServiceMs ?? 0)) / 1000;
-    return (
-      works.reduce((sum, step) => sum + (unthrottled.arrivalsByStep.get(step) ?? 0) * step.demand.meanMs, 0) / 1000
-    );
+    return sumBy(works, (step) => (unthrottled.arrivalsByStep.get(step) ?? 0) * step.demand.meanMs) / 1000;
   });
 }
 

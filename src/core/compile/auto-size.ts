@@ -2,6 +2,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { autoSizeCounts } from "./auto-size-counts.ts";
 import { compileDesign } from "./compile-design.ts";
 import { fleetsOf, hasAutoPartitions } from "./fleet.ts";
@@ -59,9 +60,7 @@ const sizedDesigns = new WeakMap<Design, Design>();
  * Returns the input if nothing needs sizing or the design doesn't compile.
  */
 export function withAutoSizes(design: Design, catalog: Catalog): Design {
-  const sized = sizedDesigns.get(design) ?? sizeDesign(design, catalog);
-  sizedDesigns.set(design, sized);
-  return sized;
+  return getOrCreate(sizedDesigns, design, () => sizeDesign(design, catalog));
 }
 
 function sizeDesign(design: Design, catalog: Catalog): Design {

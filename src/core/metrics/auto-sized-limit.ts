@@ -5,6 +5,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { type SaturationPointReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import { indexById, minBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { failsBelowLimit, peakRateOf } from "./headline-metrics.ts";
@@ -32,10 +33,11 @@ export function autoSizedBottleneck(design: Design, report: HeadlineReport): Nod
 export function describeAutoSizedLimit(design: Design, report: HeadlineReport): string {
   const node = autoSizedBottleneck(design, report);
   if (node === null) return "";
-  const nodes = new Map(report.nodes.map((each) => [each.id, each]));
-  const [first] = report.breakingLoads
-    .flatMap((point) => fixedLimitOf(design, point, nodes.get(point.node)) ?? [])
-    .sort((a, b) => a.load - b.load);
+  const nodes = indexById(report.nodes);
+  const first = minBy(
+    report.breakingLoads.flatMap((point) => fixedLimitOf(design, point, nodes.get(point.node)) ?? []),
+    (item) => item.load,
+  );
   const next =
     first === undefined
       ? "More instances can raise every limit."

@@ -1,7 +1,7 @@
 import { priceLists } from "#src/core/component-api/prices/price-lists.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeNames } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -88,7 +88,7 @@ function excludedCosts(design: Design, { cost: { lines } }: HeadlineReport): str
     lines.filter(({ of, monthlyCost }) => of === "node" && (monthlyCost ?? 0) > 0).map(({ id }) => id),
   );
   const components = unique(missing.filter(({ of }) => of === "node").map(({ id }) => id));
-  const namesOf = (ids: readonly string[]) => formatNameList(ids.map((id) => nodeName(design, id)));
+  const namesOf = (ids: readonly string[]) => formatNameList(nodeNames(design, ids));
   const unpriced = components.filter((id) => !priced.has(id));
   const incomplete = components.filter((id) => priced.has(id));
   const items = [

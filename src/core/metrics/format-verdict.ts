@@ -1,7 +1,7 @@
 import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { HeadlineReport, JourneyHeadline, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { isOverloaded, isThrottled } from "#src/core/results/loads-report.ts";
 import type { Coverage, LoadLimit, SloResult, Verdict } from "#src/core/results/verdict-report.ts";
@@ -17,6 +17,7 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { hasAssumedLimit } from "./assumed-limits.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { failsBelowLimit, maxLoadOf, peakRateOf } from "./headline-metrics.ts";
@@ -131,7 +132,7 @@ export function formatCoverage({ reached, total }: Coverage): string {
 /** Returns a sentence that names the components without traffic, or null if the analysis covers the design. */
 export function describePartialCoverage(design: Design, { coverage }: Verdict): string | null {
   if (!coverage.isPartial) return null;
-  const names = coverage.unreached.map((id) => nodeName(design, id));
+  const names = nodeNames(design, coverage.unreached);
   return `The analysis ${formatCoverage(coverage)}${names.length === 0 ? "" : `: no traffic reaches ${formatNameList(names)}`}.`;
 }
 

@@ -38,7 +38,7 @@ export function lastInteger(low: number, high: number, test: (value: number) => 
   return low;
 }
 
-export function finiteOrNull(value: number): number | null {
+export function finiteOrNull(value: number | null): number | null {
   return Number.isFinite(value) ? value : null;
 }
 

@@ -3,6 +3,7 @@ import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { restrictToSubgraph } from "./remove-node.ts";
 import { journeyGroupsOf } from "./scenario-analysis.ts";
 
@@ -28,8 +29,7 @@ export function affectedSubgraph({ design, analysis }: SolvedState, ids: readonl
   const subgraph = journeyGroupsOf(analysis).subdesignFor(nodeIndexes);
   // A request rate derived from the requirements depends on all journeys, so compute the rates before dropping any
   // journey.
-  const withRates = ratesCache.get(design) ?? withExplicitRates(design);
-  ratesCache.set(design, withRates);
+  const withRates = getOrCreate(ratesCache, design, () => withExplicitRates(design));
   return {
     ...restrictToSubgraph(design, subgraph),
     journeys: new Map([...withRates.journeys].filter(([id]) => subgraph.journeys.has(id))),

@@ -1,6 +1,7 @@
 import type { ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
 import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { computeBacklogs, computeDataLoss } from "./backlog-and-data-loss.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
 import { affectedJourneys, computeJourneyImpacts, shardErrorRates, slowestOf } from "./journey-impact.ts";
@@ -117,7 +118,7 @@ function loadsOf(
 }
 
 function totalFailedPerSecond(journeys: readonly JourneyConsequence[]): number {
-  return journeys.reduce((sum, { failedPerSecond }) => sum + failedPerSecond, 0);
+  return sumBy(journeys, ({ failedPerSecond }) => failedPerSecond);
 }
 
 /** Returns null if no journey is worse during the failover than after it. */

@@ -4,6 +4,7 @@ import { consumerRates } from "#src/core/compile/results/backlog-report.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { backlogAfterOutage, drainMs } from "#src/core/engine/messaging/backlog.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
 import type { BacklogConsequence, DataLoss } from "./outage-impact-types.ts";
@@ -38,12 +39,14 @@ export function computeBacklogs(
       visits += rate;
       done += rate * (outcome?.successRatio ?? 0);
     }
-    const fromFailedCopies = feeding
-      .flatMap(({ source, copyGroup }) =>
-        (compiled.resolved.outgoing[source.index] ?? []).filter((edge) => edge.copyGroup === copyGroup),
-      )
-      .filter(({ isAvoided, target }) => isAvoided === true && target !== consumer)
-      .reduce((sum, { target }) => sum + (baseline.nodes.get(target.node.id)?.arrivalsPerSecond ?? 0), 0);
+    const fromFailedCopies = sumBy(
+      feeding
+        .flatMap(({ source, copyGroup }) =>
+          (compiled.resolved.outgoing[source.index] ?? []).filter((edge) => edge.copyGroup === copyGroup),
+        )
+        .filter(({ isAvoided, target }) => isAvoided === true && target !== consumer),
+      ({ target }) => baseline.nodes.get(target.node.id)?.arrivalsPerSecond ?? 0,
+    );
     const arriving = Math.min(visits, now.arrivalsPerSecond + fromFailedCopies);
     const growthPerSecond = visits > 0 ? arriving * (1 - done / visits) - now.backlogGrowthPerSecond : 0;
     if (growthPerSecond <= Math.max(minMessageRate, 0.001 * now.arrivalsPerSecond)) return [];

@@ -5,6 +5,7 @@ import type { LatencyDistribution } from "#src/core/engine/model/latency-distrib
 import type { Solution } from "#src/core/engine/model/solution.ts";
 import { solveModel } from "#src/core/engine/solve/solve-model.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence } from "./outage-impact-types.ts";
 import { journeyGroupsOf, targetedNodes } from "./scenario-analysis.ts";
@@ -42,7 +43,7 @@ export function computeBaseline(
     catalog,
     load,
     report,
-    nodes: new Map(report.nodes.map((node) => [node.id, node])),
+    nodes: indexById(report.nodes),
     solution,
     journeys: journeyStates(analysis.compiled.model, solution),
   };

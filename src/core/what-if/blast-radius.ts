@@ -1,5 +1,6 @@
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { formatRate, formatUtilization } from "#src/core/util/format.ts";
 import type { Consequence } from "./outage-impact-types.ts";
 
@@ -29,7 +30,7 @@ export function blastRadius(
   const failing = new Map<string, number>();
   for (const { id, failedPerSecond } of journeys.length > 0 ? journeys : (interruption?.journeys ?? [])) {
     const source = design.journeys.get(id)?.source;
-    if (source !== undefined) failing.set(source, (failing.get(source) ?? 0) + failedPerSecond);
+    if (source !== undefined) addTo(failing, source, failedPerSecond);
   }
   for (const [source, ratePerSecond] of failing) {
     if (ratePerSecond > 0)

@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import {
+  capitalize,
   formatCount,
   formatDurationMs,
   formatPercent,
@@ -149,7 +150,7 @@ export function formatShortList(names: readonly string[]): string {
 export function sentenceCase(text: string): string {
   // Percentile names such as p99 stay lowercase.
   if (/^p\d/.test(text)) return text;
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return capitalize(text);
 }
 
 /** The next bottleneck is mentioned only above this utilization. */

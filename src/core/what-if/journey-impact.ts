@@ -3,6 +3,8 @@ import { successQuantileLevel } from "#src/core/engine/latency/success-quantile-
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { type Baseline, type JourneyState, journeyStates } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
 import type { Consequence, JourneyConsequence, Verdict } from "./outage-impact-types.ts";
@@ -39,11 +41,11 @@ export function computeJourneyImpacts(
   const found: JourneyConsequence[] = [];
   for (const [id, now] of journeyStates(compiled.model, solution)) {
     const earlier = baseline.journeys.get(id);
-    const reported = baseline.report.journeys.find((journey) => journey.id === id);
+    const reported = itemById(baseline.report.journeys, id);
     if (earlier === undefined || reported === undefined || earlier.offeredPerSecond === 0) continue;
     // With a fixed number of users, traffic drops during an outage, so use the request rate from before it.
     const { offeredPerSecond } = reported.closed === null ? now : earlier;
-    const failed = Math.min(Math.max(0, earlier.successFraction - now.successFraction), maxErrorRates?.get(id) ?? 1);
+    const failed = clamp(earlier.successFraction - now.successFraction, 0, maxErrorRates?.get(id) ?? 1);
     const latency = isSameDistribution(now.distribution, earlier.distribution)
       ? { p99Ms: reported.latencyMs.p99, missedTargets: [] }
       : latencyAfter(now, reported.targets);

@@ -1,5 +1,7 @@
 import { edgeCallRate, edgeFailureRate } from "#src/core/compile/results/edge-reports.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
+import { addTo, descending } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Consequence, LoadedNode } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
@@ -46,7 +48,7 @@ export function findMoreLoaded(baseline: Baseline, after: readonly NodeLoad[]): 
         },
       ];
     })
-    .sort((first, second) => gain(second) - gain(first))
+    .sort(descending(gain))
     .slice(0, maxNodes);
 }
 
@@ -60,7 +62,7 @@ export function findFallbackTraffic(baseline: Baseline, after: SettledCascade): 
     if (condition !== "fallback") continue;
     const increase = edgeCallRate(after.compiled, after.solution, index) - (earlier.get(edge.id) ?? 0);
     if (increase <= minTrafficFraction * (baseline.nodes.get(source.node.id)?.arrivalsPerSecond ?? 0)) continue;
-    found.set(target.node.id, (found.get(target.node.id) ?? 0) + increase);
+    addTo(found, target.node.id, increase);
   }
   return [...found].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
 }
@@ -73,10 +75,10 @@ export function findFailedOptionalCalls(
   const found = new Map<string, number>();
   for (const { edge, index, source, target, optional } of compiled.resolved.edges) {
     if (!optional || target.kind.role === "cache") continue;
-    const earlier = baseline.report.edges.find(({ id }) => id === edge.id)?.unansweredPerSecond ?? 0;
+    const earlier = itemById(baseline.report.edges, edge.id)?.unansweredPerSecond ?? 0;
     const increase = edgeFailureRate(compiled, solution, index) - earlier;
     if (increase <= minTrafficFraction * (baseline.nodes.get(source.node.id)?.arrivalsPerSecond ?? 0)) continue;
-    found.set(target.node.id, (found.get(target.node.id) ?? 0) + increase);
+    addTo(found, target.node.id, increase);
   }
   return [...found].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
 }

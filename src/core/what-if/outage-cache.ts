@@ -2,6 +2,7 @@ import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/res
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import { noImpact } from "./assess-outage.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
@@ -41,8 +42,7 @@ export class OutageCache {
     // An outage of nodes that no journey visits has no impact.
     if (!touched.some((node) => groups.isVisited(node))) return noImpact(outage);
     const subgraph = groups.subdesignFor(touched);
-    const shape = this.#shapes.get(subgraph) ?? canonicalize(subgraph, state);
-    this.#shapes.set(subgraph, shape);
+    const shape = getOrCreate(this.#shapes, subgraph, () => canonicalize(subgraph, state));
     const representative = this.#representatives.get(outage.target) ?? outage.target;
     const key = `${outage.scope} ${shape.ids.indexOf(representative)} ${shape.text}`;
     const known = this.#results.get(key);
@@ -112,7 +112,7 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
   const callers = new Map<ResolvedNode, unknown[]>();
   const isInterchangeable = new Map<ResolvedNode, boolean>();
   for (const { source, target, edge } of resolved.edges) {
-    callers.set(target, [...(callers.get(target) ?? []), [source.index, edge.settings ?? {}]]);
+    appendTo(callers, target, [source.index, edge.settings ?? {}]);
     const chooses = source.kind.role === "router" && source.kind.routing(source.rawSettings) !== "hash";
     isInterchangeable.set(
       target,
@@ -133,8 +133,7 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
       arrivalsPerSecond.toPrecision(10),
       offeredUtilization.toPrecision(10),
     ]);
-    const representative = first.get(key) ?? node.node.id;
-    first.set(key, representative);
+    const representative = getOrCreate(first, key, () => node.node.id);
     found.set(node.node.id, representative);
   }
   return found;

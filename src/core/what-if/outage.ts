@@ -4,6 +4,7 @@ import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts"
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Scenario, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 
 /** The extent of an outage: one instance, a whole component, a zone or region, a connection, or a scenario. */
 export type OutageScope = "instance" | "part" | "zone" | "connection" | "scenario";
@@ -24,8 +25,6 @@ export interface Outage {
 export function isNodeOutage({ scope }: Outage): boolean {
   return scope !== "connection" && scope !== "scenario";
 }
-
-const millisecondsPerMinute = 60_000;
 
 /** Lists every single outage in design order: components, zones and regions, connections, and then scenarios. */
 export function listOutages({ compiled }: PreparedAnalysis): readonly Outage[] {
@@ -89,6 +88,6 @@ function totalOutage(scope: OutageScope, { node, kind, rawSettings }: ResolvedNo
     target: node.id,
     isLeast: isMinimal,
     effects: [{ type: "down", target: node.id }],
-    repairMs: mttrMinutes > 0 ? mttrMinutes * millisecondsPerMinute : null,
+    repairMs: mttrMinutes > 0 ? mttrMinutes * minuteMs : null,
   };
 }

@@ -7,6 +7,7 @@ import type { Solution } from "#src/core/engine/model/solution.ts";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { computeBacklogs } from "./backlog-and-data-loss.ts";
 import type { Baseline } from "./baseline.ts";
 import type { RecoveryDelay } from "./outage-impact-types.ts";
@@ -189,26 +190,24 @@ function upstreamEdges(edges: readonly ResolvedEdge[], node: ResolvedNode): read
 }
 
 function flowsOf(baseline: Baseline): Flows {
-  const cached = flowsCache.get(baseline);
-  if (cached !== undefined) return cached;
-  const { prepared, compiled } = baseline.analysis;
-  const { model, graph } = prepared;
-  const conditions = withoutAsyncCalls(model, prepared.conditions);
-  // Skip journeys with a fixed number of users. Each user waits for a response, so requests don't accumulate.
-  const journeys = model.journeys.filter(({ closed }) => closed === null);
-  const all = copyOutcomes(prepared.conditions);
-  for (const edge of compiled.resolved.edges.filter(accumulatesRetries)) {
-    for (const call of compiled.callsOfEdge[edge.index] ?? []) {
-      if ((model.calls[call]?.retries ?? 0) > 0) all.attempts[call] = 1 + retriesOf(edge);
+  return getOrCreate(flowsCache, baseline, () => {
+    const { prepared, compiled } = baseline.analysis;
+    const { model, graph } = prepared;
+    const conditions = withoutAsyncCalls(model, prepared.conditions);
+    // Skip journeys with a fixed number of users. Each user waits for a response, so requests don't accumulate.
+    const journeys = model.journeys.filter(({ closed }) => closed === null);
+    const all = copyOutcomes(prepared.conditions);
+    for (const edge of compiled.resolved.edges.filter(accumulatesRetries)) {
+      for (const call of compiled.callsOfEdge[edge.index] ?? []) {
+        if ((model.calls[call]?.retries ?? 0) > 0) all.attempts[call] = 1 + retriesOf(edge);
+      }
     }
-  }
-  const flows = {
-    conditions,
-    synchronous: solveTraffic({ ...model, journeys }, graph, conditions, baseline.load),
-    retried: solveTraffic(model, graph, all, 1),
-  };
-  flowsCache.set(baseline, flows);
-  return flows;
+    return {
+      conditions,
+      synchronous: solveTraffic({ ...model, journeys }, graph, conditions, baseline.load),
+      retried: solveTraffic(model, graph, all, 1),
+    };
+  });
 }
 
 interface OpenBreaker {

@@ -6,6 +6,7 @@ import { hasCopy } from "#src/core/compile/resolve/copies.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /** How callers behave after a node is removed from the design. */
 export type Bypass =
@@ -104,7 +105,7 @@ function withTrafficOnCopies(
       ({ copyGroup, target }) => copyGroup === call.copyGroup && target !== call.target,
     );
     const scale = (copy: ResolvedEdge, amountOf: (edge: ResolvedEdge) => number): number => {
-      const total = copies.reduce((sum, other) => sum + amountOf(other), 0);
+      const total = sumBy(copies, (other) => amountOf(other));
       return amountOf(copy) + amountOf(call) * (total > 0 ? amountOf(copy) / total : 1 / copies.length);
     };
     for (const copy of copies) {

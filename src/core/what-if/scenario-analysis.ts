@@ -4,15 +4,14 @@ import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-d
 import { JourneyGroups } from "#src/core/compile/results/journey-groups.ts";
 import { applyEffects, isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result } from "#src/core/util/result.ts";
 
 const groupsCache = new WeakMap<PreparedAnalysis, JourneyGroups>();
 
 /** Returns a lookup of the journeys that a change to a node can affect. It's cached per analysis. */
 export function journeyGroupsOf(analysis: PreparedAnalysis): JourneyGroups {
-  const groups = groupsCache.get(analysis) ?? new JourneyGroups(analysis);
-  groupsCache.set(analysis, groups);
-  return groups;
+  return getOrCreate(groupsCache, analysis, () => new JourneyGroups(analysis));
 }
 
 /** Returns the part of the analyzed design that the effects can affect. */

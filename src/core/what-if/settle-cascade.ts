@@ -4,6 +4,7 @@ import { journeysWithoutAlternative } from "#src/core/compile/link/failed-target
 import type { Catalog, ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Solution } from "#src/core/engine/model/solution.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { SaturatedNode } from "./outage-impact-types.ts";
 import { evaluateVariant, type Variant } from "./variant.ts";
 
@@ -51,7 +52,7 @@ export function settleCascade(
         utilization,
         round,
         isDropped: false,
-        ...(blockedBy !== undefined && { blockedBy }),
+        ...definedFields({ blockedBy }),
       });
     }
     const dropped = droppedEdges(compiled, compiled.state, overloaded);

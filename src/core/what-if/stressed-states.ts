@@ -1,6 +1,7 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { rankOutages } from "./drill/rank-outages.ts";
 import type { Outage } from "./outage.ts";
@@ -31,9 +32,10 @@ export function withStressedStates(analysis: PreparedAnalysis, catalog: Catalog,
   const limit = roundDown(analysis.loadLimit()?.load ?? 0);
   if (limit > whatIf.load) add(limit, null);
 
-  const [worst] = rankOutages(state.design, whatIf)
-    .map(({ consequence }) => consequence)
-    .sort((one, other) => peakUtilizationOf(other) - peakUtilizationOf(one));
+  const worst = maxBy(
+    rankOutages(state.design, whatIf).map(({ consequence }) => consequence),
+    peakUtilizationOf,
+  );
   if (worst !== undefined) add(whatIf.load, worst.loss);
   return { ...whatIf, stressed };
 }

@@ -3,6 +3,7 @@ import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compi
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { addTo, runToEnd } from "#src/core/util/collections.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
 import { assessRemoval, type RemovalResult } from "./assess-removal.ts";
@@ -136,11 +137,7 @@ export function* assessOutages(
 
 /** Runs the whole what-if analysis without yielding. */
 export function whatIf(analysis: PreparedAnalysis, catalog: Catalog, options: WhatIfOptions): WhatIf {
-  const run = assessOutages(analysis, catalog, options);
-  for (;;) {
-    const step = run.next();
-    if (step.done) return step.value;
-  }
+  return runToEnd(assessOutages(analysis, catalog, options));
 }
 
 /**
@@ -170,7 +167,6 @@ function selectBusiestOutages(
 function addContainerRates(rates: Map<string, number>, { nodes, design }: ResolvedDesign): void {
   for (const { node, kind } of nodes) {
     if (kind.isContainer) continue;
-    for (const { id } of containersOf(design.nodes, node))
-      rates.set(id, (rates.get(id) ?? 0) + (rates.get(node.id) ?? 0));
+    for (const { id } of containersOf(design.nodes, node)) addTo(rates, id, rates.get(node.id) ?? 0);
   }
 }

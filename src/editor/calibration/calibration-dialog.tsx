@@ -2,7 +2,6 @@ import { FileUp, Plus } from "lucide-react";
 import { type ClipboardEvent, type JSX, useMemo, useRef, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Calibration } from "#src/core/calibration/calibrate.ts";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { applyCalibration } from "#src/core/design/commands/apply-calibration.ts";
 import { withoutImages } from "#src/core/design/images.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -13,6 +12,7 @@ import {
   targetNameOf,
 } from "#src/core/design/measurements.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type CalibrationRequest, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,9 +1,9 @@
 import { Maximize, Minus, Plus } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { useThemeChoice } from "#src/editor/shared/theme-choice.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";

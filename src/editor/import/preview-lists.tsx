@@ -1,7 +1,7 @@
 import { CircleCheck, CircleMinus, GitCompareArrows, Lock, TriangleAlert } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { Badge } from "#src/editor/widgets/badge.tsx";

@@ -1,10 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";

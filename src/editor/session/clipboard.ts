@@ -1,5 +1,4 @@
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { tableNames } from "#src/core/design/change.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
@@ -20,6 +19,7 @@ import { numberDuplicateNames } from "#src/core/design/names.ts";
 import { absolutePosition, anchorIdOf, undeletableItems } from "#src/core/design/queries.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { needsAutoLayout, prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";

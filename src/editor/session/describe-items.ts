@@ -1,9 +1,9 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { expandSelection } from "#src/core/design/fragment.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 
 /** Describes items and their contents for an undo label, such as "Region and 4 components" or "1 connection". */
 export function describeItems(design: Design, ids: Iterable<string>): string {

@@ -1,5 +1,6 @@
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 
 /** Returns a file name such as "Plimsoll 2026-12-22.plimsoll-backup.zip". */
 export function backupName(at: Date): string {

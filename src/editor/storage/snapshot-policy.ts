@@ -1,4 +1,4 @@
-import { hourMs } from "#src/core/util/time-units.ts";
+import { dayMs, hourMs } from "#src/core/util/time-units.ts";
 
 /** The snapshot fields that are available from the index, without reading the snapshot's text. */
 export interface SnapshotMetadata {
@@ -27,8 +27,6 @@ export const defaultSnapshotLimits: SnapshotLimits = {
 };
 /** These limits apply if browser storage is full. */
 export const lowSpaceSnapshotLimits: SnapshotLimits = { newest: 3, hourly: 0, daily: 5, length: 2_000_000, always: 1 };
-
-const dayMs = 24 * hourMs;
 
 /**
  * Returns the revisions to delete: all except the newest ones and the last of each hour and day. Snapshots are sorted

@@ -1,4 +1,5 @@
 import { once } from "#src/core/util/once.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import type { AnalysisRequest, AnalysisStage, LoadRequest } from "#src/editor/session/ports.ts";
 import { type AnalysisMessage, createStageEncoder, type StageMessage } from "./analysis-protocol.ts";
@@ -46,7 +47,7 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
         sliceEndMs = nowMs() + sliceMs;
       }
     } catch (error) {
-      if (!signal.aborted) send({ type: "failure", message: error instanceof Error ? error.message : String(error) });
+      if (!signal.aborted) send({ type: "failure", message: errorMessageOf(error) });
     }
   };
 }

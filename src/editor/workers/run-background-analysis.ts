@@ -9,6 +9,7 @@ import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { sizeStep } from "#src/core/planning/scaling/size-step.ts";
 import type { Result } from "#src/core/util/result.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -131,6 +132,6 @@ export function runBackgroundAnalysis(
       }
     }
   } catch (error) {
-    post({ type: "failure", message: error instanceof Error ? error.message : String(error) });
+    post({ type: "failure", message: errorMessageOf(error) });
   }
 }

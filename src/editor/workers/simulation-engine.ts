@@ -2,6 +2,8 @@ import { withoutImages } from "#src/core/design/images.ts";
 import { RunPhases } from "#src/core/engine/simulation/results/run-phases.ts";
 import { buildRunResult, computeRunProgress } from "#src/core/engine/simulation/results/run-result.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import type { Clock } from "#src/editor/session/ports.ts";
 import type {
   RunningSimulation,
@@ -174,7 +176,7 @@ class SimulationCoordinator implements RunningSimulation {
       const eventsPerSecond = this.rate.overall(this.clock.nowMs(), this.events);
       this.assignments[0]?.worker.postMessage({ type: "conclude", result, eventsPerSecond });
     } catch (error) {
-      this.handleCrash(error instanceof Error ? error.message : String(error));
+      this.handleCrash(errorMessageOf(error));
     }
   }
 
@@ -192,7 +194,7 @@ class SimulationCoordinator implements RunningSimulation {
   }
 
   private get events(): number {
-    return this.assignments.reduce((sum, { events }) => sum + events, 0);
+    return sumBy(this.assignments, ({ events }) => events);
   }
 
   private recordProgress(
@@ -205,7 +207,7 @@ class SimulationCoordinator implements RunningSimulation {
 
   private emitProgress(points: readonly SeriesPoint[]): void {
     if (this.phases === null) return;
-    const simulatedMs = this.assignments.reduce((sum, assignment) => sum + assignment.simulatedMs, 0);
+    const simulatedMs = sumBy(this.assignments, (assignment) => assignment.simulatedMs);
     const { isMeasuring, done, timeMs, events } = computeRunProgress(
       this.phases,
       this.request.options.replications,

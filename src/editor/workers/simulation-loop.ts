@@ -1,6 +1,7 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Problem } from "#src/core/design/document.ts";
 import type { Result } from "#src/core/util/result.ts";
+import { errorMessageOf } from "#src/core/util/result.ts";
 import { BatchSimulationTask } from "./batch-simulation-task.ts";
 import { LiveSimulationTask } from "./live-simulation-task.ts";
 import type { SimulationMessage, SimulationWorkerMessage } from "./simulation-protocol.ts";
@@ -57,7 +58,7 @@ export function createSimulationLoop({ catalog, post, yieldToEventLoop, nowMs }:
       return action();
     } catch (error) {
       task = null;
-      post({ type: "failure", message: error instanceof Error ? error.message : String(error) });
+      post({ type: "failure", message: errorMessageOf(error) });
       return null;
     }
   }

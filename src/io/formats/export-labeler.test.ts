@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "../open-file.ts";
 import { writeCompose } from "./compose/write.ts";
 import { writeDrawio } from "./drawio/write.ts";
 import { writeExcalidraw } from "./excalidraw/write.ts";

@@ -1,7 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { clientRowId } from "./add-traffic.ts";
 import type { ChoiceRow, FoundComponent, ImportPreview, ToggleRow } from "./import-preview.ts";
 import type { ImportRows } from "./import-rows.ts";

@@ -1,6 +1,6 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportSource } from "./graph-reader.ts";
 import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
 

@@ -4,7 +4,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
-import { openFile } from "../open-file.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import type { ImportPreview } from "./import-preview.ts";
 import type { ImportedGraph } from "./imported-graph.ts";
 import { matchesDesign } from "./update-design.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contextOf } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "../open-file.ts";
 import { buildReport } from "./build-report.ts";
 import { writeHtml } from "./write-html.ts";
 

@@ -1,7 +1,7 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Mention } from "./plan-text.ts";
 
 /** Longer lists end with a count of the remaining names. */

@@ -1,7 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 
 type Member = Pick<DesignNode, "id" | "kind" | "name" | "parent">;
 type Link = Pick<DesignEdge, "source" | "target">;

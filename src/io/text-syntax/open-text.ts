@@ -1,11 +1,11 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignNode, ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
 import { withoutProse } from "./detect-sketch.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";

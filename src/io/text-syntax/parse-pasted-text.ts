@@ -1,5 +1,5 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";
 

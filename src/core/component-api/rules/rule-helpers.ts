@@ -16,10 +16,6 @@ export function numericSetting({ settings }: Pick<NodeFacts, "settings">, name: 
   return typeof value === "number" ? value : null;
 }
 
-export function formatQuantity(count: number, singular: string, plural = `${singular}s`): string {
-  return `${count} ${count === 1 ? singular : plural}`;
-}
-
 /** Formats a list of names and truncates a long one: "A, B, C, and 3 others." */
 export function formatNameList(names: readonly string[], shown = 3): string {
   const rest = names.length - shown;

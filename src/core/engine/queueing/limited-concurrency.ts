@@ -1,3 +1,5 @@
+import { vectorSum } from "./numerical/matrix.ts";
+
 /** Higher concurrency limits are too expensive to solve, and they're rarely the bottleneck. */
 export const MAX_TOKENS = 128;
 const NEGLIGIBLE = 1e-13;
@@ -92,7 +94,7 @@ function solveRandomAssignment(
       below[count] = (1 - poolProbability) * (below[count] ?? 0) + poolProbability * (below[count - 1] ?? 0);
     }
     const busy = pools * poolUsage;
-    available = sumOfAll(below);
+    available = vectorSum(below);
     const ratio = rate / interpolateThroughput(throughputs, busy);
     weight *= ratio;
     total += weight;
@@ -111,12 +113,6 @@ function solveRandomAssignment(
     }
   }
   return { waiting: waiting / total, active: active / total, waitProbability: exhausted / total };
-}
-
-function sumOfAll(values: Float64Array): number {
-  let sum = 0;
-  for (const value of values) sum += value;
-  return sum;
 }
 
 /** Solves one pool against the long-run usage of the other pools (mean-field approximation). */

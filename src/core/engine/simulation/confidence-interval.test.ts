@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { type Estimate, meanInterval, quantileInterval } from "./confidence-interval.ts";
 import { QuantileSketch } from "./kernel/quantile-sketch.ts";
-import { randomStream } from "./random-streams.ts";
 
 const covers = (estimate: Estimate, trueValue: number): boolean =>
   estimate.kind === "interval" && Math.abs(estimate.value - trueValue) <= estimate.halfWidth;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { randomStream, type StreamKey } from "./random-streams.ts";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
+import type { StreamKey } from "./random-streams.ts";
 
 const key: StreamKey = { seed: 1, replication: 0, owner: "node", purpose: "service time" };
 

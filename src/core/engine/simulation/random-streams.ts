@@ -1,5 +1,3 @@
-import { RandomStream } from "./kernel/random-stream.ts";
-
 /**
  * Identifies an independent random number sequence (stream). Each stream depends only on its key, so adding a stream
  * doesn't change the others. Two variants of a design therefore get the same random numbers, which reduces noise when
@@ -14,11 +12,6 @@ export interface StreamKey {
   readonly owner: string;
   /** The quantity being sampled, such as "service time". */
   readonly purpose: string;
-}
-
-export function randomStream(key: StreamKey): RandomStream {
-  const [a = 0, b = 0, c = 0, d = 0] = streamState(key);
-  return new RandomStream(a, b, c, d);
 }
 
 function rotateLeft(bits: number, by: number): number {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { randomStream } from "./random-streams.ts";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { findCommonWarmUp, findWarmUp, type WarmUp } from "./warm-up.ts";
 
 function noise(count: number, replication: number): number[] {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { delay, hold, ModelBuilder, sequence, work } from "#tests/support/engine/build-model.ts";
+import { findMaxLoadWithinSlos } from "#tests/support/engine/max-load.ts";
 import type { AnalysisModel } from "../model/analysis-model.ts";
 import { erlangB } from "../queueing/erlang-formulas.ts";
 import { computeSaturationLoads, findMaxLoad } from "./limits/saturation-loads.ts";
-import { findMaxLoadWithinSlos } from "./limits/slo-load-limit.ts";
 import { prepareModel } from "./prepare-model.ts";
 import type { PreparedModel } from "./prepared-model.ts";
 import { solveModel } from "./solve-model.ts";

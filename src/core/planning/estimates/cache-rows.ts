@@ -20,6 +20,7 @@ import {
   retentionTerm,
 } from "#src/core/metrics/definitions/formula.ts";
 import { formatBytes, formatPercent } from "#src/core/util/format.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
 import { compareLeniently, type EstimateGroupSpec, type EstimateRowSpec, ruleOfThumb } from "./estimate-row.ts";
@@ -103,7 +104,7 @@ function hotReadsRow(
   capacity: DesignCapacity | null,
 ): EstimateRowSpec {
   const days = retentionTerm(requirements);
-  const keys = derivedTerm("records", "count", Math.min(maxKeys, Math.max(1, Math.round(records.value * days.value))));
+  const keys = derivedTerm("records", "count", clamp(Math.round(records.value * days.value), 1, maxKeys));
   const skew =
     capacity?.cacheSkew == null
       ? constantTerm("skew", "number", defaultSkew)

@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { sum } from "#src/core/util/collections.ts";
 
 /** A connection pool for a data store. */
 export interface ConnectionPoolSummary {
@@ -98,10 +99,6 @@ export function summarizeDesignCapacity(
     slowestRecoveryMs: maxDuration([...findSlowRecoveries(report?.risks ?? []).values()]),
     prices: design.prices,
   };
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 function bytesOf(value: unknown): number {

@@ -9,10 +9,9 @@ import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "#src/co
 import { sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatMoney } from "#src/core/util/format.ts";
+import { minuteMs } from "#src/core/util/time-units.ts";
 import type { DesignCapacity } from "./design-capacity.ts";
 import { type DesignComparison, type EstimateGroupSpec, type EstimateRowSpec, rowsIfSet } from "./estimate-row.ts";
-
-const minuteMs = 60_000;
 
 export function sloGroup(
   requirements: Requirements,

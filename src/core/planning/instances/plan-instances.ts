@@ -7,6 +7,7 @@ import { exceedsTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { classifyNodesForPlanning, type ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import { runToEnd, sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
@@ -121,8 +122,4 @@ function plannedTargets(before: Variant, after: Variant): readonly PlannedTarget
 
 function isWithin(actualMs: number | null, targetMs: number): boolean {
   return actualMs !== null && actualMs <= targetMs;
-}
-
-function finiteOrNull(value: number): number | null {
-  return Number.isFinite(value) ? value : null;
 }

@@ -6,7 +6,9 @@ import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
+import { descending } from "#src/core/util/collections.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { updateNode } from "../scaling/moves/graph-edits.ts";
@@ -47,7 +49,7 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
   let { values, trial: after } = sizing;
   const countOf = ({ id, instances }: ScalableNode): number => values.get(countKey(id)) ?? instances;
 
-  for (const node of scalable.toSorted((a, b) => countOf(b) - countOf(a))) {
+  for (const node of scalable.toSorted(descending(countOf))) {
     const { id, instances, fleet } = node;
     let low = mayReduce ? Math.min(instances, 2) : instances;
     // The policy's count and the one below it usually end the search.
@@ -166,13 +168,11 @@ function findViolation(
   changedId: string,
 ): PlanViolation | null {
   const nameOf = (id: string): string => nodeName(trial.design, id);
-  for (const { id, fleet, maxInstances } of scalable.toSorted(
-    (a, b) => Number(b.id === changedId) - Number(a.id === changedId),
-  )) {
+  for (const { id, fleet, maxInstances } of scalable.toSorted(descending((item) => Number(item.id === changedId)))) {
     const [utilization, instances] = [utilizationOf(trial, id), instancesOf(trial, id)];
     const limit = relaxed.get(resourceKey("capacity", id));
     if (exceedsTarget(utilization, limit ?? maxUtilization))
-      return { of: "headroom", node: id, utilization: Number.isFinite(utilization) ? utilization : null };
+      return { of: "headroom", node: id, utilization: finiteOrNull(utilization) };
     const withOneDown = fleet.utilizationWithOneDown(utilization, instances);
     if (limit === undefined && instances < maxInstances && saturates(withOneDown)) {
       const subject = id === changedId ? "it" : nameOf(id);

@@ -6,10 +6,12 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, type Guessable } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { callsFrom } from "#src/core/design/queries.ts";
+import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
@@ -39,7 +41,7 @@ export function planConnectionToggle(
   const paths = new Map(report.journeys.flatMap(({ id, flow }) => (flow ? [[id, journeySteps(flow)] as const] : [])));
   const [edge, journey, path] = [design.edges.get(edgeId), design.journeys.get(journeyId), paths.get(journeyId)];
   if (edge?.drawnOnly === true) return reject("This connection is display-only, so it carries no traffic.");
-  const edgeReport = report.edges.find(({ id }) => id === edgeId);
+  const edgeReport = itemById(report.edges, edgeId);
   if (!edge || !journey || !path || !edgeReport) return reject("The analysis hasn't finished yet.");
   if (edgeReport.mode === "replication") return reject("Replication carries the writes of every journey.");
 
@@ -76,7 +78,7 @@ export function planConnectionToggle(
     if (isShared && !listsJourneys(peer))
       settingsByEdge.set(peer.id, { calls: listOf(excludeNonUsers(callCounts(design, peer), paths, peer)) });
   }
-  const sharedNodeIds = [...new Set([edge.source, ...[...others.values()].flatMap(({ nodeIds }) => [...nodeIds])])];
+  const sharedNodeIds = unique([edge.source, ...[...others.values()].flatMap(({ nodeIds }) => [...nodeIds])]);
   return { action, settingsByEdge, sharedNodeIds };
 }
 
@@ -103,7 +105,7 @@ function findObstacle(
 
 /** Returns the other calls of a connection's source, if it's a router. */
 function routerPeersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
-  if (catalog.get(design.nodes.get(edge.source)?.kind ?? "")?.role !== "router") return [];
+  if (kindOfNode(design, catalog, edge.source)?.role !== "router") return [];
   return callsFrom(design, edge.source).filter(({ id }) => id !== edge.id);
 }
 

@@ -3,6 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { budgetOf } from "#src/core/design/slo-targets.ts";
 import type { MoveType } from "#src/core/sizing/move.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import {
   formatBytes,
   formatDays,
@@ -72,13 +73,13 @@ export function describeStep(step: ScalingStep, plan: PlanTargets, today?: Date)
     tradeOffs:
       change.type === "review-slo"
         ? ["No scaling change fixes this even at today's load, so later steps ignore it."]
-        : [...new Set(change.moves.map(({ tradeOff }) => tradeOff))],
+        : unique(change.moves.map(({ tradeOff }) => tradeOff)),
     assumptions: [
       ...new Set(change.moves.flatMap(({ assumptions }) => assumptions)),
       ...(step.fromLoad === 1 ? describeImpliedLoadBalancers(step) : []),
     ],
     runnerUp: runnerUp && describeRunnerUp(runnerUp),
-    ruledOut: [...new Set(step.ruledOut.map(({ reason }) => reason))],
+    ruledOut: unique(step.ruledOut.map(({ reason }) => reason)),
   };
 }
 
@@ -114,7 +115,7 @@ function moveTitles(design: Design, { moves }: ScalingChange): readonly string[]
     const names = moves.filter((move) => move.type === type).map(({ node }) => nodeName(design, node));
     return (names.length > 1 && groupTitles[type]?.(joinWithAnd(names))) || title;
   });
-  return [...new Set(titles)];
+  return unique(titles);
 }
 
 /** A sketch often leaves out the load balancer that several instances need. */
@@ -138,7 +139,7 @@ const balancedKinds: ReadonlySet<string> = new Set(["service", "web-server", "we
 export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string {
   const last = steps.at(-1);
   if (last === undefined || last.change.type === "add-traffic") return "Add traffic to get a scaling plan.";
-  const count = steps.reduce((sum, { change }) => sum + change.moves.length, 0);
+  const count = sumBy(steps, ({ change }) => change.moves.length);
   const changes = count === 0 ? "no architecture changes" : formatUnits(count, "architecture change");
   const cost = last.monthlyCost === null ? "" : `, for ${formatMoney(last.monthlyCost)}/month`;
   const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
@@ -165,7 +166,7 @@ export function describeStop(plan: ScalingPlan, today?: Date): StopText | null {
     title: `The plan stops at ${formatMultiple(stop.load)}${date === null ? "" : `, which you reach ${date}`}`,
     bottleneck: describeBottleneck(design, stop.bottleneck, plan),
     reason: stop.reason,
-    ruledOut: [...new Set(stop.ruledOut.map(({ reason }) => reason))].filter((reason) => reason !== stop.reason),
+    ruledOut: unique(stop.ruledOut.map(({ reason }) => reason)).filter((reason) => reason !== stop.reason),
   };
 }
 
@@ -240,7 +241,7 @@ const sizeFormatters: Readonly<Record<SizeType, (from: number, to: number) => st
 };
 
 function formatSizes(design: Design, sizes: readonly SizeRange[]): readonly string[] {
-  return [...new Set(sizes.map(({ node }) => node))].map((id) => {
+  return unique(sizes.map(({ node }) => node)).map((id) => {
     const ranges = sizes.filter(({ node }) => node === id).map(({ type, from, to }) => sizeFormatters[type](from, to));
     return `${nodeName(design, id)}: ${ranges.join(", ")}`;
   });

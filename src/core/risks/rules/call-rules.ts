@@ -6,12 +6,13 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import { timeoutFix } from "#src/core/component-api/rules/fixes.ts";
 import type { CallFacts, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { stronglyConnectedComponents } from "#src/core/engine/flow/strongly-connected-components.ts";
 import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 /** In a call chain at least this long, the number of components limits availability more than the weakest one does. */

@@ -1,8 +1,9 @@
 import { failureMinutesPerYear, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { formatNameList, formatQuantity, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { formatCount, formatDurationMs, formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 const evenQuorum: StructuralRule = {

@@ -1,10 +1,11 @@
 import { isPooler, poolsIn, resizePools } from "#src/core/component-api/rules/connection-pools.ts";
 import { failureMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList, formatQuantity, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import { minBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type StructuralRule, safeReductions } from "../evaluation/structural-rule.ts";
 
 /** By convention, a cache is worthwhile at or above this hit ratio. */

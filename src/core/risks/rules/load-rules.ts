@@ -2,7 +2,7 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import { minutesAboveLoad, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
 import { type AnalysisReport, type NodeReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
 import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
@@ -16,6 +16,7 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 import { capacityRemedy } from "./capacity-remedy.ts";
 

@@ -1,6 +1,7 @@
-import { formatNameList, formatQuantity, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { bloomFalsePositiveRate, bloomFilterHashes } from "#src/core/engine/sizing/bloom-filter.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
 const hiddenShards: StructuralRule = {

@@ -1,3 +1,4 @@
+import { unique } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { formatShortList } from "../format-what-if.ts";
 import type { Answers, ChecklistAnswer, NodeOutages } from "./checklist-answer.ts";
@@ -48,7 +49,7 @@ function slowOrDown(facts: OutageFacts): ChecklistAnswer {
   }
   const withoutTimeout = syncCalls.filter(({ edge }) => edge.settings?.["timeoutMs"] === undefined);
   if (withoutTimeout.length > 0) {
-    const callers = formatShortList([...new Set(withoutTimeout.map(({ from }) => from.name ?? from.id))]);
+    const callers = formatShortList(unique(withoutTimeout.map(({ from }) => from.name ?? from.id)));
     return {
       state: "open",
       text: `Calls from ${callers} have no timeout, so a slowdown looks the same as an outage.`,

@@ -1,6 +1,8 @@
 import { type ChecklistQuestion, checklistQuestions } from "#src/core/design/failure-answers.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
 import {
+  capitalize,
   formatCount,
   formatDurationMs,
   formatPercent,
@@ -9,6 +11,7 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatCountOf } from "#src/core/util/plurals.ts";
 import { describeDataLoss, describeRecoveryDelay, formatShortList } from "../format-what-if.ts";
 import type { Consequence, JourneyConsequence } from "../outage-impact-types.ts";
 import type { WhatIf } from "../what-if.ts";
@@ -87,13 +90,14 @@ const consequenceCache = new WeakMap<WhatIf, ReadonlyMap<string, Consequence>>()
 
 /** Indexes the outage results by the outage's extent (such as one instance) and target ID. */
 function consequencesOf(whatIf: WhatIf): ReadonlyMap<string, Consequence> {
-  const cached =
-    consequenceCache.get(whatIf) ??
-    new Map(
-      whatIf.consequences.map((consequence) => [`${consequence.loss.scope} ${consequence.loss.target}`, consequence]),
-    );
-  consequenceCache.set(whatIf, cached);
-  return cached;
+  return getOrCreate(
+    consequenceCache,
+    whatIf,
+    () =>
+      new Map(
+        whatIf.consequences.map((consequence) => [`${consequence.loss.scope} ${consequence.loss.target}`, consequence]),
+      ),
+  );
 }
 
 function nodeOutagesOf(context: DrillContext, whatIf: WhatIf, id: string): NodeOutages | null {
@@ -124,8 +128,8 @@ function degradedMode({ consequence, design, report }: OutageFacts): string {
     if (lost.length === report.journeys.length) return "No. All requests fail.";
     return `Not for ${names(lost)}. ${degraded.length === 0 ? "The other journeys keep working" : `Service is degraded for ${names(degraded)}`}.`;
   }
-  const failing = journeys.reduce((sum, { failedPerSecond }) => sum + failedPerSecond, 0);
-  const offered = report.journeys.reduce((sum, { offeredPerSecond }) => sum + offeredPerSecond, 0);
+  const failing = sumBy(journeys, ({ failedPerSecond }) => failedPerSecond);
+  const offered = sumBy(report.journeys, ({ offeredPerSecond }) => offeredPerSecond);
   if (failing > 0) return `Partially. ${formatPercent(1 - failing / offered)} of requests still succeed.`;
   if (interruption !== null) return `Yes, after a ${formatDurationMs(interruption.lastsMs)} failover.`;
   if (fallbacks.length > 0)
@@ -151,7 +155,7 @@ function usersSee({ consequence, design }: OutageFacts): ChecklistAnswer {
     ...(slow.length === 0 ? [] : [`slow responses in ${formatShortList(slow.map(name))}`]),
   ];
   const text = symptoms.length === 0 ? "No visible impact." : `${joinWithAnd(symptoms)}.`;
-  return { state: "known", text: text.charAt(0).toUpperCase() + text.slice(1) };
+  return { state: "known", text: capitalize(text) };
 }
 
 function preventionAnswers({ whole }: NodeOutages): Answers<"redundancy" | "isolation" | "limits"> {
@@ -173,7 +177,7 @@ function redundancy({ reliability, failover, metrics }: OutageFacts): string {
   const standbys = units - unitsActive;
   return standbys === 0
     ? `Yes. It has ${formatCount(units)} instances.`
-    : `Yes. It has ${formatCount(standbys)} ${standbys === 1 ? "standby" : "standbys"} for ${unitsActive === 1 ? "one active instance" : `${formatCount(unitsActive)} active instances`}.`;
+    : `Yes. It has ${formatCountOf(standbys, "standby")} for ${unitsActive === 1 ? "one active instance" : `${formatCount(unitsActive)} active instances`}.`;
 }
 
 function isolation(facts: OutageFacts): string {
@@ -190,7 +194,7 @@ function isolation(facts: OutageFacts): string {
       metrics.mode === "synchronous" && edge.settings?.["timeoutMs"] === undefined && metrics.circuitBreaker === null,
   );
   if (unprotected.length === 0) return spreadText;
-  const callers = formatShortList([...new Set(unprotected.map(({ from }) => from.name ?? from.id))]);
+  const callers = formatShortList(unique(unprotected.map(({ from }) => from.name ?? from.id)));
   return `${spreadText} If it hangs, ${callers} can hang too, because the calls have no timeout.`;
 }
 

@@ -1,6 +1,8 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatShortList } from "../format-what-if.ts";
 import { callersOf, type OutageFacts, settingsOf } from "./outage-facts.ts";
 
@@ -65,11 +67,12 @@ const minMeasurableRate = 1e-6;
 
 function describeAlert({ consequence, design, report, name }: OutageFacts): string {
   const { journeys, interruption, backlogs, fallbacks, moreLoaded, saturated } = consequence;
-  const [worst] = [...journeys, ...(interruption?.journeys ?? [])]
-    .filter(({ failedPerSecond }) => failedPerSecond > 0)
-    .sort((one, other) => other.failedPerSecond / other.offeredPerSecond - one.failedPerSecond / one.offeredPerSecond);
+  const worst = maxBy(
+    [...journeys, ...(interruption?.journeys ?? [])].filter(({ failedPerSecond }) => failedPerSecond > 0),
+    (item) => item.failedPerSecond / item.offeredPerSecond,
+  );
   if (worst !== undefined) {
-    const errorRate = report.journeys.find(({ id }) => id === worst.id)?.errorRate ?? 0;
+    const errorRate = itemById(report.journeys, worst.id)?.errorRate ?? 0;
     const baselineRate = errorRate < minMeasurableRate ? 0 : errorRate;
     const increase = worst.failedPerSecond / worst.offeredPerSecond;
     const threshold = baselineRate + Math.min(defaultAlertRate, increase / 2);

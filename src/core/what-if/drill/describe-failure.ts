@@ -1,8 +1,8 @@
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import { isManagedService, type OutageFacts } from "./outage-facts.ts";
 
-const hoursPerYear = 8766;
-const millisecondsPerHour = 3_600_000;
 /** Request rates below this value, such as on an idle fallback, count as no traffic. */
 const minRate = 1e-6;
 
@@ -32,7 +32,7 @@ function describeExtent(facts: OutageFacts): string {
   const { name, kind, extent, reliability, downIds, design, catalog } = facts;
   const { units, unitsActive = units } = reliability;
   if (kind.isContainer) {
-    const nodeIds = [...downIds].filter((id) => catalog.get(design.nodes.get(id)?.kind ?? "")?.isContainer === false);
+    const nodeIds = [...downIds].filter((id) => kindOfNode(design, catalog, id)?.isContainer === false);
     return nodeIds.length === 1
       ? `${name} goes down with its only component.`
       : `${name} goes down with all ${formatCount(nodeIds.length)} of its components.`;
@@ -75,5 +75,5 @@ export function formatFailureFrequency({ reliability, extent, metrics }: OutageF
   const times = formatNumber(perYear, { digits: 2 });
   return perYear >= 1.5
     ? `${times === "2" ? "twice" : `${times} times`} a year`
-    : `once every ${formatDurationMs((hoursPerYear * millisecondsPerHour) / perYear, { digits: 2 })}`;
+    : `once every ${formatDurationMs((hoursPerYear * hourMs) / perYear, { digits: 2 })}`;
 }

@@ -1,4 +1,5 @@
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
 import { describeFallbacks, failsRequests, formatShortList } from "../format-what-if.ts";
 import { callersOf, isManagedService, type OutageFacts } from "./outage-facts.ts";
@@ -20,7 +21,7 @@ export function listResponses(facts: OutageFacts): OutageResponse {
     ...describeQueueing(facts),
   ];
   if (consequence.verdict === "fine") return { automatic, manual: [] };
-  const fromRisks = [...new Set(risks.map(({ response }) => response))];
+  const fromRisks = unique(risks.map(({ response }) => response));
   return {
     automatic,
     manual: fromRisks.length === 0 && describeFailover(facts).length === 0 ? [defaultResponse(facts)] : fromRisks,

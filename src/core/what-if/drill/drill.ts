@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { FailureAnswers, FailureExtent, FailureStep } from "#src/core/design/failure-answers.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMoney, formatUtilization } from "#src/core/util/format.ts";
 import { formatOutageName, formatShortList, sentenceCase } from "../format-what-if.ts";
 import { isNodeOutage } from "../outage.ts";
@@ -72,7 +73,7 @@ export function buildDrill(context: DrillContext, consequence: Consequence): Dri
  */
 function describePrevention(facts: OutageFacts): string {
   if (facts.consequence.verdict === "fine") return describeHeadroom(facts);
-  const fromRisks = [...new Set(facts.risks.map(({ prevention }) => prevention))];
+  const fromRisks = unique(facts.risks.map(({ prevention }) => prevention));
   return [...(fromRisks.length > 0 ? fromRisks : generalAdvice(facts)), ...extraInstanceAdvice(facts)].join(" ");
 }
 

@@ -7,6 +7,7 @@ import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/
 import type { FailureExtent } from "#src/core/design/failure-answers.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport, EdgeReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
+import { addTo, appendTo, indexById, unique } from "#src/core/util/collections.ts";
 import { isNodeOutage, type Outage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
 
@@ -110,15 +111,15 @@ function indexReport({ design, report }: DrillContext): ReportIndex {
     const edge = design.edges.get(metrics.id);
     const from = design.nodes.get(edge?.source ?? "");
     if (edge === undefined || from === undefined) continue;
-    if (metrics.mode === "replication") replicaCount.set(edge.source, (replicaCount.get(edge.source) ?? 0) + 1);
-    else calls.set(edge.target, [...(calls.get(edge.target) ?? []), { edge, from, metrics }]);
+    if (metrics.mode === "replication") addTo(replicaCount, edge.source, 1);
+    else appendTo(calls, edge.target, { edge, from, metrics });
   }
   const risks = new Map<string, Risk[]>();
   for (const risk of report.risks) {
     const [first = ""] = risk.nodes;
-    risks.set(first, [...(risks.get(first) ?? []), risk]);
+    appendTo(risks, first, risk);
   }
-  const built = { design, calls, replicaCount, risks, metrics: new Map(report.nodes.map((node) => [node.id, node])) };
+  const built = { design, calls, replicaCount, risks, metrics: indexById(report.nodes) };
   reportIndexCache.set(report, built);
   return built;
 }
@@ -126,7 +127,7 @@ function indexReport({ design, report }: DrillContext): ReportIndex {
 /** Returns the unique names of the failed node's callers, optionally filtered by role. */
 export function callersOf({ calls, catalog }: OutageFacts, role?: Role): readonly string[] {
   const callers = calls.filter(({ from }) => role === undefined || catalog.get(from.kind)?.role === role);
-  return [...new Set(callers.map(({ from }) => from.name ?? from.id))];
+  return unique(callers.map(({ from }) => from.name ?? from.id));
 }
 
 /** Failover promotes a standby if there is one. It promotes a replica only if no other instance has the same keys. */

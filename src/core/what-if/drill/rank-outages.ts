@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { isNodeOutage } from "../outage.ts";
 import type { Consequence } from "../outage-impact-types.ts";
@@ -39,8 +40,8 @@ function impactKeyOf(consequence: Consequence): readonly number[] {
   return [
     duringFailover + untilRepair,
     ranks[verdict],
-    backlogs.reduce((sum, { messages }) => sum + (messages ?? 0), 0),
-    dataLosses.reduce((sum, { writes }) => sum + (writes ?? 0), 0),
+    sumBy(backlogs, ({ messages }) => messages ?? 0),
+    sumBy(dataLosses, ({ writes }) => writes ?? 0),
     saturated[0]?.utilization ?? moreLoaded[0]?.utilizationAfter ?? 0,
   ];
 }

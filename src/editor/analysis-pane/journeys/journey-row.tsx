@@ -58,7 +58,7 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
               aria-label={`Settings of ${name}`}
               onClick={() => showSettings(session, "journeys", id)}
             >
-              <Settings2 size={14} aria-hidden="true" />
+              <Settings2 size={14} />
             </button>
           </Tooltip>
         </div>

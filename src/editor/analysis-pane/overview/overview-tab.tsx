@@ -2,6 +2,7 @@ import { useEffect, useRef } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { headlineNotice } from "#src/core/metrics/headline-notice.ts";
 import { unique } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -71,7 +72,7 @@ function ModelWarnings() {
   const warnings = useSession((state) => state.headline?.warnings);
   if (warnings === undefined || warnings.length === 0) return null;
   return (
-    <PaneDetails summary={warnings.length === 1 ? "1 model warning" : `${warnings.length} model warnings`}>
+    <PaneDetails summary={formatQuantity(warnings.length, "model warning")}>
       {unique(warnings).map((warning) => (
         <PaneNote key={warning}>{warning}</PaneNote>
       ))}

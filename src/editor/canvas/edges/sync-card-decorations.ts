@@ -4,7 +4,7 @@ import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.t
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { type CardDecorations, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
@@ -33,7 +33,7 @@ function intern(sheets: number, hasStep: boolean, hasTag: boolean, size: ScreenS
     sheets,
     hasStep,
     hasTag,
-    ...(compactFontSize !== undefined && { compactFontSize }),
+    ...definedFields({ compactFontSize }),
   }));
 }
 

@@ -1,9 +1,9 @@
 import { useLayoutEffect } from "react";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";

@@ -1,6 +1,7 @@
 import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
@@ -31,9 +32,9 @@ function Bar({ journeyId, path }: JourneyHighlight) {
           items={<JourneyMenu selectedId={journeyId} />}
           trigger={
             <button type="button" className={styles["switcher"]}>
-              <Route size={15} aria-hidden="true" />
+              <Route size={15} />
               <span className={styles["caption"]}>Journey</span> <b translate="no">{name}</b>
-              <ChevronDown size={14} aria-hidden="true" />
+              <ChevronDown size={14} />
             </button>
           }
         />
@@ -50,7 +51,7 @@ function Bar({ journeyId, path }: JourneyHighlight) {
             aria-label="Deselect journey"
             onClick={() => selectJourney(session, null)}
           >
-            <X size={14} aria-hidden="true" />
+            <X size={14} />
           </button>
         </Tooltip>
       </section>
@@ -63,7 +64,7 @@ function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: str
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
   // Steps 4a and 4b count once, so that the total matches the last badge.
   const lastNumber = Number.parseInt(steps.at(-1)?.label ?? "0", 10);
-  const count = lastNumber === 1 ? "1 step" : `${lastNumber} steps`;
+  const count = formatQuantity(lastNumber, "step");
   if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
   if (areMetricsHidden) return count;
   if (meanMs === null) {

@@ -8,6 +8,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { nameOf } from "../canvas-store.ts";
 import { edgeReport } from "../report-by-id.ts";
 
@@ -53,7 +54,7 @@ export function describeContainerForScreenReader(
   severity: Severity | null,
 ): string {
   const kind = catalog.get(node.kind)?.title ?? node.kind;
-  const summary = `${node.collapsed === true ? "collapsed " : ""}${kind.toLowerCase()} with ${childCount === 1 ? "1 component" : `${childCount} components`}`;
+  const summary = `${node.collapsed === true ? "collapsed " : ""}${kind.toLowerCase()} with ${formatQuantity(childCount, "component")}`;
   return [node.name ?? kind, summary, ...riskPhrases(severity)].join(", ");
 }
 

@@ -4,6 +4,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { type LiveNode, liveStateAt, pointAt } from "#src/core/metrics/simulation/live-state.ts";
 import { createEdgeLookup, RequestAnimator } from "#src/core/metrics/simulation/request-animator.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber, formatRateOf } from "#src/core/util/format.ts";
 import { metricsLayout } from "#src/io/svg/draw-card-metrics.ts";
 import type { AnimationRequest } from "./animation-messages.ts";
@@ -67,8 +68,7 @@ export function createFrameRenderer(
 
   function drawCaption(atMs: number): void {
     const journeys = pointAt(run.points, atMs)?.journeys ?? [];
-    const sum = (name: "completedPerSecond" | "failedPerSecond") =>
-      journeys.reduce((all, journey) => all + journey[name], 0);
+    const sum = (name: "completedPerSecond" | "failedPerSecond") => sumBy(journeys, (journey) => journey[name]);
     const p99Latencies = journeys.flatMap(({ latencyMs }) => latencyMs.p99 ?? []);
     const segments = [
       `Simulated time: ${Math.floor(atMs / 1000)} of ${formatNumber(Math.round(durationMs / 1000))} s`,

@@ -1,4 +1,4 @@
-import { fail, succeed } from "#src/core/util/result.ts";
+import { errorMessageOf, fail, succeed } from "#src/core/util/result.ts";
 
 type RequestHandler = (request: never, soFar: (partialResult: unknown) => void) => unknown;
 
@@ -13,7 +13,7 @@ export function serveRequests<Name extends string>(handlers: Readonly<Record<Nam
       try {
         self.postMessage(succeed(await handlers[data.name](data.request, (soFar) => self.postMessage({ soFar }))));
       } catch (error) {
-        self.postMessage(fail(error instanceof Error ? error.message : String(error)));
+        self.postMessage(fail(errorMessageOf(error)));
       }
     });
   };

@@ -1,5 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { ascending, unique } from "#src/core/util/collections.ts";
+import { ascending, definedFields, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
 import type {
   ImportedComponent,
@@ -9,7 +9,7 @@ import type {
 } from "#src/io/import/imported-graph.ts";
 import { baseName, folderOf } from "../../import/paths.ts";
 import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
-import { indexBy, omitUndefined, onlyItem } from "../workloads/collections.ts";
+import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { isUnsetAddress } from "../workloads/guess-calls.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import type { AddressResolver, Workload } from "../workloads/workload.ts";
@@ -58,7 +58,7 @@ function readProject(input: ReadInput): ImportedGraph {
     return {
       id,
       node,
-      workload: { ...readService(id, node, project), ...omitUndefined({ parent, skipped: skipReasonOf(id, node) }) },
+      workload: { ...readService(id, node, project), ...definedFields({ parent, skipped: skipReasonOf(id, node) }) },
     };
   });
   addLinks(services);
@@ -73,7 +73,7 @@ function readProject(input: ReadInput): ImportedGraph {
       ...loader.warnings,
       ...(environment.size > 0 ? [] : warnUnset(workloads)),
     ],
-    ...omitUndefined({
+    ...definedFields({
       title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),
       pages: projects.length > 1 ? { names: projects.map(([first]) => first?.path ?? ""), selected } : undefined,
     }),
@@ -250,7 +250,7 @@ function addExported({ components, connections }: Items, root: YamlNode): Items 
       name: textAt(node, "name") ?? id,
       at: node.at,
       isGroup: kindDirectory.isContainer(kind ?? ""),
-      ...omitUndefined({
+      ...definedFields({
         kind,
         parent: parent && serviceKey(parent),
         hints: product === undefined ? undefined : [product],
@@ -269,7 +269,7 @@ function addExported({ components, connections }: Items, root: YamlNode): Items 
       target,
       at: node.at,
       isDisplayOnly: textAt(node, "displayOnly") === "true",
-      ...omitUndefined({ label: textAt(node, "label") }),
+      ...definedFields({ label: textAt(node, "label") }),
     };
   });
   const unlisted = connections.filter(

@@ -1,6 +1,6 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { baseName } from "../../import/paths.ts";
-import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -56,7 +56,7 @@ export function readService(name: string, service: YamlNode, project: Project): 
     ],
     links: [],
     sizes: readSizes(service),
-    ...omitUndefined({
+    ...definedFields({
       kind,
       isExported: kind === undefined ? undefined : true,
       product: textAt(service, "labels", "plimsoll.product"),
@@ -134,7 +134,7 @@ function readSizes(service: YamlNode): ImportedSizes {
   const check = nodeAt(service, "healthcheck");
   const isChecked =
     check?.fields !== undefined && textAt(check, "disable") !== "true" && textsAt(check, "test")[0] !== "NONE";
-  return omitUndefined({
+  return definedFields({
     // Compose starts one container unless the file says otherwise.
     instances: (countAt(service, "deploy", "replicas") ?? countAt(service, "scale")) || 1,
     cpuLimit: parseCores(textAt(limits, "cpus") ?? textAt(service, "cpus")),

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { toSingleLine } from "#src/core/util/format.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { exportTestDesigns } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "../../open-file.ts";
 import { writeCompose } from "./write.ts";
 
 function open(name: string, text: string): Design {

@@ -1,9 +1,9 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { normalizeSpelling } from "#src/core/inference/names/recognize-name.ts";
 import { definedFields, descending } from "#src/core/util/collections.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { ReadInput } from "../../import/graph-reader.ts";
 import type {

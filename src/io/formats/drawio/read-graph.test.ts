@@ -11,8 +11,8 @@ import {
   summarize,
   tryRead,
 } from "#tests/support/io/drawing-fixtures.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "../../open-file.ts";
 import { readGraph } from "./read-graph.ts";
 import { writeDrawio } from "./write.ts";
 

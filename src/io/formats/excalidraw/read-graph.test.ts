@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { pngWithChunk, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { manyScriptsDesign } from "#tests/support/io/sample-designs.ts";
-import { openFile } from "../../open-file.ts";
 import { readGraph } from "./read-graph.ts";
 import { writeExcalidraw } from "./write.ts";
 

@@ -1,6 +1,5 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
-import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes } from "../workloads/quantities.ts";
 import { collect, countAt, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
@@ -67,7 +66,7 @@ export function readOperatorResource(
   const sizes = {
     ...(singlePrimary.test(kind) && count > 1 ? { standbys: count - 1 } : { instances: count }),
     ...readResources(nodeAt(spec, "resources") ?? nodeAt(spec, "kafka", "resources")),
-    ...omitUndefined({ storageBytes: parseBytes(storage, 1000) }),
+    ...definedFields({ storageBytes: parseBytes(storage, 1000) }),
   };
   return { product, sizes };
 }

@@ -1,6 +1,5 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
-import { omitUndefined } from "../workloads/collections.ts";
 import { parseBytes, parseCores } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import {
@@ -44,7 +43,7 @@ export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests
   // A sidecar's arguments can name its upstream, but they don't describe the workload.
   const sidecarCommands = running.filter((container) => container !== main).flatMap(commandOf);
   return {
-    ...omitUndefined({ image: textAt(main, "image") }),
+    ...definedFields({ image: textAt(main, "image") }),
     command: commandOf(main),
     variables: [...variables.values()].flatMap((values) => [...values.values()]),
     configs: [...readConfigs(pod, owner.namespace, manifests), ...sidecarCommands],
@@ -149,7 +148,7 @@ function readConfigs(pod: OptionalNode, namespace: string, manifests: Manifests)
 }
 
 export function readResources(resources: OptionalNode): ImportedSizes {
-  return omitUndefined({
+  return definedFields({
     cpuRequest: parseCores(textAt(resources, "requests", "cpu")),
     cpuLimit: parseCores(textAt(resources, "limits", "cpu")),
     memoryBytes: parseBytes(textAt(resources, "limits", "memory") ?? textAt(resources, "requests", "memory"), 1000),
@@ -164,5 +163,5 @@ function readSizes(container: OptionalNode): ImportedSizes {
     timeoutMs: 1000 * (countAt(probe, "timeoutSeconds") || 1),
     failureThreshold: countAt(probe, "failureThreshold") || 3,
   };
-  return { ...readResources(nodeAt(container, "resources")), ...omitUndefined({ healthCheck }) };
+  return { ...readResources(nodeAt(container, "resources")), ...definedFields({ healthCheck }) };
 }

@@ -1,4 +1,5 @@
-import { indexBy, omitUndefined, onlyItem } from "../workloads/collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { parseDurationMs } from "../workloads/quantities.ts";
 import { emptySettings, type Link } from "../workloads/workload.ts";
 import { collect, countAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -33,7 +34,7 @@ function readRoute(resource: Resource, manifests: Manifests): Route | undefined 
     resource,
     gateway: `ingress/${className ?? ""}`,
     backends,
-    ...omitUndefined({ className }),
+    ...definedFields({ className }),
   });
   switch (kind) {
     case "Ingress": {
@@ -73,7 +74,7 @@ function readRoute(resource: Resource, manifests: Manifests): Route | undefined 
           .filter((backend) => countAt(backend, "weight") !== 0)
           .map(toHost),
         timeoutMs: parseDurationMs(collect(node, "spec.rules.timeouts.request")[0]?.text),
-        ...omitUndefined({ className: textAt(gateway?.node, "spec", "gatewayClassName") }),
+        ...definedFields({ className: textAt(gateway?.node, "spec", "gatewayClassName") }),
       };
     }
     case "IstioVirtualService": {
@@ -145,8 +146,8 @@ export function addRoutes(deployed: readonly Deployed[], manifests: Manifests, d
       caption: kindName,
       exposure,
       links,
-      sizes: omitUndefined({ timeoutMs }),
-      ...omitUndefined({ product }),
+      sizes: definedFields({ timeoutMs }),
+      ...definedFields({ product }),
     };
     return [{ resource, template: undefined, workload }];
   });

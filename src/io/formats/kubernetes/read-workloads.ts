@@ -1,6 +1,7 @@
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { checkWorkloadCount } from "../workloads/build-graph.ts";
-import { indexBy, omitUndefined } from "../workloads/collections.ts";
+import { indexBy } from "../workloads/collections.ts";
 import { productOfAddress } from "../workloads/find-externals.ts";
 import { parseBytes, parseDurationMs } from "../workloads/quantities.ts";
 import { emptySettings, type Workload } from "../workloads/workload.ts";
@@ -69,10 +70,10 @@ function readWithoutPods(resource: Resource, manifests: Manifests): Partial<Work
   // An alias for a Service in the cluster isn't a component.
   if (/\.svc(?:\.|$)/.test(host)) return undefined;
   const port = countAt(itemsAt(resource.node, "spec", "ports")[0], "port");
-  const product = productOfAddress({ host, ...omitUndefined({ port }) });
+  const product = productOfAddress({ host, ...definedFields({ port }) });
   const isDataStore =
     product !== undefined || /db|database|sql|postgres|mongo|redis|cache|kafka|rabbit|elastic/.test(resource.name);
-  return { caption: "ExternalName", ...(isDataStore ? omitUndefined({ product }) : { kind: "external-api" }) };
+  return { caption: "ExternalName", ...(isDataStore ? definedFields({ product }) : { kind: "external-api" }) };
 }
 
 function readWithPods(
@@ -110,14 +111,14 @@ function readWithPods(
     variables: [...pod.variables, ...(trigger === undefined ? [] : triggerVariables)],
     sizes: {
       ...pod.sizes,
-      ...omitUndefined({
+      ...definedFields({
         instances: kind === "DaemonSet" || kind === "KnativeService" ? undefined : instances,
         autoscaling,
         storageBytes: parseBytes(textAt(claim, "spec", "resources", "requests", "storage"), 1000),
         timeoutMs: parseDurationMs(textAt(template, "spec", "timeoutSeconds")),
       }),
     },
-    ...omitUndefined({
+    ...definedFields({
       kind: kind === "CronJob" ? "task-scheduler" : kind === "ScaledJob" ? "worker" : undefined,
       skipped: isTest ? "Runs tests" : isOneTime ? "Runs once and exits" : isOff ? "Has 0 replicas" : undefined,
       consumerEvidence: trigger && { text: `KEDA scales ${name} on its backlog`, at: trigger.at },

@@ -1,6 +1,6 @@
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { buildNodes } from "../../import/build-nodes.ts";
 import { ImportRows } from "../../import/import-rows.ts";
 import type { ImportWarning } from "../../import/imported-graph.ts";

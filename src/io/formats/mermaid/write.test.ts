@@ -4,9 +4,9 @@ import { indexReports, strokeStyleOf } from "#src/core/appearance/edge-appearanc
 import { nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { openFile } from "#tests/support/io/open-one-file.ts";
 import { hostileDesign, hostileNames, reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { sampleOf } from "#tests/support/sample-size.ts";
-import { openFile } from "../../open-file.ts";
 import { templates } from "../../templates/templates.ts";
 import { toFencedBlock, writeMermaid } from "./write.ts";
 

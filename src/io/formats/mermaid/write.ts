@@ -2,7 +2,7 @@ import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
-import { childrenOf } from "#src/core/design/queries.ts";
+import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo } from "#src/core/util/collections.ts";
@@ -36,7 +36,7 @@ export function writeMermaid(
   const index = indexReports(report);
   const { labelNode, labelEdge } = createExportLabeler(design, catalog, report);
   const ids = new Map([...design.nodes.keys()].map((id, position) => [id, `n${position}`]));
-  const kindOf = (id: string): ComponentKind | undefined => catalog.get(design.nodes.get(id)?.kind ?? "");
+  const kindOf = (id: string): ComponentKind | undefined => kindOfNode(design, catalog, id);
   const lines = ["flowchart LR", `  ${exportComment}`];
   const idsByKind = new Map<string, string[]>();
   const roots = [...design.nodes.values()].filter(({ parent }) => parent === undefined);

@@ -1,5 +1,6 @@
-import { formatNameList, formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { appendTo, definedFields, unique } from "#src/core/util/collections.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
 import { callPath } from "./find-references.ts";

@@ -1,7 +1,8 @@
 import { limits } from "#src/core/design/limits.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
-import { indexBy, omitUndefined } from "./collections.ts";
+import { indexBy } from "./collections.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
 import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
@@ -73,7 +74,7 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
 function toComponent(member: Member, entryPoint: string | undefined): ImportedComponent {
   const { workload, kind, hints, guess, skipped } = member;
   const { key, name, at, parent, image } = workload;
-  const sizes = omitUndefined({ timeoutMs: findTimeoutMs(workload), ...workload.sizes });
+  const sizes = definedFields({ timeoutMs: findTimeoutMs(workload), ...workload.sizes });
   return {
     key,
     name,
@@ -81,7 +82,7 @@ function toComponent(member: Member, entryPoint: string | undefined): ImportedCo
     hints,
     at,
     sizes,
-    ...omitUndefined({
+    ...definedFields({
       parent,
       guess,
       skipped,
@@ -117,7 +118,7 @@ function toConnections(source: Member): ImportedConnection[] {
       source: source.workload.key,
       target: target.workload.key,
       at: consumerEvidence?.at ?? at,
-      ...omitUndefined({
+      ...definedFields({
         evidence,
         guess,
         skipped,
@@ -125,7 +126,7 @@ function toConnections(source: Member): ImportedConnection[] {
         settings:
           fraction === undefined && !groups.has(target.workload)
             ? undefined
-            : omitUndefined({
+            : definedFields({
                 calls: fraction && Number(fraction.toPrecision(4)),
                 targetGroup: targetGroup ?? groups.get(target.workload),
               }),
@@ -204,6 +205,6 @@ function groupClusters(members: readonly Member[]): ImportedComponent[] {
     const key = `(cluster ${id})`;
     for (const { workload } of cluster) workload.parent = key;
     const groupName = `${name.replace(numberSuffix, "").replace(/[-_]?(?:node|cluster)$/, "")} cluster`.trim();
-    return [{ key, name: groupName, isGroup: true, kind: "boundary", ...omitUndefined({ parent }) }];
+    return [{ key, name: groupName, isGroup: true, kind: "boundary", ...definedFields({ parent }) }];
   });
 }

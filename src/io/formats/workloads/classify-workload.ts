@@ -1,8 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { type ResolvedKind, resolveKind } from "#src/io/import/resolve-kind.ts";
-import { omitUndefined } from "./collections.ts";
 import { parseImageName, productOfImage } from "./image-name.ts";
 import { joinCommand, type SourceText, type Workload } from "./workload.ts";
 
@@ -93,7 +93,7 @@ function hintsOf(workload: Workload): string[] {
 }
 
 function resolve({ key, name }: Workload, hints: readonly string[], kind?: string): ResolvedKind {
-  return resolveKind({ key, name, hints, fallbackKind: "service", ...omitUndefined({ kind }) });
+  return resolveKind({ key, name, hints, fallbackKind: "service", ...definedFields({ kind }) });
 }
 
 /** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
@@ -147,7 +147,7 @@ export function classifyWorkload(workload: Workload): Classification {
     kind,
     tier: tier === "app" && frontends.test(spacedName) ? "frontend" : tier,
     hints,
-    ...omitUndefined({
+    ...definedFields({
       product: resolve(workload, hints, kind).product,
       consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
       skipped: findSkipReason(workload),

@@ -1,4 +1,4 @@
-import { omitUndefined } from "./collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { Address, SourceText } from "./workload.ts";
 
 const maxTextLength = 4000;
@@ -73,7 +73,7 @@ function parseHosts(text: string, scheme: string | undefined, allowsBareHost: bo
     if (host === undefined || /^\d+$/.test(host) || (port === undefined && !allowsBareHost)) return [];
     if (port === "" && !allowsBareHost) return [];
     const number = /^\d+$/.test(port ?? "") ? Number(port) : undefined;
-    return [{ host: host.toLowerCase().replace(/\.$/, ""), ...omitUndefined({ port: number, scheme }) }];
+    return [{ host: host.toLowerCase().replace(/\.$/, ""), ...definedFields({ port: number, scheme }) }];
   });
 }
 

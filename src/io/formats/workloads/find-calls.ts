@@ -1,5 +1,5 @@
-import { sumBy } from "#src/core/util/collections.ts";
-import { indexBy, omitUndefined } from "./collections.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { indexBy } from "./collections.ts";
 import { findAddresses, isIdentityName, splitConfig } from "./find-addresses.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { type Address, type AddressResolver, joinCommand, type Variable, type Workload } from "./workload.ts";
@@ -90,7 +90,7 @@ export function findCalls(
           (hasDirectory || (caller.tier === "worker" && usersOf.get(at)?.includes(target) === true));
         const guess = isLocal ? `${name} points to a published port` : undefined;
         const used = targets.filter((target) => !isListedOnly(target));
-        connect(used, { ...call, ...omitUndefined({ guess }) });
+        connect(used, { ...call, ...definedFields({ guess }) });
       }
       // A value such as CACHE_DRIVER=redis is good evidence only for a backing service.
       if (addresses.length === 0 && isApplication(caller) && /^[\w-]{1,63}$/.test(text) && !isIdentityName(name))

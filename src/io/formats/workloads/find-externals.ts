@@ -1,8 +1,9 @@
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
 import { productOfPort, tierOfKind } from "./classify-workload.ts";
-import { indexBy, omitUndefined } from "./collections.ts";
+import { indexBy } from "./collections.ts";
 import { isAddressName } from "./find-addresses.ts";
 import type { UnresolvedAddress } from "./find-calls.ts";
 import { type Address, emptySettings } from "./workload.ts";
@@ -76,12 +77,12 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
         tier: tierOfKind(kind),
         hints,
         ...links,
-        ...omitUndefined({ product, guess, skipped }),
+        ...definedFields({ product, guess, skipped }),
       });
     }
     const external = externals.get(key);
     if (external !== undefined)
-      addCall(caller, external, { at, evidence: "URLs", ...omitUndefined({ guess: external.guess }) });
+      addCall(caller, external, { at, evidence: "URLs", ...definedFields({ guess: external.guess }) });
   };
 
   for (const { caller, variable, address } of unresolved) {

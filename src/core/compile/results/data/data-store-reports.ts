@@ -14,12 +14,10 @@ import { majority } from "#src/core/engine/sizing/availability-estimates.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import type { FailureOutcomeReport, StoreReport } from "#src/core/results/data-store-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { minuteMs } from "#src/core/util/time-units.ts";
+import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import type { OperationRates } from "../operation-rates.ts";
 import { residenceDistribution } from "../residence-distribution.ts";
 import { stationResultOf } from "../solved-design.ts";
-
-const hourMs = 60 * minuteMs;
 
 /** Reports the failure behavior of each data store and quorum-based node. */
 export function storeReports(

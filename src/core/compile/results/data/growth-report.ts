@@ -10,6 +10,7 @@ import {
 } from "#src/core/engine/sizing/storage-growth.ts";
 import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { GrowthLimitReport, GrowthReport, StoreGrowthReport } from "#src/core/results/data-store-report.ts";
+import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import { type OperationRates, operationRates } from "../operation-rates.ts";
 
@@ -49,11 +50,6 @@ export function growthReport(
     })),
     limits: limits.sort((first, second) => first.warnAfterDays - second.warnAfterDays),
   };
-}
-
-/** Extreme growth over many years can overflow to infinity. */
-function finiteOrNull(bytes: number): number | null {
-  return Number.isFinite(bytes) ? bytes : null;
 }
 
 function limitAt(

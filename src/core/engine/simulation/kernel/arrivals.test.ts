@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { arrivalsOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { meanInterval } from "../confidence-interval.ts";
 import type { ArrivalPattern } from "../plan.ts";
-import { randomStream } from "../random-streams.ts";
 import type { ArrivalProcess } from "./arrival-process.ts";
 
 const stream = (owner: string) => randomStream({ seed: 12, replication: 0, owner, purpose: "arrivals" });

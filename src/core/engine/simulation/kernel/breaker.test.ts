@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { breakerOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { circuitBreakerCycle } from "../../rate-limiting/circuit-breaker.ts";
 import { meanInterval } from "../confidence-interval.ts";
-import { randomStream } from "../random-streams.ts";
 import * as breakerState from "./breaker-states.ts";
 
 const settings = { instances: 1, failureRatio: 0.5, minimumCalls: 4, windowMs: 1000, openMs: 300, halfOpenCalls: 2 };

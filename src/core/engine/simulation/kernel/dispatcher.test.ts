@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { dispatcherOf } from "#tests/support/engine/simulation-mechanisms.ts";
-import { randomStream } from "../random-streams.ts";
 import { type Dispatcher, DispatchView } from "./dispatcher.ts";
 
 const stream = (purpose = "routing") => randomStream({ seed: 7, replication: 0, owner: "router", purpose });

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { keyCacheOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { type CacheConfig, computeCache } from "../../caching/cache-config.ts";
 import type { Eviction } from "../../caching/key-state.ts";
 import { zipfPopularity } from "../../caching/zipf.ts";
 import { meanInterval } from "../confidence-interval.ts";
-import { randomStream } from "../random-streams.ts";
 import { KeyPopularity } from "./key-popularity.ts";
 
 const BATCHES = 20;

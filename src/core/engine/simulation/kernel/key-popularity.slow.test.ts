@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { zipfPopularity } from "../../caching/zipf.ts";
-import { randomStream } from "../random-streams.ts";
 import { KeyPopularity } from "./key-popularity.ts";
 
 const stream = () => randomStream({ seed: 31, replication: 0, owner: "cache", purpose: "keys" });

@@ -7,10 +7,10 @@ import {
   slidingLogRejectionRate,
   windowLimit,
 } from "#src/core/engine/rate-limiting/rate-limiter.ts";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { rateLimiterOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import type { Limiter, LimiterPolicy } from "../../model/analysis-model.ts";
 import { meanInterval } from "../confidence-interval.ts";
-import { randomStream } from "../random-streams.ts";
 
 const BATCHES = 20;
 

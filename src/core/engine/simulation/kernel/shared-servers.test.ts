@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import type { Scalability, TimeDistribution } from "../../model/analysis-model.ts";
 import { relativeCapacity } from "../../queueing/universal-scalability.ts";
 import { meanInterval } from "../confidence-interval.ts";
-import { randomStream } from "../random-streams.ts";
 import { SharedServers } from "./shared-servers.ts";
 
 const BATCHES = 20;

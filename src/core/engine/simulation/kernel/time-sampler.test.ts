@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { randomStream } from "#tests/support/engine/random-stream.ts";
 import { samplerOf } from "#tests/support/engine/simulation-mechanisms.ts";
 import { upperIncompleteGammaRatio } from "../../latency/incomplete-gamma.ts";
-import { randomStream } from "../random-streams.ts";
 
 const SAMPLES = 100_000;
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { beginDisplayedSolve, withDisplayedSolve } from "#src/core/engine/latency/solver-cache.ts";
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";
+import { findMaxLoadWithinSlos } from "#tests/support/engine/max-load.ts";
 import { prepareModel } from "../prepare-model.ts";
 import { solveJourneys } from "../solve-model.ts";
 import { restrictToJourneys } from "./restrict-to-journeys.ts";
-import { findMaxLoadWithinSlos } from "./slo-load-limit.ts";
 
 /**
  * Journeys 0 and 1 share an M/M/1 station that serves 100 req/s. Every other journey has its own service and database.

@@ -1,6 +1,5 @@
 import { TailSampler } from "#src/core/engine/latency/tail-sampler.ts";
 import type { LatencyDistribution } from "#src/core/engine/model/latency-distribution.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { solveJourneys } from "../solve-model.ts";
 import { restrictToJourneys } from "./restrict-to-journeys.ts";
@@ -19,14 +18,6 @@ export interface LatencyLimit {
   readonly load: number;
   /** Index of a journey that misses its latency SLO just above `load`. Null if the SLOs are met up to saturation. */
   readonly journey: number | null;
-}
-
-/**
- * Returns the largest multiple of peak load, up to saturation, at which all journeys meet their latency SLOs (relative
- * tolerance 1e-4). Returns 0 if an SLO is missed at every load, and null if there are no SLOs or the load is unlimited.
- */
-export function findMaxLoadWithinSlos(prepared: PreparedModel): number | null {
-  return runToEnd(searchMaxLoadWithinSlos(prepared))?.load ?? null;
 }
 
 /** Generator version of `findMaxLoadWithinSlos` that yields between model solutions. */

@@ -16,6 +16,7 @@ import {
   type Propose,
   recordsPerSecond,
 } from "#src/core/sizing/move-context.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { addCompanion, callsOnlyFor, companionName, connect, updateEdge } from "./graph-edits.ts";
 
@@ -44,7 +45,7 @@ export const proposeCache: Propose = (context, database) => {
   const readersOver = (edge: ResolvedEdge): readonly Journey[] =>
     journeysOf(context.flowsOver(edge).filter(isRead)).filter((journey) => !writers.includes(journey));
   const readEdges = edges.filter((edge) => canCheckCacheFirst(context, edge) && readersOver(edge).length > 0);
-  const readers = [...new Set(readEdges.flatMap(readersOver))];
+  const readers = unique(readEdges.flatMap(readersOver));
   const strong = readers.filter(({ consistency }) => consistency === "strong");
   const cached = readers.filter((journey) => !strong.includes(journey));
   const entry = entryOf(context, database);

@@ -2,6 +2,7 @@ import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resol
 import type { Journey } from "#src/core/design/document.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "#src/core/sizing/move-context.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
 
@@ -23,9 +24,9 @@ export const proposeCdn: Propose = (context, origin) => {
   const [first] = allowed;
   if (entries.length === 0) return null;
   if (first === undefined)
-    return `A CDN can return stale content, and ${context.describeConsistency([...new Set(entries.map(({ journey }) => journey))])}.`;
+    return `A CDN can return stale content, and ${context.describeConsistency(unique(entries.map(({ journey }) => journey)))}.`;
   const routed = allowed.filter(({ edge }) => edge.target === first.edge.target);
-  const journeys = [...new Set(routed.map(({ journey }) => journey))];
+  const journeys = unique(routed.map(({ journey }) => journey));
   const content = journeys.every((journey) => contentOf(context, origin, journey) === "files") ? "files" : "pages";
   return {
     assumedHitRatio: assumedHitRatios[content],

@@ -4,6 +4,7 @@ import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compi
 import { maxOpenConnections } from "#src/core/component-api/pooling.ts";
 import type { PreparedModel } from "#src/core/engine/solve/prepared-model.ts";
 import { isSingleThreaded } from "#src/core/sizing/data-access.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 
 /** The default pool size of HikariCP and node-postgres. */
 export const assumedPoolSize = 10;
@@ -82,7 +83,7 @@ function pooledConnections(resolved: ResolvedDesign, edge: ResolvedEdge): number
 }
 
 function serversPerShard(resolved: ResolvedDesign, edge: ResolvedEdge): number {
-  const replicas = readReplicasOver(resolved, edge).reduce((sum, { serving }) => sum + (serving?.instances ?? 0), 0);
+  const replicas = sumBy(readReplicasOver(resolved, edge), ({ serving }) => serving?.instances ?? 0);
   return 1 + replicas / Number(edge.target.settings["shards"] ?? 1);
 }
 

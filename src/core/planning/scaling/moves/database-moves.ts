@@ -2,6 +2,7 @@ import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { accessEdges, isDatabase, isSingleThreaded, isUsageBilled } from "#src/core/sizing/data-access.ts";
 import { isEventual, isRead, journeysOf, type Propose, recordsPerSecond } from "#src/core/sizing/move-context.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { updateNode } from "./graph-edits.ts";
 
@@ -53,7 +54,7 @@ export const proposeReadReplicas: Propose = (context, database) => {
     apply(original, replicasPerShard = idle.length > 0 ? undefined : 1) {
       let design = updateNode(original, node.id, {
         readFrom: "both",
-        ...(replicasPerShard !== undefined && { replicasPerShard }),
+        ...definedFields({ replicasPerShard }),
       });
       for (const reader of demanding.length > 0 ? [database, ...idle] : [])
         design = updateNode(design, reader.node.id, { ownWritesVisible: true });

@@ -6,6 +6,7 @@ import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 
 /** Settings to set. An undefined value removes the setting, along with its uncertainty range. */
 type SettingChanges = Readonly<Record<string, JsonValue | undefined>>;
@@ -52,7 +53,7 @@ export function addCompanion(
 ): { readonly design: Design; readonly id: string } {
   const id = nextId(design, `${owner.id.slice(0, 36)}-${noun}`);
   const name = companionName(design, owner, noun);
-  const node = { id, kind, name, settings, ...(parent !== undefined && { parent }) };
+  const node = { id, kind, name, settings, ...definedFields({ parent }) };
   return { design: { ...design, nodes: put(design.nodes, node) }, id };
 }
 

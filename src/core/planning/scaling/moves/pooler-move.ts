@@ -5,6 +5,7 @@ import { recommendedPoolSize } from "#src/core/engine/sizing/server-count.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { containerFor } from "#src/core/sizing/data-access.ts";
 import type { Propose } from "#src/core/sizing/move-context.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import {
   assumedConnectionLimit,
@@ -39,7 +40,7 @@ export const proposePooler: Propose = (context, database) => {
       const { parent: _parent, ...unplaced } = database.node;
       const parent = containerFor(context, database);
       const edit = insertPooler(
-        { ...unplaced, ...(parent !== undefined && { parent }) },
+        { ...unplaced, ...definedFields({ parent }) },
         {
           edges: edges.map(({ edge }) => edge.id),
           // Either of the two instances can keep the database's cores busy.

@@ -20,6 +20,7 @@ import {
   type Propose,
   recordsPerSecond,
 } from "#src/core/sizing/move-context.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
 
 /** Three brokers, so that a majority survives one failure. */
@@ -143,10 +144,10 @@ function findQueuedWrites(context: MoveContext, database: ResolvedNode): QueuedW
       waitsFor(context, journey, edge),
     );
   const awaited = edges.filter((edge) => isPlainWrite(edge) && awaitedOver(edge).length > 0);
-  const writers = [...new Set(awaited.flatMap(awaitedOver))];
+  const writers = unique(awaited.flatMap(awaitedOver));
   if (writers.length === 0) return null;
   const readers = journeysOf(edges.flatMap((edge) => context.flowsOver(edge).filter(isRead)));
-  const demanding = [...new Set([...readers, ...writers])].filter((journey) => !isEventual(journey));
+  const demanding = unique([...readers, ...writers]).filter((journey) => !isEventual(journey));
   const eventual = demanding.some((journey) => readers.includes(journey)) ? [] : writers.filter(isEventual);
   if (eventual.length === 0) return `A read can miss a queued write, and ${context.describeConsistency(demanding)}.`;
   const journeys = eventual.filter((journey) => !needsConfirmation(context, journey, database));

@@ -1,3 +1,4 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Architecture } from "../sizing/architecture.ts";
 import type { Search } from "../sizing/fit-capacity.ts";
 import { maxUtilizationOf, type Sizing } from "../sizing/size-architecture.ts";
@@ -6,7 +7,7 @@ import { isFeasible, type Planner } from "./planner.ts";
 /** Rounds a load of 1 or more down to two significant digits. A plan's inputs don't justify more. */
 export function floorLoad(load: number): number {
   const unit = unitOf(load);
-  return Number((Math.floor(load / unit + 1e-9) * unit).toPrecision(2));
+  return roundToDigits(Math.floor(load / unit + 1e-9) * unit, 2);
 }
 
 /** Returns the next load with two significant digits. */

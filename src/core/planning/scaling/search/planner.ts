@@ -2,6 +2,7 @@ import { autoSizeRule, withAutoSizes } from "#src/core/compile/auto-size.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Move, MoveType, RuledOutMove } from "#src/core/sizing/move.ts";
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { findMoves } from "../moves/find-moves.ts";
 import { updateNode } from "../moves/graph-edits.ts";
 import { type Architecture, Architectures } from "../sizing/architecture.ts";
@@ -63,8 +64,7 @@ export class Planner {
   }
 
   *size(architecture: Architecture, load: number): Search<Sizing> {
-    const byLoad = this.#sizings.get(architecture) ?? new Map<number, Sizing>();
-    this.#sizings.set(architecture, byLoad);
+    const byLoad = getOrCreate(this.#sizings, architecture, () => new Map<number, Sizing>());
     const sizing = byLoad.get(load) ?? (yield* sizeArchitecture(architecture, load, this.#constraints));
     byLoad.set(load, sizing);
     return sizing;
@@ -87,9 +87,10 @@ export function scoreOf(sizing: Sizing): number {
 }
 
 function effortOf({ architecture, values }: Sizing): number {
-  const doublings = architecture.sizes
-    .filter(({ type }) => type === "shards" || type === "replicas")
-    .reduce((sum, size) => sum + Math.log2(valueOfSize(size, values) + (size.type === "replicas" ? 1 : 0)), 0);
+  const doublings = sumBy(
+    architecture.sizes.filter(({ type }) => type === "shards" || type === "replicas"),
+    (size) => Math.log2(valueOfSize(size, values) + (size.type === "replicas" ? 1 : 0)),
+  );
   return architecture.moves.reduce((sum, { type }) => sum + moveEffort[type], effortPerDoubling * doublings);
 }
 

@@ -11,6 +11,7 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { countAtTarget, exceedsTarget, recommendInstances, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { currentMachineSize, machineSettingsFor, machineSizes, standardSizes } from "#src/core/sizing/machine-size.ts";
 import { explainFixedInstances, maxPlannedInstances } from "#src/core/sizing/scalable-nodes.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
 import { hasSinglePrimary } from "../moves/database-moves.ts";
@@ -120,7 +121,7 @@ export function machineScaler(
         (1 + premium) ** Math.log2(option.count) * (1 + fewerMachinesPremium) ** Math.log2(1 + option.replicas);
       return totalVcpus(option) * complexity * (isCustom ? 1 + standardSizePremium : 1);
     };
-    const [best] = options.sort((a, b) => priceOf(a) - priceOf(b));
+    const [best] = options.sort(ascending(priceOf));
     const usefulCount = hotFraction > 0 ? Math.max(minCount, Math.min(maxCount, Math.ceil(1 / hotFraction))) : maxCount;
     return best ?? { count: usefulCount, replicas: maxReplicas, vcpus: sizes.at(-1) ?? vcpus.min };
   }

@@ -2,6 +2,7 @@ import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxReplicasPerShard, maxShards } from "#src/core/component-api/sharding.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { addTo, descending, sumBy } from "#src/core/util/collections.ts";
 import type { Bottleneck, SizeType } from "../scaling-plan.ts";
 import type { Architecture } from "./architecture.ts";
 import { type CapacityProblem, type Fit, fitCapacity, grow, monthlyCostOf, type Search } from "./fit-capacity.ts";
@@ -109,14 +110,14 @@ function withMoreServers(
 }
 
 function totalExcessOf(violations: readonly Bottleneck[]): number {
-  return violations.reduce((sum, violation) => sum + excessOf(violation), 0);
+  return sumBy(violations, (violation) => excessOf(violation));
 }
 
 function* solve(problem: CapacityProblem, waived: ReadonlySet<string>): Search<Sizing> {
   const sized = yield* fitCapacity(problem);
   const overloads = [...sized.overloads.values()].map((usage) => ({ type: "utilization" as const, ...usage }));
   const { fit, misses } = overloads.length > 0 ? { fit: sized, misses: [] } : yield* meetSlos(problem, sized, waived);
-  const violations = [...overloads, ...misses].sort((a, b) => excessOf(b) - excessOf(a));
+  const violations = [...overloads, ...misses].sort(descending(excessOf));
   return { ...fit, architecture: problem.architecture, violations };
 }
 
@@ -186,7 +187,7 @@ function mostQueued(
   const { journeyIds } = trial.compiled.model;
   for (const journey of new Set(misses.flatMap((miss) => ("journey" in miss ? miss.journey : []))))
     for (const { node, waitMs } of computeLatencyContributors(trial, trial.load, journeyIds.indexOf(journey)))
-      waits.set(ownerId(node), (waits.get(ownerId(node)) ?? 0) + (waitMs ?? Number.MAX_SAFE_INTEGER));
+      addTo(waits, ownerId(node), waitMs ?? Number.MAX_SAFE_INTEGER);
   const { lines, monthlyTotal } = trial.cost();
   const longest = Math.max(0, ...waits.values());
   const candidates = scalers.flatMap(({ resource: key }) => {
@@ -195,7 +196,7 @@ function mostQueued(
     if (usage === undefined || exhausted.has(key) || wait <= 0.01 * longest || usage.utilization < minUtilization)
       return [];
     const own = usage.resource === "capacity" ? lines.filter(({ id }) => ownerId(id) === usage.node) : [];
-    const cost = own.reduce((sum, line) => sum + (line.paidFor === "use" ? 0 : (line.monthlyCost ?? 0)), 0);
+    const cost = sumBy(own, (line) => (line.paidFor === "use" ? 0 : (line.monthlyCost ?? 0)));
     return [{ key, value: wait / (cost + 0.05 * (monthlyTotal ?? 0) + 1) }];
   });
   const best = Math.max(...candidates.map(({ value }) => value));

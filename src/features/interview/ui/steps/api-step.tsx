@@ -1,8 +1,8 @@
 import { Check, Circle } from "lucide-react";
 import type { ReactElement } from "react";
 import { useStore } from "zustand";
-import { formatQuantity } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { EndpointEditor } from "#src/editor/shared/data-model/endpoint-editor.tsx";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { assessApi, journeyCoverage } from "#src/features/interview/model/data-model/assess-api.ts";
