@@ -29,7 +29,7 @@ function designWith(databaseSettings: object): Design {
 }
 
 function effectOf(design: Design, edit: DesignEdit): FixEffect {
-  const run = computeFixEffect(design, catalog, { edit, load: 1, supposed: [] });
+  const run = computeFixEffect(design, catalog, { edit, load: 1, whatIfEffects: [] });
   for (;;) {
     const step = run.next();
     if (step.done !== true) continue;
@@ -65,7 +65,7 @@ test("returns an error if the edit is invalid", () => {
   const run = computeFixEffect(designWith({}), catalog, {
     edit: { nodeSettings: { nowhere: { instances: 2 } } },
     load: 1,
-    supposed: [],
+    whatIfEffects: [],
   });
   expect(run.next()).toMatchObject({ done: true, value: { ok: false } });
 });

@@ -20,14 +20,14 @@ export interface FixEffect extends ReportChange {
 export interface FixOptions {
   readonly edit: DesignEdit;
   readonly load: number;
-  readonly supposed: readonly ScenarioEffect[];
+  readonly whatIfEffects: readonly ScenarioEffect[];
 }
 
 /** Solves the design with and without the edit, and compares the risks. */
 export function* computeFixEffect(
   design: Design,
   catalog: Catalog,
-  { edit, load, supposed: whatIfEffects }: FixOptions,
+  { edit, load, whatIfEffects }: FixOptions,
 ): Generator<Progress, Result<FixEffect, readonly Problem[]>, undefined> {
   const base = { design, catalog, whatIfEffects };
   const edited = variantOrProblems(base, { edits: [edit] }, load);

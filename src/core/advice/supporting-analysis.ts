@@ -24,7 +24,7 @@ export interface SupportingAnalysis {
 
 export interface SupportingAnalysisOptions {
   readonly load: number;
-  readonly supposed: readonly ScenarioEffect[];
+  readonly whatIfEffects: readonly ScenarioEffect[];
   /** Also computes fixes. This evaluates all findings, so it's much slower. */
   readonly withFixes: boolean;
 }
@@ -32,7 +32,7 @@ export interface SupportingAnalysisOptions {
 export function runSupportingAnalysis(
   design: Design,
   catalog: Catalog,
-  { load, supposed: whatIf, withFixes }: SupportingAnalysisOptions,
+  { load, whatIfEffects: whatIf, withFixes }: SupportingAnalysisOptions,
 ): Result<SupportingAnalysis, readonly Problem[]> {
   const prepared = analysisWithEffects(design, catalog, whatIf);
   if (!prepared.ok) return prepared;

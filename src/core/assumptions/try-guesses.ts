@@ -13,7 +13,7 @@ import { listGuesses, type VerdictChanges } from "./list-guesses.ts";
 
 export interface GuessTrialOptions {
   readonly load: number;
-  readonly supposed: readonly ScenarioEffect[];
+  readonly whatIfEffects: readonly ScenarioEffect[];
   readonly guess: GuessKey;
   readonly alternatives: readonly Settings[];
 }
@@ -36,7 +36,7 @@ export interface GuessOutcome {
 export function tryAlternatives(
   design: Design,
   catalog: Catalog,
-  { load, supposed: scenarioEffects, guess, alternatives }: GuessTrialOptions,
+  { load, whatIfEffects: scenarioEffects, guess, alternatives }: GuessTrialOptions,
 ): readonly (GuessOutcome | null)[] {
   const context = { design, catalog, whatIfEffects: scenarioEffects };
   return [null, ...alternatives].map((values) => {

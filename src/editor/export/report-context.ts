@@ -27,7 +27,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
   const { result: failureAnalysis } = state.whatIf;
   const { question } = failureAnalysis ?? {};
   const matchesCurrentState =
-    question?.type === "what-if" && question.load === load && question.supposed === whatIfEffects;
+    question?.type === "what-if" && question.load === load && question.whatIfEffects === whatIfEffects;
   const whatIf = failureAnalysis?.revision === revision && matchesCurrentState ? failureAnalysis.value : null;
   const backing = currentSupportingAnalysis(state);
   return {
@@ -66,7 +66,7 @@ export function startTopActions(session: Session): void {
   session.startBackgroundAnalysis({
     type: "backing",
     load: state.load,
-    supposed: state.whatIfEffects,
+    whatIfEffects: state.whatIfEffects,
     withFixes: true,
   });
 }
@@ -80,7 +80,7 @@ export function startReportAnalyses(session: Session, isFull: boolean): () => vo
   const mayPlan = needsScalingPlan(state) && uiStore(session).get(scalingBlockerSlice) === null;
   if (mayPlan && currentScalingPlan(state) === undefined) session.startBackgroundAnalysis(scalingQuery);
   if (isFull && (context?.whatIf == null || state.whatIf.result?.isComplete !== true))
-    session.startBackgroundAnalysis({ type: "what-if", load, supposed: whatIfEffects });
+    session.startBackgroundAnalysis({ type: "what-if", load, whatIfEffects });
   if (isFull && context?.certainty == null && hasRanges(design))
     session.startBackgroundAnalysis({ type: "certainty", load });
   return session.subscribeToCurve();

@@ -41,9 +41,9 @@ export function createAnalysisController(store: StoreApi<SessionState>, engine: 
     designChanged() {
       const { design, sizedDesign, modelRevision: revision, whatIfEffects, curve } = store.getState();
       // The sized design can be one edit behind, so it may lack an effect's target.
-      const supposed = sizedDesign === null ? whatIfEffects : pruneWhatIfEffects(sizedDesign, whatIfEffects);
+      const effects = sizedDesign === null ? whatIfEffects : pruneWhatIfEffects(sizedDesign, whatIfEffects);
       const request = loadRequest();
-      engine.analyze({ ...request, revision, design: sizedDesign ?? design, supposed });
+      engine.analyze({ ...request, revision, design: sizedDesign ?? design, whatIfEffects: effects });
       if (!request.withCurve && curve !== null) store.setState({ curve: null });
     },
     loadChanged,

@@ -62,7 +62,7 @@ test("an identical running query isn't restarted unless the design changed", () 
 
 test("partial results are shown until a complete result exists, and never replace one", () => {
   const { session, backgroundAnalysisEngine, state } = openSession(designWith("a"));
-  const question: BackgroundAnalysisQuery = { type: "what-if", load: 1, supposed: [] };
+  const question: BackgroundAnalysisQuery = { type: "what-if", load: 1, whatIfEffects: [] };
   const emitResult = (load: number, isComplete: boolean) =>
     backgroundAnalysisEngine.listener({ type: "what-if", whatIf: { load } as never, isComplete });
   session.startBackgroundAnalysis(question);

@@ -194,5 +194,5 @@ export function currentSupportingAnalysis({
   whatIfEffects,
 }: SessionState): SupportingAnalysis | null {
   if (result?.question.type !== "backing" || result.revision !== modelRevision) return null;
-  return result.question.load === load && result.question.supposed === whatIfEffects ? result.value : null;
+  return result.question.load === load && result.question.whatIfEffects === whatIfEffects ? result.value : null;
 }

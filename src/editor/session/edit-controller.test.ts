@@ -136,7 +136,7 @@ describe("analysis requests", () => {
       comparison: [] as never,
       traces: [],
     });
-    session.startBackgroundAnalysis({ type: "what-if", load: 1, supposed: [] });
+    session.startBackgroundAnalysis({ type: "what-if", load: 1, whatIfEffects: [] });
     session.enterField("name");
     write("A longer name");
     expect(engine.requests).toHaveLength(1);

@@ -182,7 +182,7 @@ export interface AnalysisRequest extends LoadRequest {
   readonly revision: number;
   readonly design: Design;
   /** What-if effects to apply on top of the design. Defaults to none. */
-  readonly supposed?: readonly ScenarioEffect[];
+  readonly whatIfEffects?: readonly ScenarioEffect[];
   /** Makes `details` the first stage, with final metrics, for a caller that reads only one report. */
   readonly refinesFirst?: boolean;
 }
@@ -228,11 +228,11 @@ export type BackgroundAnalysisQuery =
   | { readonly type: "sized-step"; readonly load: number; readonly plan: ScalingPlan }
   | { readonly type: "certainty"; readonly load: number }
   /** Fails each component in turn, in addition to the active what-if effects. */
-  | { readonly type: "what-if"; readonly load: number; readonly supposed: readonly ScenarioEffect[] }
+  | { readonly type: "what-if"; readonly load: number; readonly whatIfEffects: readonly ScenarioEffect[] }
   /** Finds the default values that most affect the SLO results. With `withFixes`, also suggests fixes. */
   | ({ readonly type: "backing" } & SupportingAnalysisOptions)
   /** Tests the default values and guesses at peak load. */
-  | { readonly type: "assumptions"; readonly load: 1; readonly supposed: readonly ScenarioEffect[] }
+  | { readonly type: "assumptions"; readonly load: 1; readonly whatIfEffects: readonly ScenarioEffect[] }
   | ({ readonly type: "fix" } & FixOptions)
   /** Computes the traffic and utilization for each alternative to an inferred value. */
   | ({ readonly type: "guess" } & GuessTrialOptions)

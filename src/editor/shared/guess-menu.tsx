@@ -124,7 +124,7 @@ function useOutcomes({ type, record, alternatives }: Guess): readonly (GuessOutc
     () => ({
       type: "guess" as const,
       load,
-      supposed: effects,
+      whatIfEffects: effects,
       guess: { type, record },
       alternatives: JSON.parse(json),
     }),

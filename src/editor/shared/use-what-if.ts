@@ -29,7 +29,7 @@ export function useWhatIf({ needsWhole: needsComplete = false } = {}): WhatIfAna
     answer?.revision === revision &&
     question?.type === "what-if" &&
     question.load === load &&
-    question.supposed === whatIfEffects;
+    question.whatIfEffects === whatIfEffects;
   const isRunning = useSession((state) => state.whatIf.progress !== null);
   const isComplete = answer?.isComplete ?? false;
   const isSufficient = isCurrent && (isComplete || isRunning || !needsComplete);
@@ -39,7 +39,7 @@ export function useWhatIf({ needsWhole: needsComplete = false } = {}): WhatIfAna
   useEffect(() => {
     if (!isNeeded) return;
     const timer = setTimeout(
-      () => session.startBackgroundAnalysis({ type: "what-if", load, supposed: whatIfEffects }),
+      () => session.startBackgroundAnalysis({ type: "what-if", load, whatIfEffects }),
       debounceMs,
     );
     return () => clearTimeout(timer);

@@ -62,7 +62,7 @@ test("an analysis that times out is reported, and a load change restarts it", ()
 test("stages of an earlier request are dropped, even if it has the same revision", () => {
   const { workers, responses, engine } = setUp();
   engine.analyze(request(5));
-  engine.analyze({ ...request(5), supposed: [{ type: "down", target: "db" }] });
+  engine.analyze({ ...request(5), whatIfEffects: [{ type: "down", target: "db" }] });
   workers[0]?.respond(details(1));
   expect(responses).toEqual([]);
   workers[0]?.respond(details(2));

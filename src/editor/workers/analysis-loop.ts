@@ -18,8 +18,8 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
   let compiled: (() => ReturnType<typeof compile>) | undefined;
   let running: AbortController | undefined;
 
-  function compile({ design, supposed = [], refinesFirst }: AnalysisRequest): (request: LoadRequest) => Steps {
-    const analysis = analysisWithEffects(design, catalog, supposed);
+  function compile({ design, whatIfEffects = [], refinesFirst }: AnalysisRequest): (request: LoadRequest) => Steps {
+    const analysis = analysisWithEffects(design, catalog, whatIfEffects);
     if (analysis.ok) return createStages(analysis.value, options, refinesFirst);
     return function* () {
       yield { type: "problem", problems: analysis.problem };

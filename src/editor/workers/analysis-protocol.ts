@@ -50,7 +50,7 @@ const messageSchema = v.variant("type", [
     ...loadRequest,
     revision: integer,
     design: shallowDesignSchema,
-    supposed: v.exactOptional(whatIfEffectsSchema),
+    whatIfEffects: v.exactOptional(whatIfEffectsSchema),
     refinesFirst: v.exactOptional(v.boolean()),
   }),
   v.object({ type: v.literal("change-load"), ...loadRequest }),

@@ -104,7 +104,7 @@ test("the worker computes capacity plans and sensitivity intervals, and reports 
 test("a what-if analysis reports component failures first, then the complete result", () => {
   const { workers, engine } = setUp();
   const responses: BackgroundAnalysisResponse[] = [];
-  const query: BackgroundAnalysisQuery = { type: "what-if", load: 1, supposed: [] };
+  const query: BackgroundAnalysisQuery = { type: "what-if", load: 1, whatIfEffects: [] };
   engine.start({ design: design(), question: query }, (response) => responses.push(response));
   const message = parseBackgroundAnalysisMessage(structuredClone(workers[0]?.messages[0]));
   if (message === null) throw new Error("The message failed to parse");

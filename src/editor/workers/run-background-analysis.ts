@@ -93,8 +93,8 @@ export function runBackgroundAnalysis(
         return;
       }
       case "what-if": {
-        const { load, supposed } = question;
-        const prepared = analysisWithEffects(design, catalog, supposed);
+        const { load, whatIfEffects } = question;
+        const prepared = analysisWithEffects(design, catalog, whatIfEffects);
         if (!prepared.ok) {
           post({ type: "problem", problems: prepared.problem });
           return;
@@ -112,7 +112,7 @@ export function runBackgroundAnalysis(
         return;
       }
       case "assumptions": {
-        const outcome = analyzeAssumptions(design, catalog, question.supposed);
+        const outcome = analyzeAssumptions(design, catalog, question.whatIfEffects);
         if (outcome.ok) post({ type: "assumptions", assumptions: outcome.value });
         else post({ type: "problem", problems: outcome.problem });
         return;

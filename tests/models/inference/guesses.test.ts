@@ -178,7 +178,7 @@ describe("alternatives", () => {
     const design = sketch("users reads 45/s writes 5/s -> api -> mysql, stripe");
     const guess = guessFor(design, /Stripe/);
     const alternatives = guess.alternatives.map(({ values }) => values);
-    const outcomes = tryAlternatives(design, catalog, { load: 1, supposed: [], guess, alternatives });
+    const outcomes = tryAlternatives(design, catalog, { load: 1, whatIfEffects: [], guess, alternatives });
     expect(outcomes.map((outcome) => Math.round(outcome?.traffic ?? -1))).toEqual([5, 50, 45]);
     expect(outcomes[1]?.utilization).toBeCloseTo(10 * (outcomes[0]?.utilization ?? Number.NaN));
   });

@@ -95,7 +95,7 @@ it("compares the choices by the downtime of a journey through the router", () =>
   const design = sketch("lb -> menu service x1, order service x1; admins reads 1/s -> admin api x1 -> s3");
   const guess = present(targetGuessOf(design));
   const alternatives = guess.alternatives.map(({ values }) => values);
-  const [different, copies] = tryAlternatives(design, catalog, { load: 1, supposed: [], guess, alternatives }).map(
+  const [different, copies] = tryAlternatives(design, catalog, { load: 1, whatIfEffects: [], guess, alternatives }).map(
     (outcome) => outcome?.downtime?.downtimeMinutesPerYear,
   );
   expect(different).toBe(reportAt(unwrap(prepareAnalysis(design, catalog)), 1).journeys[0]?.downtimeMinutesPerYear);

@@ -36,7 +36,11 @@ export interface Assumptions {
 const noChanges: VerdictChanges = {};
 
 function startAnalysis(session: Session): void {
-  session.startBackgroundAnalysis({ type: "assumptions", load: 1, supposed: session.store.getState().whatIfEffects });
+  session.startBackgroundAnalysis({
+    type: "assumptions",
+    load: 1,
+    whatIfEffects: session.store.getState().whatIfEffects,
+  });
 }
 
 function statusOf(state: SessionState): Assumptions["status"] {
@@ -47,7 +51,7 @@ function statusOf(state: SessionState): Assumptions["status"] {
   const { result, failure } = assumptions;
   if (failure !== null) return "failed";
   if (result?.question.type !== "assumptions") return "pending";
-  return result.revision === modelRevision && result.question.supposed === whatIfEffects ? "current" : "outdated";
+  return result.revision === modelRevision && result.question.whatIfEffects === whatIfEffects ? "current" : "outdated";
 }
 
 /**

@@ -42,7 +42,7 @@ export function useFixEffect(edit: DesignEdit): FixPreview {
       const isMatch =
         result !== null &&
         query?.type === "fix" &&
-        keyOf(query.edit, result.revision, query.load, query.supposed) === key;
+        keyOf(query.edit, result.revision, query.load, query.whatIfEffects) === key;
       const hasFailed = phase === "running" && failure !== null;
       if (isMatch || hasFailed)
         setOutcome({ key, effect: isMatch ? result.value : null, failure: isMatch ? null : failure });
@@ -54,7 +54,7 @@ export function useFixEffect(edit: DesignEdit): FixPreview {
       if (phase !== "waiting" || fix.progress !== null || modelRevision !== revision) return;
       finish();
       if (phase !== "waiting") return;
-      session.startBackgroundAnalysis({ type: "fix", edit, load, supposed: whatIfEffects });
+      session.startBackgroundAnalysis({ type: "fix", edit, load, whatIfEffects });
       phase = "running";
     }
     const timer = setTimeout(
