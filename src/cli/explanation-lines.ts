@@ -5,10 +5,10 @@ import {
 } from "#src/core/assumptions/sensitivity/describe-key-assumption.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { diffFindings, summarizeFindingDiff } from "#src/core/comparison/finding-diff.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 
 /** Lists the assumptions that affect the verdict most, and where to set each one in the design file. */
 export function formatKeyAssumptionLines(state: SolvedState, refined: AnalysisReport): readonly string[] {
@@ -24,12 +24,12 @@ export function formatKeyAssumptionLines(state: SolvedState, refined: AnalysisRe
 /** Lists the risks that the scenario adds or removes. */
 export function formatRiskChangeLines(state: SolvedState, showAll: boolean): readonly string[] {
   const { design, catalog, whatIfEffects, report } = state;
-  const baseline = whatIfEffects.length === 0 ? null : prepareAnalysis(design, catalog);
-  if (baseline?.ok !== true) return [];
+  const baseline = whatIfEffects.length === 0 ? null : evaluateVariant({ design, catalog });
+  if (baseline === null) return [];
   const before = {
     design,
     whatIfEffects: [],
-    report: fullReportAt(baseline.value, catalog, report.load, { pathsOf: [] }),
+    report: fullReportAt(baseline.analysis, catalog, report.load, { pathsOf: [] }),
   };
   const riskChanges = diffFindings(before, state, catalog);
   if (riskChanges === null) return [];

@@ -141,7 +141,7 @@ function readMetric({ report }: SolvedState, { analysis, solution }: Variant, me
   const { model, resolved } = analysis.compiled;
   if (metric.type === "limit") {
     const outside = report.breakingLoads.find(({ node }) => !resolved.nodeById.has(node));
-    return Math.min(...[outside, analysis.breaksFirst[0]].map((first) => first?.load ?? Number.POSITIVE_INFINITY));
+    return Math.min(outside?.load ?? Number.POSITIVE_INFINITY, analysis.maxLoad() ?? Number.POSITIVE_INFINITY);
   }
   const index = model.journeyIds.indexOf(metric.journey);
   if (index < 0) return metric.value;

@@ -35,9 +35,9 @@ export function querySolver(
 
 function factsOf({ analysis, solution, loads }: Variant): Omit<ChangedDesign, "meetsLimits"> {
   const { model, resolved, stationOfNode } = analysis.compiled;
-  const saturationLoads = once(() => new Map(analysis.breaksFirst.map(({ node, load }) => [node, load])));
   return {
-    saturationLoadOf: (id) => saturationLoads().get(id) ?? Number.POSITIVE_INFINITY,
+    saturationLoadOf: (id) =>
+      analysis.loadIndependent.saturationLoad[resolved.nodeById.get(id)?.index ?? -1] ?? Number.POSITIVE_INFINITY,
     node: (id) => {
       const index = resolved.nodeById.get(id)?.index ?? -1;
       const station = solution().stations[stationOfNode[index] ?? -1];

@@ -11,7 +11,7 @@ import { maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import type { Outage } from "#src/core/what-if/outage.ts";
-import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { type WhatIf, whatIf } from "#src/core/what-if/what-if.ts";
 import type { Effect } from "../questions/question.ts";
 import { matchNodes } from "./match-nodes.ts";
@@ -61,14 +61,14 @@ export function analyzeForEvaluation(
   sketch: SketchFacts | null = null,
 ): AnalyzedDesign | null {
   if (!hasTraffic(design)) return null;
-  const prepared = analysisWithEffects(design, catalog, appliedEffects);
-  if (!prepared.ok) return null;
-  const report = fullReportAt(prepared.value, catalog, 1);
-  const allOutages = once(() => whatIf(prepared.value, catalog, { load: 1, report }));
-  const refined = once(() => refinedReport({ analysis: prepared.value, catalog, report }));
+  const analysis = evaluateVariant({ design, catalog, whatIfEffects: appliedEffects })?.analysis;
+  if (analysis === undefined) return null;
+  const report = fullReportAt(analysis, catalog, 1);
+  const allOutages = once(() => whatIf(analysis, catalog, { load: 1, report }));
+  const refined = once(() => refinedReport({ analysis, catalog, report }));
   const analyzed: AnalyzedDesign = {
     design,
-    analysis: prepared.value,
+    analysis,
     get report() {
       return refined();
     },
@@ -76,9 +76,7 @@ export function analyzeForEvaluation(
     sketch,
     // A sketch's conditions test few outages, so it's faster to solve only those.
     outages: (among) =>
-      sketch === null || among === undefined
-        ? allOutages()
-        : whatIf(prepared.value, catalog, { load: 1, report, among }),
+      sketch === null || among === undefined ? allOutages() : whatIf(analysis, catalog, { load: 1, report, among }),
     withEffects(effects) {
       const more = effects.flatMap((effect) => resolveEffect(analyzed, effect));
       return more.length === 0

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { readProjectFile, sourceFiles } from "./project-files.ts";
+
+const evaluator = ["src/core/what-if/scenario-analysis.ts", "src/core/what-if/variant.ts"];
+
+/** These files compile the design that the user opened or is importing. Other code calls `evaluateVariant`. */
+const entryPoints = [
+  "src/api/prepare.ts",
+  "src/core/advice/supporting-analysis.ts",
+  "src/core/assumptions/analyze-assumptions.ts",
+  "src/core/calibration/calibrate.ts",
+  "src/core/metrics/simulation/simulate-design.ts",
+  "src/editor/workers/analysis-loop.ts",
+  "src/editor/workers/run-background-analysis.ts",
+  "src/features/interview/model/on-call/pick-incident.ts",
+  "src/io/import/apply-measurements.ts",
+  "src/io/import/review-guesses.ts",
+];
+
+test("only entry points and the variant evaluator compile a design", () => {
+  const callers = sourceFiles
+    .filter((path) => !path.startsWith("src/core/compile/") && !/\.test\.tsx?$/.test(path))
+    .filter((path) => /\b(?:prepareAnalysis|compileDesign|analysisWithEffects)\b/.test(readProjectFile(path)));
+  expect(callers.sort()).toEqual([...evaluator, ...entryPoints].sort());
+});
