@@ -3,9 +3,10 @@ import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { disturbedHitRatio, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
-import type { DesignEdge, Position } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -47,6 +48,15 @@ export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected 
   return <EdgeBody record={data.record} route={route} selected={selected === true} />;
 }, areRenderPropsEqual);
 
+const journeyKeys = new WeakMap<Design["journeys"], string>();
+
+/** Identifies the journeys without their rates, so that typing a rate doesn't render every connection. */
+function journeyKeyOf({ journeys }: Design): string {
+  return getOrCreate(journeyKeys, journeys, () =>
+    JSON.stringify([...journeys.values()].map(({ id, name }) => [id, name])),
+  );
+}
+
 /** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
 function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge) {
   const { design, headline } = state;
@@ -59,7 +69,7 @@ function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge)
     targetName: nameOf(design, target),
     targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
     // The label depends on these.
-    journeys: design.journeys,
+    journeys: journeyKeyOf(design),
     mode,
     condition,
     conditionByJourney,
