@@ -7,7 +7,9 @@ import { nodeName } from "#src/core/design/names.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { capitalize, formatCount } from "#src/core/util/format.ts";
+import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { EvaluatedCondition } from "#src/features/interview/model/evaluation/conditions.ts";
@@ -73,7 +75,7 @@ function ConditionList({ conditions, level }: ConditionListProps): ReactElement 
 }
 
 function RiskList() {
-  const topRisks = topFindings(useSession(({ report }) => report?.risks) ?? []);
+  const topRisks = topFindings(useUi(findingsSlice));
   const [expandedKey, setExpandedKey] = useState<string | null>(null);
   const risks = topRisks.map((risk) => ({ ...risk, key: `${risk.rule} ${risk.at}` }));
   useOutline(risks.find(({ key }) => key === expandedKey)?.at);
