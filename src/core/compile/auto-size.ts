@@ -46,8 +46,6 @@ export function isAutoSized(node: DesignNode, kind: ComponentKind): boolean {
   return kind.serving(settings)?.autoscaling === undefined && kind.reliability(settings).basis !== "service-level";
 }
 
-export { hasAutoPartitions };
-
 /** More partitions change how evenly a stream's consumers are loaded, so they're sized again up to this many times. */
 const maxPartitionRounds = 5;
 

@@ -1,9 +1,10 @@
 import { catalog } from "#library/catalog.ts";
-import { hasAutoPartitions } from "#src/core/compile/auto-size.ts";
+import { hasAutoPartitions } from "#src/core/compile/fleet.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type SaturationPointReport, utilizationTarget } from "#src/core/results/analysis-report.ts";
+import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { SaturationPointReport } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 import { indexById, minBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";

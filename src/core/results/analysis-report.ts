@@ -351,5 +351,3 @@ export interface LoadCurvePoint {
     readonly p99: number | null;
   }[];
 }
-
-export { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
