@@ -83,9 +83,7 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
   const { design, analysis, report } = state;
   // Traits change no metric.
   const guesses = sortByRisk(
-    listGuesses(design, report)
-      .filter(({ type }) => !isTraitGuess(type))
-      .filter(({ type }) => !isTraitGuess(type)),
+    listGuesses(design, report).filter(({ type }) => !isTraitGuess(type)),
     state,
   );
   const size = Math.max(design.nodes.size + design.edges.size, analysis.compiled.model.calls.length);

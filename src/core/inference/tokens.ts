@@ -1,5 +1,5 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { separateCamelCase, singular, wordsOf } from "#src/core/util/words.ts";
+import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 
 export type Tokens = ReadonlySet<string>;
 
@@ -14,7 +14,7 @@ export function tokenize(text: string): Tokens {
   if (cached !== undefined) return cached;
   const spaced = separateCamelCase(text);
   // Include both the split and unsplit forms, because "PagerDuty" is one word but "OrderService" is two.
-  const tokens = new Set(wordsOf(spaced === text ? text : `${text} ${spaced}`).map(singular));
+  const tokens = new Set(toTokens(spaced === text ? text : `${text} ${spaced}`).map(singular));
   if (cache.size >= maxCacheSize) cache.clear();
   cache.set(text, tokens);
   return tokens;

@@ -1,4 +1,4 @@
-import { singular, wordsOf } from "./words.ts";
+import { singular, toTokens } from "./words.ts";
 
 type Rewrite = readonly [pattern: RegExp, replacement: string];
 
@@ -17,7 +17,7 @@ const stemRules: readonly Rewrite[] = [
 
 /** Splits a query or label into words, and keeps a contraction such as "can't" in one piece. */
 export function tokenize(text: string): readonly string[] {
-  return wordsOf(text.replace(/['’]/g, ""));
+  return toTokens(text.replace(/['’]/g, ""));
 }
 
 /**

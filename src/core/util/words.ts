@@ -1,7 +1,7 @@
 import { normalizeForSearch } from "./search-match.ts";
 
 /** Splits text into lowercase words without accents or punctuation: "Copy & paste" gives "copy" and "paste". */
-export function wordsOf(text: string): string[] {
+export function toTokens(text: string): string[] {
   // Skip Unicode handling for ASCII text, because building the name index splits every known name.
   if (/^[ -~]*$/.test(text)) return text.toLowerCase().match(/[a-z\d]+/g) ?? [];
   return normalizeForSearch(text).match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu) ?? [];

@@ -1,5 +1,5 @@
 import { appendTo, groupBy } from "#src/core/util/collections.ts";
-import { separateCamelCase, wordsOf } from "#src/core/util/words.ts";
+import { separateCamelCase, toTokens } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
 import { externalNames } from "./external-names.ts";
@@ -62,7 +62,7 @@ const unspacedChar = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー
  * have no spaces.
  */
 export function splitWords(text: string): string[] {
-  return wordsOf(separateCamelCase(text))
+  return toTokens(separateCamelCase(text))
     .flatMap((word) => (unspacedChar.test(word) ? word.normalize("NFC").split(unspacedChar).filter(Boolean) : word))
     .map((word) => vendorAliases.get(word) ?? word);
 }

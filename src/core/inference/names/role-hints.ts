@@ -43,7 +43,7 @@ export function areTwins(first: DesignNode, second: DesignNode): boolean {
   return first.kind === second.kind && baseName(tokenize(first.name ?? "")) === baseName(tokenize(second.name ?? ""));
 }
 
-/** Returns whether two clients' names share all, some, or none of their words. */
+/** Returns whether two clients' names share all, some, or none of their stems. */
 export function compareClients(
   first: Pick<DesignNode, "id" | "name">,
   second: DesignNode,

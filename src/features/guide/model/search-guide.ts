@@ -1,5 +1,5 @@
 import { editDistance } from "#src/core/util/closest-match.ts";
-import { singular, wordsOf } from "#src/core/util/words.ts";
+import { singular, toTokens } from "#src/core/util/words.ts";
 import { guidePages } from "./contents.ts";
 import { claimsOf, type GuidePage } from "./page.ts";
 
@@ -19,7 +19,7 @@ function stemOf(word: string): string {
 }
 
 function stemsOf(text: string): readonly string[] {
-  return wordsOf(text)
+  return toTokens(text)
     .filter((word) => !stopWords.has(word))
     .map(stemOf);
 }

@@ -1,4 +1,4 @@
-import { wordsOf } from "#src/core/util/words.ts";
+import { toTokens } from "#src/core/util/words.ts";
 import { type Topic, topics } from "../questions/question.ts";
 
 /**
@@ -78,7 +78,7 @@ function countTerms(terms: string, sentence: string): number {
 
 /** Returns the topics that a clarifying question is most likely about, best first. The candidate confirms one. */
 export function matchTopics(text: string): readonly Topic[] {
-  const sentence = ` ${wordsOf(text).join(" ")} `;
+  const sentence = ` ${toTokens(text).join(" ")} `;
   return topics
     .map((topic) => {
       const { strong, weak } = synonyms[topic];
