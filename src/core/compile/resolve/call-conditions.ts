@@ -50,7 +50,7 @@ export function inferCallConditions(
     if (mode === "synchronous" && source.kind.role === "cache")
       return { condition: "miss", of: source.node.id, conditionInferred: true, exceptions: noExceptions };
     if (mode !== "synchronous" || isWritten(settings) || source.kind.role === "router" || !lookups.canGuard(callIndex))
-      return { ...always, conditionInferred: false, exceptions: noExceptions };
+      return { conditionInferred: false, exceptions: noExceptions, ...always };
     const { defaultCondition, exceptions } = lookups.missesBefore(callIndex);
     return { ...defaultCondition, conditionInferred: defaultCondition.of !== null || exceptions.size > 0, exceptions };
   };

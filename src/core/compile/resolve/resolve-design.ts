@@ -19,9 +19,11 @@ export function resolveDesign(design: Design, catalog: Catalog, nodes: readonly 
   const targetsOf = (node: ResolvedNode): readonly ResolvedNode[] =>
     (bySource.get(node.node.id) ?? []).map(({ target }) => target);
   const outgoing = nodes.map((node) => {
-    const calls = (bySource.get(node.node.id) ?? []).map((call) => ({
-      ...call,
-      primary: nodeById.get(primaries.get(call.edge.target)?.id ?? ownerId(call.edge.target)) ?? call.target,
+    const calls = (bySource.get(node.node.id) ?? []).map(({ edge, index, target }) => ({
+      edge,
+      index,
+      target,
+      primary: nodeById.get(primaries.get(edge.target)?.id ?? ownerId(edge.target)) ?? target,
     }));
     return resolveEdgesOf(design, node, calls, targetsOf);
   });

@@ -21,9 +21,9 @@ export function resolveEdgesOf(
     source,
     edges.map(({ target }) => target),
   );
-  const calls = edges.map((call) => {
-    const settings = edgeSettingsOf(call.edge);
-    return { settings, mode: inferMode(source, call.target, settings, isDestination), ...call };
+  const calls = edges.map(({ edge, index, target, primary }) => {
+    const settings = edgeSettingsOf(edge);
+    return { edge, index, target, primary, settings, mode: inferMode(source, target, settings, isDestination) };
   });
   const conditionAt = inferCallConditions(design, source, calls, targetsOf);
   const redeliveries = redeliveriesOf(source, calls);

@@ -22,14 +22,14 @@ export interface StationState {
    * Set for a worker pool and its callees. Their saturation comes from solving them together, not from the mean service
    * time.
    */
-  readonly isBounded?: true;
+  readonly isBounded?: boolean;
   /** For a worker pool: its throughput at saturation. */
-  readonly maxPerSecond?: number;
+  readonly maxPerSecond?: number | undefined;
   /**
    * The queueing delay, with a longer tail but the same mean, because requests that queue also block a server longer.
    * See `withCorrelatedWait`.
    */
-  readonly correlatedWaitDistribution?: LatencyDistribution;
+  readonly correlatedWaitDistribution?: LatencyDistribution | undefined;
   /**
    * Separate solutions for journeys with a priority or a fixed number of users, and for the rest. Omitted if all are
    * the same.

@@ -58,7 +58,7 @@ export function* planInstances(
   const targets = plannedTargets(before, after);
   const metricsOf = (trial: Trial, latency: "beforeMs" | "afterMs"): PlanMetrics => ({
     instances: sumBy(scalable, ({ id }) => instancesOf(trial, id)),
-    maxLoad: trial.analysis.breaksFirst[0]?.load ?? null,
+    maxLoad: trial.analysis.maxLoad(),
     targetsMet: targets.filter((target) => isWithin(target[latency], target.ms)).length,
     monthlyCost: trial.report().cost.monthlyTotal,
     verdict: trial.report().verdict,

@@ -132,7 +132,7 @@ function addRow(x: Float64Array, columns: number, to: number, from: number, fact
 
 /** Solves y·S = `left` for the row vector y, where S is the factored matrix. */
 export function solveGthFromLeft({ size, cells, pivots }: GthFactorization, left: Float64Array): Float64Array {
-  const y = Float64Array.from(left);
+  const y = left.slice();
   for (let k = 0; k < size; k += 1) {
     const value = (y[k] ?? 0) / (pivots[k] ?? 1);
     y[k] = value;

@@ -97,7 +97,7 @@ export function solveSharedWaits(prepared: PreparedModel, station: number, open:
       layeredStation,
       lightLoadFactor + saturatedFraction * (heavyLoadFactor - lightLoadFactor),
     );
-    const { correlatedWaitDistribution: _, ...state } = open;
+    const state = { ...open, correlatedWaitDistribution: undefined };
     return withBoundedWait(state, capAtOpenWait(open, wait), accuracy);
   };
   const journeys = ratesByJourney(prepared, shared, callerFlows, allPerMs, flows.traffic);
