@@ -206,7 +206,6 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     }
     case "availability": {
       const [target, actual] = [formatPercent(bottleneck.target), formatPercent(bottleneck.actual)];
-      if (actualMs === null) return `${metric} misses the ${target} SLO because too many requests fail.`;
       const miss = actual === target ? "falls to" : `is ${actual}, below`;
       return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.`;
     }
