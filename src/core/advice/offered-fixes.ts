@@ -54,7 +54,7 @@ function reportAfter(state: SolvedState, edit: DesignEdit, rules: ReadonlySet<st
   ].filter((id) => state.design.nodes.has(id) || state.design.edges.has(id));
   const variant = evaluateVariant(
     state,
-    { design: affectedSubgraph(state, touched), edits: [edit] },
+    { design: affectedSubgraph(state, touched), edits: [edit], isOneOff: true },
     state.report.load,
   );
   return variant && withCheckedRisks(variant.analysis, state.catalog, variant.report(), rules);

@@ -125,7 +125,7 @@ interface Step {
 /** Returns null if the budget is exhausted, or if the changed design is invalid or exceeds a limit. */
 function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudget): Step | null {
   const { catalog, report: before } = base;
-  const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits }, before.load) : null;
+  const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits, isOneOff: true }, before.load) : null;
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
   const { analysis, load, report } = variant;
   const complete = once(() =>

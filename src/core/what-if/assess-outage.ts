@@ -46,9 +46,9 @@ export function noImpact(outage: Outage): Consequence {
  * Computes the impact of an outage until its repair. If there's a failover, the time before it is reported as
  * `interruption`, and the other fields describe the state after it. Returns null if the design can't be analyzed.
  */
-export function assessOutage(baseline: Baseline, outage: Outage): Consequence | null {
+export function assessOutage(baseline: Baseline, outage: Outage, { isOneOff = false } = {}): Consequence | null {
   const { analysis, catalog, load, nodes } = baseline;
-  const variant = evaluateEffects(analysis, catalog, outage.effects, load);
+  const variant = evaluateEffects(analysis, catalog, outage.effects, load, isOneOff);
   if (variant === null) return null;
   const { state } = variant.compiled;
   const wasSaturated = (node: string): boolean => nodes.get(node)?.saturated === true;

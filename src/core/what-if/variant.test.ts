@@ -33,6 +33,7 @@ test("compiles an equal change once for all loads", () => {
   const [low, high] = [1, 2].map((load) => evaluateVariant(base, setting({ instances: 2 }), load));
   expect(high?.compiled).toBe(low?.compiled);
   expect([low, high].map((variant) => variant?.loads()[1]?.demandUtilization)).toEqual([0.25, 0.5]);
+  expect(evaluateVariant(base, { ...setting({ instances: 2 }), isOneOff: true })?.compiled).not.toBe(low?.compiled);
   const other = { ...setting({ instances: 2 }), design: baseOf({ ratePerSecond: 20 }).design };
   expect(evaluateVariant(base, other)?.loads()[1]?.demandUtilization).toBeCloseTo(0.1);
 });

@@ -46,6 +46,8 @@ export interface Change {
   readonly design?: Design;
   readonly edits?: readonly DesignEdit[];
   readonly effects?: readonly ScenarioEffect[];
+  /** Skips the cache, so that a long list of changes that never repeat retains no memory. */
+  readonly isOneOff?: boolean;
 }
 
 /** A changed design at one load. Each metric is computed on first use, and they're listed from cheap to expensive. */
@@ -75,7 +77,7 @@ const maxCachedNodes = 4000;
 interface VariantCache {
   /** Numbers the replacement designs, so that they can be part of a key. */
   readonly designIds: WeakMap<Design, number>;
-  /** Each entry has the variant at the load that was last asked for. */
+  /** Each entry has the variant at the most recent load. */
   readonly entries: GenerationalCache<{ variant: Variant | null }>;
 }
 
@@ -92,11 +94,15 @@ export function evaluateVariant(base: VariantBase, change: Change = {}, load = 1
     const variant = variantOrProblems(base, change, load);
     return variant.ok ? variant.value : null;
   };
-  if (edits.length === 0 && effects.length === 0) return create();
-  const { designIds, entries } = getOrCreate(caches, base, (): VariantCache => ({
-    designIds: new WeakMap(),
-    entries: new GenerationalCache(maxCachedNodes),
-  }));
+  if (change.isOneOff === true || edits.length + effects.length === 0) return create();
+  const { designIds, entries } = getOrCreate(
+    caches,
+    base,
+    (): VariantCache => ({
+      designIds: new WeakMap(),
+      entries: new GenerationalCache(maxCachedNodes),
+    }),
+  );
   const entry = entries.getOrCreate(
     JSON.stringify([getOrCreate(designIds, design, () => nextDesignId++), edits, effects]),
     () => ({ variant: create() }),
@@ -144,10 +150,11 @@ export function evaluateEffects(
   catalog: Catalog,
   effects: readonly ScenarioEffect[],
   load: number,
+  isOneOff = false,
 ): Variant | null {
   return evaluateVariant(
     deployedBase(analysis, catalog),
-    { design: affectedByEffects(analysis, effects), effects },
+    { design: affectedByEffects(analysis, effects), effects, isOneOff },
     load,
   );
 }

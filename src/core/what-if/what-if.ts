@@ -119,7 +119,10 @@ export function* assessOutages(
   for (const isMinimal of [true, false]) {
     for (const outage of outages) {
       if (outage.isLeast !== isMinimal) continue;
-      const consequence = budget.run(() => outageCache.recall(outage, () => assessOutage(baseline, outage)), ownSteps);
+      const consequence = budget.run(
+        () => outageCache.recall(outage, () => assessOutage(baseline, outage, { isOneOff: true })),
+        ownSteps,
+      );
       if (consequence === undefined) overBudget++;
       else if (consequence !== null) found.set(outage, withBusiestOfDesign(baseline, consequence));
       yield { done: ++done, total };
