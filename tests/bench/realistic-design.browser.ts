@@ -15,7 +15,7 @@ test("opening and editing a realistic design", async ({ browser }) => {
     const openingMs = await timeToTiles(() => dropFile(page, "food.plimsoll.json", food));
     const typingMs: number[] = [];
     for (const rate of rates) {
-      await page.getByLabel("Rate of Browse").focus();
+      await page.getByLabel("Rate of Browse", { exact: true }).focus();
       await page.keyboard.press("ControlOrMeta+a");
       typingMs.push(await timeToTiles(() => page.keyboard.insertText(rate)));
     }
