@@ -48,6 +48,11 @@ export class RequestFailures {
     this.baseline = this.evaluate(this.allUp, this.terms.keys());
   }
 
+  /** Returns the components that a request can need. */
+  components(): readonly number[] {
+    return [...this.positionOfComponent.keys()];
+  }
+
   /** Returns the fraction of requests that fail while exactly these components are down. */
   whileDown(components: readonly number[]): number {
     const down = components.flatMap((component) => this.positionOfComponent.get(component) ?? []);

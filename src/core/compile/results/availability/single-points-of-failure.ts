@@ -2,7 +2,7 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { hasMultiplePartitions, isBackedCache, splitByFailure } from "#src/core/compile/resolve/partitions.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
 import type { JourneyDependency } from "./journey-dependencies.ts";
 
 /** A node where the failure of one instance fails requests until it's repaired. */
@@ -18,14 +18,16 @@ export function singlePointsOfFailure(
   journeys: readonly JourneyDependency[],
 ): readonly SinglePoint[] {
   const { model, resolved, partitions, state } = compiled;
-  const candidates = resolved.nodes
-    .filter(({ kind, node }) => kind.role !== "source" && !state.down.has(node.id))
-    .map((node) => ({ node, isRedundant: hasSpareInstance(compiled, node) }));
+  const isRedundant = resolved.nodes.map((node) => hasSpareInstance(compiled, node));
   const ratesByNode = new Map<string, Map<string, number>>();
   journeys.forEach(({ failures, components, multiKeyComponents }, journey) => {
-    for (const { node, isRedundant } of candidates) {
+    const needed = failures
+      .components()
+      .flatMap((index) => resolved.nodes[index] ?? resolved.nodeById.get(components[index]?.id ?? "") ?? []);
+    for (const node of unique(needed).toSorted((first, second) => first.index - second.index)) {
+      if (node.kind.role === "source" || state.down.has(node.node.id)) continue;
       const { unavailability = 0, commonCauseIndex, everyInstance } = components[node.index] ?? {};
-      const source = isRedundant ? everyInstance : node.index;
+      const source = isRedundant[node.index] ? everyInstance : node.index;
       if (source === undefined || (unavailability === 0 && commonCauseIndex === undefined)) continue;
       let errorRate = failures.whileDown([source]) - failures.baseline;
       const partition = partitions.get(node.index);
