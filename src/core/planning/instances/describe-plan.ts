@@ -34,6 +34,7 @@ function describeViolation(design: Design, node: string, violation: PlanViolatio
     case "limit":
       return violation.description;
     case "availability":
+      if (violation.actual === 0) return `${journeyName(design, violation.journey)} would be overloaded`;
       return `availability of ${journeyName(design, violation.journey)} would be ${formatPercent(violation.actual, { digits: 4 })}, below the ${formatPercent(violation.target, { digits: 4 })} SLO`;
   }
 }

@@ -206,6 +206,8 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     }
     case "availability": {
       const [target, actual] = [formatPercent(bottleneck.target), formatPercent(bottleneck.actual)];
+      if (bottleneck.actual === 0)
+        return `${journeyName(design, bottleneck.journey)} misses its ${target} availability SLO because a component on its path is saturated or failing.`;
       const miss = actual === target ? "falls to" : `is ${actual}, below`;
       return `Availability of ${journeyName(design, bottleneck.journey)} ${miss} the ${target} SLO.`;
     }
