@@ -3,8 +3,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import type { NodeReport } from "#src/core/results/analysis-report.ts";
-import type { HeadlineReport } from "#src/core/results/headline-report.ts";
+import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
 
 /** The settings that define a rate limit or a connection limit, by component type. */
 const limitSettings: Readonly<Record<string, string>> = {
@@ -14,7 +13,7 @@ const limitSettings: Readonly<Record<string, string>> = {
 };
 
 /** Whether a rate limit or connection limit is reached before the capacity is. */
-export function isRateLimited({ rateLimit, unclippedUtilization, offeredUtilization }: NodeReport): boolean {
+export function isRateLimited({ rateLimit, unclippedUtilization, offeredUtilization }: NodeHeadline): boolean {
   return rateLimit !== null && rateLimit.utilization >= Math.min(unclippedUtilization, offeredUtilization);
 }
 
@@ -22,7 +21,7 @@ export function isRateLimited({ rateLimit, unclippedUtilization, offeredUtilizat
  * Returns the setting that limits a component's throughput, if its value is only a default or a guess from a product
  * name. Returns null if the user set or confirmed it. A node without `guessed` counts as confirmed.
  */
-export function assumedLimitOf(node: DesignNode, metrics: NodeReport): string | null {
+export function assumedLimitOf(node: DesignNode, metrics: NodeHeadline): string | null {
   if (node.guessed === undefined) return null;
   const settings = userSettings(node);
   const isSet = (key: string): boolean => Object.hasOwn(settings, key);

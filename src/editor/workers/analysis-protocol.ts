@@ -84,7 +84,7 @@ export function createStageDecoder(): (data: unknown) => SentStage | null {
     if (!v.is(stageSchema, data)) return null;
     const message = data as StageMessage;
     const before = previous.get(shapeOf(message));
-    // Keep the objects that the session has, so that it can skip the unchanged parts by identity.
+    // Keep the objects that the session has, so that it can skip unchanged ones by identity.
     const stage =
       "patch" in message ? before && applyJsonPatch(before, message.patch) : shareStructure(before, message);
     if (stage !== undefined) previous.set(shapeOf(message), stage);

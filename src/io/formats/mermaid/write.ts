@@ -4,7 +4,8 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
 import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
-import type { HeadlineReport, NodeHeadline } from "#src/core/results/headline-report.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
@@ -29,7 +30,7 @@ export interface FlowchartOptions {
 export function writeMermaid(
   design: Design,
   catalog: Catalog,
-  report: HeadlineReport | null,
+  report: AnalysisReport | null,
   { hasMetrics = false }: FlowchartOptions = {},
 ): string | null {
   if (design.edges.size > maxEdges) return null;
