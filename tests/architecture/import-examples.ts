@@ -158,7 +158,6 @@ export const acceptedImports: readonly AcceptedExample[] = [
   [catalog, `import.meta.glob("./*/definition.ts", { eager: true });`],
   [inference, importOf(catalog)],
   [metrics, importOf(catalog)],
-  [metrics, importOf(findings)],
   [findings, importOf(metrics)],
   [io, importOf("../../package.json")],
   [workers, `new URL("./analysis.worker.ts", import.meta.url);`],

@@ -17,6 +17,21 @@ export interface Layer {
   readonly runsOnNode?: true;
 }
 
+/** A module of `src/core/` may import only earlier rows, and only their files that `public-files.json` lists. */
+export const coreModules: readonly (readonly string[])[] = [
+  ["util"],
+  ["design", "engine"],
+  ["results"],
+  ["component-api"],
+  ["compile"],
+  ["inference", "metrics", "sizing"],
+  ["what-if"],
+  ["assumptions", "calibration", "risks"],
+  ["analysis", "appearance"],
+  ["planning", "comparison"],
+  ["advice"],
+];
+
 const foundation = ["util", "design", "engine", "results", "component-api"];
 const core = [...foundation, "catalog", "compile", "inference", "derived"];
 const coreAndIo = [...core, "io"];

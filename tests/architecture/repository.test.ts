@@ -1,9 +1,11 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { codeRules } from "./code-rules.ts";
+import { checkPublicFiles, findCrowdedFolders, findFolderCycles, findUpwardImports } from "./folder-rules.ts";
 import { checkImports, findTestHelpers, type Violation } from "./import-rules.ts";
-import { findImports } from "./imports.ts";
-import { layers, locate } from "./layers.ts";
+import { findImports, resolveImport } from "./imports.ts";
+import { isTest, layers, locate } from "./layers.ts";
 import { projectFiles, projectTree, readProjectFile, sourceFiles } from "./project-files.ts";
+import publicFiles from "./public-files.json" with { type: "json" };
 
 const sources = new Set(sourceFiles);
 const rules = [
@@ -43,5 +45,36 @@ describe("the repository", () => {
 
   it.each(layers)("has files in the $name layer", (layer) => {
     expect(sourceFiles.some((file) => locate(file)?.layer === layer)).toBe(true);
+  });
+});
+
+describe("the source folders", () => {
+  const production = new Set(sourceFiles.filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !isTest(path)));
+  const graph = new Map<string, readonly string[]>();
+
+  beforeAll(() => {
+    for (const path of production) {
+      const targets = findImports(path, readProjectFile(path))
+        .flatMap((reference) => resolveImport(path, reference, projectTree))
+        .flatMap((target) => (target.type === "file" && production.has(target.path) ? target.path : []));
+      graph.set(path, targets);
+    }
+    expect([...graph.values()].flat().length).toBeGreaterThan(graph.size);
+  });
+
+  it("form no cycle", () => {
+    expect(findFolderCycles(graph)).toEqual([]);
+  });
+
+  it("have at most 50 files each", () => {
+    expect(findCrowdedFolders(graph)).toEqual([]);
+  });
+
+  it("follow the order of core modules", () => {
+    expect(findUpwardImports(graph)).toEqual([]);
+  });
+
+  it("import only the core files in public-files.json", () => {
+    expect(checkPublicFiles(graph, publicFiles)).toEqual([]);
   });
 });
