@@ -248,7 +248,7 @@ function includesRecord({ base, revision }: RecoveryNote, { design, summary }: L
 const listSchema = v.array(v.object({ id: v.string(), name: v.string() }));
 
 /** Lists the designs that exist only as a recovery note, so that the home page can offer them. */
-export function unsavedDesigns(store: WebStore, onChange: (designs: readonly UnsavedDesign[]) => void) {
+function unsavedDesigns(store: WebStore, onChange: (designs: readonly UnsavedDesign[]) => void) {
   const item = jsonItem(() => store, "plimsoll.unsaved");
 
   function read(): readonly UnsavedDesign[] {

@@ -22,7 +22,7 @@ export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => str
  * An edge keeps a per-journey setting only if that journey is copied or in the design. It keeps its cache reference
  * (`of`) only if that cache is also duplicated.
  */
-export function insertCopies(
+function insertCopies(
   design: Design,
   source: Fragment,
   newId: IdGenerator,
