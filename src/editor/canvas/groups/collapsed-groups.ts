@@ -14,7 +14,7 @@ export const collapsedGroups = { GroupCard, MergedEdge, keepSelectionVisible, to
  * Selecting a hidden item, such as from a risk or a search, expands its groups. Hiding a selected item, such as by undo
  * or by another user's edit, selects its card instead. Returns a function that stops this.
  */
-export function keepSelectionVisible(tools: CanvasTools): () => void {
+function keepSelectionVisible(tools: CanvasTools): () => void {
   const { session, view } = tools;
   const selection = () => {
     const { selectedNodes, selectedEdges } = session.store.getState();
