@@ -21,7 +21,8 @@ test("analyze, simulate, plan, and whatIf match queueing theory for a plain obje
   expect(analyze(design, { load: 1.5 }).journeys[0]?.latencyMs.mean).toBeCloseTo(20, 6);
   const measured = (await simulate(design, { seconds: 60 })).journeys[0]?.latencyMs.mean;
   expect(Math.abs(Number(measured?.value) - 10)).toBeLessThan(2 * Number(measured?.halfWidth95));
-  expect(plan(design, { load: 4 }).changes).toMatchObject([{ node: "api", to: 3 }]);
+  // 400 req/s saturates two instances, so three must survive a failure.
+  expect(plan(design, { load: 4 }).changes).toMatchObject([{ node: "api", to: 4 }]);
   expect(whatIf(design).consequences[0]).toMatchObject({ loss: { target: "api" }, verdict: "lost" });
 });
 

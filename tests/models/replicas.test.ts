@@ -213,7 +213,7 @@ describe("a drawn replica of a sharded database", () => {
   });
 
   it.each([
-    [5000, 200, "Use 2 replicas per shard"],
+    [5000, 200, "Use 3 replicas per shard"],
     [2000, 2700, "Use 7 shards"],
   ])("fixes %d reads/s and %d writes/s with: %s", (reads, writes, title) => {
     for (const text of Object.values(pairOf(1, {}, reads, writes))) {

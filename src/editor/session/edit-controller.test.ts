@@ -152,10 +152,17 @@ describe("analysis requests", () => {
     expect(engine.requests).toHaveLength(2);
   });
 
+  test("a rename triggers an immediate analysis if it changes a trait", () => {
+    const { session, engine, write } = open();
+    session.enterField("name");
+    write("Outbox");
+    expect(engine.requests).toHaveLength(2);
+  });
+
   test("changing a setting triggers an immediate analysis that includes pending renames", () => {
     const { session, engine, write, state } = open();
     session.enterField("name");
-    write("Orders");
+    write("Catalog");
     session.run("Set", setSetting, { id: "a", key: "instances", value: 3, kinds: testKinds });
     expect(engine.requests).toHaveLength(2);
     session.leaveField("name");

@@ -7,9 +7,9 @@ function service(settings: object, ratePerSecond: number): DesignText {
 }
 
 const cases: readonly (readonly [rule: string, design: DesignText, edit: object])[] = [
-  ["structure.saturated", service(serves(10), 120), { a: { instances: 2 } }],
+  ["structure.saturated", service(serves(10), 120), { a: { instances: 3 } }],
   ["node.above-safe-line", service(serves(10), 75), { a: { instances: 2 } }],
-  ["node.rejects", service(serves(10, 1, { queueLimit: 40 }), 120), { a: { instances: 2 } }],
+  ["node.rejects", service(serves(10, 1, { queueLimit: 40 }), 120), { a: { instances: 3 } }],
   ["structure.single-point-of-failure", service(serves(10, 1, twoNines), 1), { a: { instances: 2 } }],
 ];
 
