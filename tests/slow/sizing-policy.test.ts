@@ -155,6 +155,20 @@ describe("every feature recommends the same count", () => {
     );
   });
 
+  it.each([1300, 2050, 2700])("for a database's own replicas at %d reads/s", (ratePerSecond) => {
+    const settings = { capacityPerSecond, replicasPerShard: 1, readFrom: "replicas" };
+    const design = designOf({
+      nodes: [client, ["db", "relational-database", settings]],
+      edges: [["client", "db"]],
+      ratePerSecond,
+    });
+    const fix = stateOf(design).report.risks.find(({ rule }) => rule === "structure.saturated")?.fix;
+    const plan = computeScalingPlan(design, catalog, { load: 1 });
+    const inSteps = plan.ok ? plan.value.steps.at(-1)?.design.nodes.get("db")?.settings : undefined;
+    const expected = { replicasPerShard: expectedCount(ratePerSecond) };
+    expect([fix?.edit.nodeSettings?.["db"], inSteps]).toMatchObject([expected, expected]);
+  });
+
   it("for a consumer whose partitions don't divide evenly", () => {
     // With 5 consumers, one has 3 of 12 partitions and runs at 85%. With 6, each has 2.
     const design = consumer({ partitions: 12 }, 340);

@@ -1,4 +1,3 @@
-import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
 import { countAtTarget, recommendInstances, utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
@@ -15,7 +14,7 @@ export type InstanceNeeds = Pick<NodeReport, "instancesNeeded" | "instancesRecom
 export function replicasNeeded(
   { needsSpare }: Fleet,
   { partitions }: CompiledDesign,
-  { index, settings, node }: ResolvedNode,
+  { index, settings }: ResolvedNode,
   { arrivalsPerSecond, offeredUtilization }: StationResult,
   writesPerSecond: number,
 ): InstanceNeeds {
@@ -26,8 +25,7 @@ export function replicasNeeded(
   if (!(byWrites < utilizationTarget && Number.isFinite(offeredUtilization))) return { instancesNeeded: null };
   const busy = instancesPerShard * (offeredUtilization - byWrites);
   const needed = countAtTarget(busy, utilizationTarget - byWrites);
-  // Like its shards, a database's own replicas are sized for the target alone.
-  const recommended = recommendInstances(busy, { repeated: byWrites, needsSpare: needsSpare && !isDerivedId(node.id) });
+  const recommended = recommendInstances(busy, { repeated: byWrites, needsSpare });
   const isTooFew = (instancesPerShard === 1 ? needed : recommended) > instancesPerShard;
   return { instancesNeeded: shards * needed, ...(isTooFew && { instancesRecommended: shards * recommended }) };
 }

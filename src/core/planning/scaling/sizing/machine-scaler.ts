@@ -75,6 +75,10 @@ export function machineScaler(
     machines.count * (1 + machines.replicas + Number(settings["standbys"] ?? 0));
   const totalVcpus = (machines: Machines): number => machineCount(machines) * machines.vcpus;
 
+  /** Whether one of the database's own replicas failing would saturate the rest. A single one is a separate risk. */
+  const lacksSpareReplica = ({ replicas }: Machines, utilization: number): boolean =>
+    sharesReads && replicas > 1 && saturates((utilization * workPerMachine(replicas - 1)) / workPerMachine(replicas));
+
   /** `busy` is measured at the busiest of `measuredCount` instances. */
   function neededCount(busy: number, repeated: number, target: number, measuredCount: number): number {
     const atTarget = countAtTarget(busy, target - repeated);
@@ -108,6 +112,7 @@ export function machineScaler(
         const needed = neededCount(busy, repeated, maxUtilization, valueOfSize(count, values));
         const option = { count: clamp(needed, minCount, countLimit), replicas: replicaCount, vcpus: size };
         // A count at its limit may go without the spare.
+        if (replicaCount < maxReplicas && lacksSpareReplica(option, demand / capacityOf(option))) continue;
         if (
           (type === "instances" && needed <= countLimit) ||
           !exceedsTarget(demand / capacityOf(option), maxUtilization)
@@ -132,7 +137,8 @@ export function machineScaler(
     ...(isShardReplica(node) && { follows: primaryShardsOf(model, node) }),
     capacityOf: (values) => capacityOf(read(values)),
     lacksSpare: (values, utilization) =>
-      type === "instances" && saturates(fleet.utilizationWithOneDown(utilization, valueOfSize(count, values))),
+      lacksSpareReplica(read(values), utilization) ||
+      (type === "instances" && saturates(fleet.utilizationWithOneDown(utilization, valueOfSize(count, values)))),
     resize(demand) {
       const chosen = choose(demand);
       return new Map([
