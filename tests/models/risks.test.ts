@@ -77,6 +77,18 @@ describe("risks", () => {
     expect(risks(failing, "node.rejects", 1, "out")).toEqual([]);
   });
 
+  it("target.latency-missed points to the slowest component, not the busiest", () => {
+    const design: DesignText = {
+      nodes: [client, ["busy", "service", serves(1)], ["slow", "service", serves(200, 1000)]],
+      edges: [
+        ["client", "busy"],
+        ["busy", "slow"],
+      ],
+      journeys: [{ id: "j", source: "client", ratePerSecond: 500, latencyTargets: [{ percentile: 99, ms: 100 }] }],
+    };
+    expect(risks(design, "target.latency-missed")).toMatchObject([{ nodes: ["slow"] }]);
+  });
+
   it("target.latency-missed fires for a p99 of 92.1 ms with a 92 ms SLO, but not a 93 ms SLO", () => {
     const target = (ms: number) => ({ latencyTargets: [{ percentile: 99, ms }] });
     const [risk] = risks(service(serves(10), 50, target(92)), "target.latency-missed");

@@ -33,6 +33,7 @@ const sketches: Readonly<Record<string, { readonly fires: readonly string[]; rea
       "shoppers 50/s -> checkout -> stripe: 3 retries idempotent",
       "shoppers 50/s -> checkout -> stripe: 3 retries with an idempotency key",
       "shoppers 50/s -> checkout -> stripe, postgres: 3 retries",
+      "app writes 5/s -> idempotent billing api: 2 retries; idempotent billing api -> adyen",
       "app writes 5/s -> billing api: 2 retries; billing api -> idempotency store, adyen",
       "users writes 10/s -> api ~> sqs -> worker -> stripe: charge, order ID as idempotency key",
       "users writes 5/s -> api -> twilio: 3 retries",

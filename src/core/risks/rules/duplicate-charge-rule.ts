@@ -75,6 +75,7 @@ function findRepeats(provider: NodeFacts): readonly Repeat[] {
     call.condition !== "read" &&
     !call.idempotent &&
     !hasTrait(call.definition, "deduplicates") &&
+    !hasTrait(call.to.definition, "deduplicates") &&
     (call.from.role === "source"
       ? call.to.visits.some(({ journey }) => payers.has(journey.id) && journey.definition.source === call.from.id)
       : call.from.visits.some(({ journey }) => payers.has(journey.id)));

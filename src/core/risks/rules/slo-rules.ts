@@ -49,10 +49,10 @@ const latencyMissed: StructuralRule = {
       return targets
         .filter(({ met }) => !met)
         .map(({ percentile, ms, actualMs }) => {
-          const { bottleneck } = journey;
           const longest = largestContributorOf(journey);
+          const cause = actualMs === null || longest === undefined ? journey.bottleneck : longest.node;
           return {
-            nodes: bottleneck === null ? [] : [bottleneck],
+            nodes: cause === null ? [] : [cause],
             at: [id, `p${percentile}`],
             // A missed SLO means that at least the allowed fraction of requests is too slow, so it uses the whole
             // budget.
