@@ -54,7 +54,7 @@ describe("report diffs", () => {
 });
 
 describe("compare-metrics", () => {
-  const sourceFile = "src/core/compile/results/availability/outage-reports.ts";
+  const sourceFile = "src/core/util/time-units.ts";
   let checkout = "";
   let temporary = "";
 

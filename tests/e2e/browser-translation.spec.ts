@@ -34,8 +34,13 @@ test.describe("a pane that throws while rendering", () => {
     // Emulates a browser extension that removed the DOM node that the next tab replaces.
     await page.locator("[data-region=pane]").evaluate((pane) => {
       const { removeChild } = Node.prototype;
+      // The analysis can still update the pane before the click.
+      let isClicked = false;
+      pane.addEventListener("pointerdown", () => {
+        isClicked = true;
+      });
       Node.prototype.removeChild = function <Child extends Node>(this: Node, child: Child): Child {
-        if (!pane.contains(this)) return removeChild.call(this, child) as Child;
+        if (!isClicked || !pane.contains(this)) return removeChild.call(this, child) as Child;
         Node.prototype.removeChild = removeChild;
         throw new DOMException("The node to be removed is not a child of this node.", "NotFoundError");
       };

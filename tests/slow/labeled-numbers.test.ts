@@ -44,7 +44,9 @@ const shorten = (text = ""): string => text.replace(/^over /, "> ").replace(/^bl
 /** Renders a section of the analysis pane, and returns the text of its header and of each list item or table row. */
 function renderPane(design: Design, report: AnalysisReport, section: ReactElement): Rows {
   const { session, state } = followSession(designWith(), "design");
-  const value = { session: { ...session, store: createStore(() => ({ ...state(), design, report })) } };
+  const value = {
+    session: { ...session, store: createStore(() => ({ ...state(), design, report, headline: report })) },
+  };
   const html = renderToStaticMarkup(createElement(EditorContext, { value: value as unknown as OpenEditor }, section));
   const entities: Readonly<Record<string, string>> = { "&lt;": "<", "&gt;": ">", "&amp;": "&", "&#x27;": "'" };
   return normalize(html)
