@@ -89,7 +89,7 @@ function describeProduct(node: DesignNode, kind: ComponentKind, values: Settings
     kindDirectory.checkSettings(kind.id, { ...node.settings, ...generic.values }).length === 0;
   return {
     question: `Which settings does ${name} use?`,
-    label: `${preset?.split(",")[0] ?? "product"} preset`,
+    label: `${preset?.split(/,(?![^(]*\))/)[0] ?? "product"} preset`,
     reason:
       node.from !== undefined && node.product !== undefined
         ? `Guessed because ${name} runs ${node.product}.`

@@ -31,7 +31,7 @@ export function TraitsGroup({ design, owner }: TraitsGroupProps): JSX.Element | 
     <FieldRow key={id} isWide>
       <SelectField
         label={capitalize(traitTexts[id].label)}
-        hint={`${traitTexts[id].meaning}.${guessed.has(id) ? ` Guessed from “${guessed.get(id)}”.` : ""}`}
+        hint={`If yes: ${traitTexts[id].meaning}.${guessed.has(id) ? ` Guessed from “${guessed.get(id)}”.` : ""}`}
         value={String(owner.traits?.[id] ?? "guess")}
         options={[
           { value: "guess", label: suggestedTraits(owner).has(id) ? "Yes (guessed)" : "No (guessed)" },

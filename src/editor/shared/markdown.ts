@@ -111,7 +111,7 @@ export function parseInline(text: string): readonly Inline[] {
     else if (strong !== undefined) spans.push({ type: "strong", text: strong });
     else if (emphasis !== undefined) spans.push({ type: "emphasis", text: emphasis });
     else if (label !== undefined && href !== undefined && /^(?:https?:\/\/|#\/)/.test(href)) {
-      spans.push({ type: "link", text: label, href });
+      spans.push({ type: "link", text: label.replaceAll("`", ""), href });
     } else spans.push({ type: "text", text: matchedText });
     from = match.index + matchedText.length;
   }

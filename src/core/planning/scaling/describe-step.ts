@@ -214,7 +214,7 @@ function describeBottleneck(design: Design, bottleneck: Bottleneck, { headroom }
     case "retry-storm":
       return `Retries can keep ${nodeName(design, bottleneck.node)} overloaded after a burst (a retry storm).`;
     case "cost":
-      return `${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month at ${formatMultiple(bottleneck.load)}.`;
+      return `Adding capacity to ${nodeName(design, bottleneck.node)} gets expensive. The change saves ${formatMoney(bottleneck.monthlySavings)}/month at ${formatMultiple(bottleneck.load)}.`;
   }
 }
 

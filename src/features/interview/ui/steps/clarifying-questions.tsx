@@ -31,7 +31,7 @@ type Stage =
 export function ClarifyingQuestions({ log }: { readonly log: InterviewLog }): ReactElement {
   const session = useSessionCommands();
   const recording = useStore(log.store, (state) => state.recording);
-  const asked = useStore(log.store, ({ round }) => round.topics);
+  const revealed = useStore(log.store, ({ round }) => round.topics);
   const spec = useMemo(() => specOf(recording), [recording]);
   const [text, setText] = useDraftText("interview/question");
   const [assumption, setAssumption] = useDraftText("interview/assumption");
@@ -48,7 +48,7 @@ export function ClarifyingQuestions({ log }: { readonly log: InterviewLog }): Re
   }
 
   function ask(topic: Topic, taken?: string): void {
-    if (!asked.has(topic)) {
+    if (!revealed.has(topic)) {
       if (taken === undefined && answerForTopic(topic, recording.question, spec) === null) {
         show({ is: "assuming", topic });
         return;
@@ -118,7 +118,7 @@ export function ClarifyingQuestions({ log }: { readonly log: InterviewLog }): Re
               <Button
                 key={topic}
                 size="small"
-                pressed={asked.has(topic)}
+                pressed={revealed.has(topic)}
                 title={topicQuestions[topic]}
                 onClick={() => ask(topic)}
               >
@@ -190,10 +190,10 @@ interface FactListProps {
 /** The answers to the clarifying questions, newest first. */
 function FactList({ log, first }: FactListProps): ReactElement {
   const recording = useStore(log.store, (state) => state.recording);
-  const asked = useStore(log.store, ({ round }) => round.topics);
+  const revealed = useStore(log.store, ({ round }) => round.topics);
   const { question } = recording;
   const spec = specOf(recording);
-  const facts = [...asked.values()].toReversed().toSorted(descending((item) => Number(item.topic === first)));
+  const facts = [...revealed.values()].toReversed().toSorted(descending((item) => Number(item.topic === first)));
   return (
     <ul className={styles["facts"]} aria-label="Answers" aria-live="polite">
       {facts.map(({ topic, taken }) => {
