@@ -15,6 +15,7 @@ import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { sizeComponents } from "#src/features/interview/model/evaluation/sketch/size-components.ts";
 import { client, designOf, named, present } from "../models/design-reports.ts";
 import { generatedDesigns } from "../support/realistic/realistic-designs.ts";
+import { sketchFrom } from "../support/sketches.ts";
 
 const capacityPerSecond = 1000;
 const statelessKinds = ["service", "web-server", "worker", "api-gateway", "reverse-proxy", "authentication-service"];
@@ -184,6 +185,16 @@ describe("every feature recommends the same count", () => {
     const recommended = (sized: Design) => named(stateOf(sized).report.nodes, "api").instancesRecommended;
     expect([recommended(design), autoSized(design), planned(design), plannedInSteps(design)]).toEqual([45, 45, 45, 45]);
     expect(recommended(updateNode(design, "api", { instances: 45 }))).toBeUndefined();
+  });
+
+  it.each([5, 23, 39, 40])("for a consumer whose auto partitions also feed %d instances of another", (others) => {
+    const sketch = sketchFrom(`devices writes 1500/s -> kafka -> api (worker) x2, audit (worker) x${others}`);
+    const design = updateNode(sketch, "api", { capacityPerSecond: 100, concurrency: 1, latencyMs: 10 });
+    const metricsOf = (instances: number) =>
+      named(stateOf(updateNode(design, "api", { instances })).report.nodes, "api");
+    expect(metricsOf(2)).toMatchObject({ instancesNeeded: 22, instancesRecommended: 22 });
+    expect([autoSized(design), planned(design), plannedInSteps(design)]).toEqual([22, 22, 22]);
+    expect(metricsOf(21).demandUtilization).toBeCloseTo(15 / 21, 6);
   });
 
   it("for the auto-sized components of generated sketches", () => {

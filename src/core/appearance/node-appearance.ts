@@ -1,5 +1,5 @@
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
-import { hasAutoPartitions } from "#src/core/compile/fleet.ts";
+import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts";
 import { replicasPerShardOf } from "#src/core/compile/resolve/replica-sets.ts";
 import { withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";

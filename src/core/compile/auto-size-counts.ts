@@ -10,7 +10,7 @@ import { Evaluation } from "#src/core/engine/solve/evaluation.ts";
 import type { PreparedModel, SolveStep } from "#src/core/engine/solve/prepared-model.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "./compile-design.ts";
-import type { Fleet } from "./fleet.ts";
+import { type Fleet, fleetsOf } from "./fleet.ts";
 import type { ResolvedNode } from "./resolve/resolved-design.ts";
 import { busiestOverMean } from "./results/instance-imbalance.ts";
 
@@ -41,9 +41,8 @@ export function autoSizeCounts(
   compiled: CompiledDesign,
   prepared: PreparedModel,
   nodes: readonly ResolvedNode[],
-  fleetOf: (node: ResolvedNode) => Fleet,
 ): ReadonlyMap<ResolvedNode, number> {
-  const targets = targetsOf(compiled, prepared, nodes, fleetOf);
+  const targets = targetsOf(compiled, prepared, nodes);
   const steps = stepsNeededBy(prepared, new Set(targets.flatMap(({ station, pools }) => [station, ...pools])));
   let busy = busyServers(prepared, steps, 0);
   let counts = targets.map((target) => computeInstanceCount(target, prepared, busy));
@@ -78,13 +77,9 @@ export function minimumUtilizations(prepared: PreparedModel): readonly number[] 
   return prepared.model.stations.map((station, index) => utilizationOf(station, busy[index] ?? 0));
 }
 
-function targetsOf(
-  compiled: CompiledDesign,
-  prepared: PreparedModel,
-  nodes: readonly ResolvedNode[],
-  fleetOf: (node: ResolvedNode) => Fleet,
-): SizingTarget[] {
+function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: readonly ResolvedNode[]): SizingTarget[] {
   const { resolved, model } = compiled;
+  const fleetOf = fleetsOf(resolved);
   return nodes.flatMap((node) => {
     const { index, serving, kind } = node;
     const station = compiled.stationOfNode[index] ?? -1;

@@ -1,5 +1,3 @@
-import type { DesignNode } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
 import {
   recommendInstances,
@@ -7,7 +5,7 @@ import {
   utilizationTarget,
 } from "#src/core/engine/sizing/sizing-policy.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { hasCompetingConsumers, partitionsByConsumer } from "./link/consumer-partitions.ts";
+import { hasAutoPartitions, hasCompetingConsumers, partitionSharesOf } from "./link/consumer-partitions.ts";
 import { buildNodeStation, upstreamRouters } from "./link/node-station.ts";
 import type { ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts";
 import { hashedKeysOf } from "./resolve/routing-fractions.ts";
@@ -29,37 +27,23 @@ export interface Fleet {
   recommend(utilization: number, instances: number, target?: number): number;
 }
 
-/** Whether the analysis adds partitions to a stream when its consumers need them. */
-export function hasAutoPartitions(node: DesignNode): boolean {
-  const { kind, guessed, settings, ranges } = node;
-  if (kind !== "stream" || guessed === undefined || ranges?.["partitions"] !== undefined) return false;
-  return settings?.["partitions"] === undefined || isGuessed(node, "partitions");
-}
-
 /** Hashing to more instances than this is too slow to repeat for each count, so their skew is taken as constant. */
 const maxRehashed = 200;
 
 /** Returns a function that applies the sizing policy to a node without compiling the design for each count. */
-export function fleetsOf(
-  resolved: ResolvedDesign,
-  sharesByConsumer = partitionsByConsumer(resolved),
-): (node: ResolvedNode) => Fleet {
+export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Fleet {
   const routers = upstreamRouters(resolved);
   return (node) => {
     const { index, serving, kind, rawSettings } = node;
-    const [router, shares] = [routers.get(index), sharesByConsumer.get(index) ?? null];
+    const [router, shares] = [routers.get(index), partitionSharesOf(resolved, node)];
     const [keys, isCompeting] = [hashedKeysOf(resolved, node, router), hasCompetingConsumers(resolved, node)];
     const needsSpare = serving?.autoscaling === undefined && kind.reliability(rawSettings).basis !== "service-level";
-    const partitions = shares?.length ?? Number.POSITIVE_INFINITY;
-    const stationWith = (instances: number): Station | null =>
-      buildNodeStation(
-        { ...node, serving: serving && { ...serving, instances } },
-        router,
-        shares,
-        keys,
-        false,
-        isCompeting,
-      );
+    const canAddPartitions = resolved.incoming[index]?.some(({ source }) => hasAutoPartitions(source.node));
+    const maxUseful = shares === null || canAddPartitions ? Number.POSITIVE_INFINITY : shares.length;
+    const stationWith = (instances: number): Station | null => {
+      const resized = { ...node, serving: serving && { ...serving, instances } };
+      return buildNodeStation(resized, router, partitionSharesOf(resolved, resized), keys, false, isCompeting);
+    };
     const isBuffered = shares !== null;
     const skews = new Map<number, number>();
     const skewAt = (instances: number): number =>
@@ -70,14 +54,12 @@ export function fleetsOf(
     return {
       needsSpare,
       isBuffered,
-      maxUseful: resolved.incoming[index]?.some(({ source }) => hasAutoPartitions(source.node))
-        ? Number.POSITIVE_INFINITY
-        : partitions,
+      maxUseful,
       stationWith,
       skewAt,
       utilizationWithOneDown(utilization, instances) {
         if (!needsSpare || instances < 2) return 0;
-        if (instances > partitions) return utilization;
+        if (instances > maxUseful) return utilization;
         const skew = isBuffered || instances > maxRehashed ? 1 : skewAt(instances - 1) / skewAt(instances);
         return (utilization * skew * instances) / (instances - 1);
       },

@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import { hasAutoPartitions } from "#src/core/compile/fleet.ts";
+import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";

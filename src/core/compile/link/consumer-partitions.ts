@@ -1,32 +1,34 @@
-import type { Design } from "#src/core/design/document.ts";
-import { appendTo } from "#src/core/util/collections.ts";
+import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts";
 
 /**
- * Returns, for each stream consumer by node index, the fraction of its traffic that comes from each partition. Covers
- * only nodes that receive all their requests from streams. Multiple streams are weighted equally.
- * @param changed Nodes whose settings replace the resolved ones, by ID.
+ * Returns the fraction of a stream consumer's traffic that comes from each partition. Null unless the node receives all
+ * its requests from streams. Multiple streams are weighted equally.
  */
-export function partitionsByConsumer(
-  resolved: ResolvedDesign,
-  changed?: Design["nodes"],
-): ReadonlyMap<number, readonly number[]> {
-  const streamsByConsumer = new Map<number, (readonly number[] | null)[]>();
-  for (const { source, target } of resolved.edges) {
-    const settings = changed?.get(source.node.id)?.settings ?? source.rawSettings;
-    const shares = source.kind.messageLog(settings)?.partitionShares ?? null;
-    appendTo(streamsByConsumer, target.index, shares);
-  }
-  const partitions = new Map<number, readonly number[]>();
-  for (const [node, streams] of streamsByConsumer) {
-    const partitioned = streams.filter((shares) => shares !== null);
-    if (partitioned.length !== streams.length) continue;
-    partitions.set(
-      node,
-      partitioned.flatMap((shares) => shares.map((share) => share / partitioned.length)),
-    );
-  }
-  return partitions;
+export function partitionSharesOf({ incoming }: ResolvedDesign, consumer: ResolvedNode): readonly number[] | null {
+  const streams = (incoming[consumer.index] ?? []).map(({ source }) => sharesFrom(source, consumer));
+  if (streams.length === 0 || !streams.every((shares) => shares !== null)) return null;
+  return streams.flatMap((shares) => shares.map((share) => share / streams.length));
+}
+
+/**
+ * Auto partitions divide evenly among a consumer's instances. Otherwise, the remainder of a count that nobody chose
+ * could double the busiest instance's load.
+ */
+function sharesFrom({ node, kind, rawSettings }: ResolvedNode, { serving }: ResolvedNode): readonly number[] | null {
+  const shares = kind.messageLog(rawSettings)?.partitionShares ?? null;
+  if (shares === null || serving === null || serving.autoscaling !== undefined || !hasAutoPartitions(node))
+    return shares;
+  const instances = Math.max(1, serving.instances);
+  const partitions = Math.min(instances * Math.ceil(shares.length / instances), maxPartitionsOf(kind));
+  if (partitions === shares.length) return shares;
+  return kind.messageLog({ ...node.settings, partitions })?.partitionShares ?? null;
+}
+
+export function maxPartitionsOf({ form }: ComponentKind): number {
+  return form.find(({ name }) => name === "partitions")?.maximum ?? Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -41,4 +43,11 @@ export function hasCompetingConsumers({ incoming }: ResolvedDesign, { index, kin
 
 function servesIdleConsumers({ kind, rawSettings, expectations }: ResolvedNode): boolean {
   return expectations.assignsToIdleInstance ?? kind.messageLog(rawSettings)?.partitionShares === null;
+}
+
+/** Whether the analysis adds partitions to a stream when its consumers need them. */
+export function hasAutoPartitions(node: DesignNode): boolean {
+  const { kind, guessed, settings, ranges } = node;
+  if (kind !== "stream" || guessed === undefined || ranges?.["partitions"] !== undefined) return false;
+  return settings?.["partitions"] === undefined || isGuessed(node, "partitions");
 }

@@ -3,7 +3,7 @@ import type { ResolvedDesign, ResolvedNode } from "../resolve/resolved-design.ts
 import { hashedKeysOf } from "../resolve/routing-fractions.ts";
 import { stationDuringDeployment } from "../rolling-deployment.ts";
 import type { ScenarioState } from "../scenario.ts";
-import { hasCompetingConsumers, partitionsByConsumer } from "./consumer-partitions.ts";
+import { hasCompetingConsumers, partitionSharesOf } from "./consumer-partitions.ts";
 import { buildNodeStation, upstreamRouters } from "./node-station.ts";
 import type { PartitionLayout } from "./partition-layout.ts";
 
@@ -15,7 +15,6 @@ export function buildNodeStations(
   onSharedCores: ReadonlyMap<number, unknown>,
 ): readonly (Station | null)[] {
   const routers = upstreamRouters(resolved);
-  const streamPartitions = partitionsByConsumer(resolved);
   const build = (node: ResolvedNode): Station | null => {
     const router = routers.get(node.index);
     const keys = hashedKeysOf(resolved, node, router);
@@ -23,7 +22,7 @@ export function buildNodeStations(
       buildNodeStation(
         isKeyed ? withKeyedDispatch(node, router !== undefined || keys !== null) : node,
         isKeyed ? withoutDefaultRing(router) : router,
-        isKeyed ? null : (streamPartitions.get(node.index) ?? null),
+        isKeyed ? null : partitionSharesOf(resolved, node),
         keys,
         onSharedCores.has(node.index),
         hasCompetingConsumers(resolved, node),

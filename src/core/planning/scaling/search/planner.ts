@@ -112,10 +112,8 @@ function shortfallOf(sizing: Sizing): number {
 
 /** Turns auto-sized counts into ordinary settings. They're sized for today's load, so they'd undo the plan. */
 function withFixedSizes(design: Design, catalog: Catalog): Design {
-  let fixed = withAutoSizes(design, catalog);
-  for (const { id, guessed, settings } of fixed.nodes.values()) {
-    for (const [setting, rule] of Object.entries(guessed ?? {}))
-      if (rule === autoSizeRule) fixed = updateNode(fixed, id, { [setting]: settings?.[setting] });
-  }
+  let fixed = design;
+  for (const { id, guessed, settings } of withAutoSizes(design, catalog).nodes.values())
+    if (guessed?.["instances"] === autoSizeRule) fixed = updateNode(fixed, id, { instances: settings?.["instances"] });
   return fixed;
 }

@@ -1,4 +1,5 @@
 import { fleetsOf } from "#src/core/compile/fleet.ts";
+import { hasAutoPartitions } from "#src/core/compile/link/consumer-partitions.ts";
 import { isShardReplica } from "#src/core/compile/resolve/replica-sets.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design } from "#src/core/design/document.ts";
@@ -109,7 +110,11 @@ function createArchitecture(moves: readonly Move[], model: Variant, catalog: Cat
         const max = stream.kind.form.find(({ name }) => name === "partitions")?.maximum ?? most;
         values.set(size.key, Math.max(size.min, Math.min(most, max)));
         const partitions = valueOfSize(size, values);
-        if (partitions > size.min) sized = updateNode(sized, size.node, { partitions });
+        // Auto partitions already follow the consumers that have a fixed count.
+        const isCovered = (user: ResolvedNode): boolean =>
+          addedCount(user, given) <= size.min ||
+          (hasAutoPartitions(stream.node) && user !== stream && user.serving?.autoscaling === undefined);
+        if (!users.every(isCovered)) sized = updateNode(sized, size.node, { partitions });
       }
       const variant = evaluateVariant({ design: sized, catalog }, {}, load);
       return variant && { trial: createTrial(variant), values };
