@@ -11,7 +11,7 @@ import { type Costs, compareCosts } from "./support/ratios.ts";
 
 const size = 1000;
 
-test("panning, zooming, and dragging", async ({ page, baseURL = "" }) => {
+test("panning, zooming, and dragging", async ({ page, baseURL }) => {
   const outDir = join(root, "node_modules", ".cache", "plimsoll", "bare-canvas");
   await build({
     root: join(root, "tests", "bench", "bare-canvas"),
@@ -23,7 +23,7 @@ test("panning, zooming, and dragging", async ({ page, baseURL = "" }) => {
     compareCosts({
       title: "1,000 components, main-thread ms per mouse move",
       reference: "React Flow",
-      measure: () => openLarge(page, baseURL, size).then(() => measureGestures(page)),
+      measure: () => openLarge(page, baseURL ?? "", size).then(() => measureGestures(page)),
       measureReference: () => openBare(page, bareUrl, size).then(() => measureGestures(page)),
     }),
   );
