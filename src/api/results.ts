@@ -6,7 +6,7 @@ import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { findKeyAssumptions } from "#src/core/assumptions/sensitivity/key-assumptions.ts";
 import { findVerdictChanges } from "#src/core/assumptions/try-guesses.ts";
 import { compareAllMeasurements } from "#src/core/calibration/compare-measurements.ts";
-import { loadCurve } from "#src/core/compile/analyze.ts";
+import { loadCurve, type ReportOptions } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -31,10 +31,20 @@ export function analysisOf(design: Design, circumstances: Circumstances = {}): A
 }
 
 /** Returns the analytic report and the prepared model, which follow-up analyses reuse. Show `refinedReport` of it. */
-export function solvedStateOf(design: Design, { load = 1, scenario }: Circumstances): SolvedState {
+export function solvedStateOf(
+  design: Design,
+  { load = 1, scenario }: Circumstances,
+  options: ReportOptions = {},
+): SolvedState {
   const analysis = unwrapOrThrow(prepareWithScenario(design, scenario));
   const scenarioEffects = design.scenarios.get(scenario ?? "")?.effects ?? [];
-  return { design, catalog, whatIfEffects: scenarioEffects, analysis, report: fullReportAt(analysis, catalog, load) };
+  return {
+    design,
+    catalog,
+    whatIfEffects: scenarioEffects,
+    analysis,
+    report: fullReportAt(analysis, catalog, load, options),
+  };
 }
 
 /** Limits the report to the outages that affect the most requests. The report shows how many it omits. */
@@ -49,7 +59,7 @@ export function reportContextOf(
   { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
   run: RunTask = (_, work) => runToEnd(work),
 ): ReportContext {
-  const state = solvedStateOf(design, { load, ...definedFields({ scenario }) });
+  const state = solvedStateOf(design, { load, ...definedFields({ scenario }) }, { pathsOf: [] });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
   const charted = chartedJourneys({ report }).map(({ id }) => id);

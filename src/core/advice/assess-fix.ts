@@ -29,8 +29,23 @@ const toleratedSlowdown = { factor: 1.5, ms: 100 };
  * fix.
  */
 export function assessFix(design: Design, risk: Risk, change: ReportChange): FixAssessment {
-  const regression = findExceededLimit(design, change) ?? slowdown(design, change);
+  const regression = findRegression(design, change);
   if (regression !== null) return { outcome: "rejected", explanation: `With this change, ${regression}.` };
+  return assessBenefit(risk, change);
+}
+
+/** Whether `assessFix` accepts one change for each of several risks. It checks the design's limits only once. */
+export function helpsEveryRisk(design: Design, risks: readonly Risk[], change: ReportChange): boolean {
+  return (
+    findRegression(design, change) === null && risks.every((risk) => assessBenefit(risk, change).outcome !== "rejected")
+  );
+}
+
+function findRegression(design: Design, change: ReportChange): string | null {
+  return findExceededLimit(design, change) ?? slowdown(design, change);
+}
+
+function assessBenefit(risk: Risk, change: ReportChange): FixAssessment {
   const metric = impactMetricOf(risk);
   const measured = metric === undefined ? null : improvementOf(metric, risk, change);
   if (metric !== undefined && measured === null)

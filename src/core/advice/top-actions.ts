@@ -14,7 +14,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, VariantBudget } from "#src/core/what-if/variant.ts";
-import { assessFix, rulesToRecheck } from "./assess-fix.ts";
+import { helpsEveryRisk, rulesToRecheck } from "./assess-fix.ts";
 import { describeBenefit } from "./describe-benefit.ts";
 import { adviceForSevereRisk, type ManualAction, manualActions, rateLimitAction } from "./manual-action.ts";
 import { corrections, improvements, type Proposal } from "./proposals.ts";
@@ -126,6 +126,8 @@ interface Step {
 function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudget): Step | null {
   const { catalog, report: before } = base;
   const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits, isOneOff: true }, before.load) : null;
+  // A passing design usually takes the first proposal, so finding max throughput now saves a second report.
+  if (before.verdict.passed) variant?.analysis.loadLimit();
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
   const { analysis, load, report } = variant;
   const complete = once(() =>
@@ -168,10 +170,8 @@ function firstImprovement(
     const rules = rulesToRecheck(proposal.risks).add(slowRecoveryRuleId);
     const after = withCheckedRisks(step.variant.analysis, state.catalog, step.complete(), rules);
     const change = { before: state.report, after };
-    const isRejected =
-      findExceededLimit(state.design, change) !== null ||
-      proposal.risks.some((risk) => assessFix(state.design, risk, change).outcome === "rejected");
-    if (!isRejected && describeBenefit(step.variant.design, proposal.risks, change) !== "") return step;
+    if (!helpsEveryRisk(state.design, proposal.risks, change)) continue;
+    if (describeBenefit(step.variant.design, proposal.risks, change) !== "") return step;
   }
   return null;
 }
