@@ -184,8 +184,16 @@ test("a folder, added files, and pages change the preview", { tag: "@prove" }, a
     // A script can't create a folder entry, so the browser performs the drop.
     const browser = await page.context().newCDPSession(page);
     const data = { items: [], files: [testInfo.outputPath("shop")], dragOperationsMask: 1 };
-    for (const type of ["dragEnter", "dragOver", "drop"] as const)
-      await browser.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+    const drag = (type: "dragEnter" | "dragOver" | "drop") =>
+      browser.send("Input.dispatchDragEvent", { type, x: 300, y: 300, data });
+    // A real drag repeats its events, and the browser drops only after the page accepts one.
+    await expect(async () => {
+      await drag("dragEnter");
+      await drag("dragOver");
+      await expect(page.getByText(/^Drop /)).toBeVisible({ timeout: 500 });
+    }).toPass();
+    await drag("dragOver");
+    await drag("drop");
     await expect(list(page, "Found").getByRole("listitem")).toHaveText([/web/, /db/]);
     await expect(list(page, "Warnings")).toContainText(".env");
   });
