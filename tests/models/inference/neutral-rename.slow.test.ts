@@ -24,7 +24,7 @@ const decoys = [
   "Knights",
   "Marianas",
   "Liverpool",
-  "Frankfurts",
+  "Frankfurters",
 ];
 
 /**

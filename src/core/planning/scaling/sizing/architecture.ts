@@ -37,18 +37,24 @@ export function nodesScalingUp(moves: readonly Move[]): ReadonlySet<string> {
 /** Builds and caches the architectures that sets of moves make of one design. */
 export class Architectures {
   readonly #catalog: Catalog;
+  readonly #nodeIds: readonly string[];
   readonly #designs = new Map<string, Variant | null>();
   readonly #architectures = new Map<string, Architecture | null>();
 
   constructor(design: Design, catalog: Catalog) {
     this.#catalog = catalog;
+    this.#nodeIds = [...design.nodes.keys()];
     this.#designs.set("", evaluateVariant({ design, catalog }));
   }
 
   /** Returns null if the moves exclude each other. Their order doesn't matter. */
   get(moves: readonly Move[]): Architecture | null {
+    // IDs come from names, so they only order the nodes that a move added, which go last.
+    const rankOf = ({ node }: Move): number =>
+      this.#nodeIds.includes(node) ? this.#nodeIds.indexOf(node) : this.#nodeIds.length;
     const sorted = [...moves].sort(
-      (a, b) => moveTypes.indexOf(a.type) - moveTypes.indexOf(b.type) || (a.node < b.node ? -1 : 1),
+      (a, b) =>
+        moveTypes.indexOf(a.type) - moveTypes.indexOf(b.type) || rankOf(a) - rankOf(b) || (a.node < b.node ? -1 : 1),
     );
     const key = sorted.map(moveKey).join();
     if (!this.#architectures.has(key)) {
