@@ -49,7 +49,8 @@ it("lowers downtime, utilization, or errors with every fix offered for a proven 
       // Several rules report single points of failure, and a replicated cache's rule still reports losing all of it.
       const remains = after.risks.some((other) =>
         "singlePointOfFailure" in risk
-          ? "singlePointOfFailure" in other && other.at[0] === risk.at[0]
+          ? ("singlePointOfFailure" in other || other.rule === "structure.insufficient-redundancy") &&
+            other.at[0] === risk.at[0]
           : findingKey(other) === findingKey(risk),
       );
       expect({ improves, remains }, `${template.id}: ${fix.title}`).toEqual({
