@@ -14,7 +14,7 @@ export function partitionSharesOf({ incoming }: ResolvedDesign, consumer: Resolv
 }
 
 /**
- * Auto partitions divide evenly among a consumer's instances. Otherwise, the remainder of a count that nobody chose
+ * Auto partitions divide evenly among a consumer's instances. Otherwise, an uneven split of the default count
  * could double the busiest instance's load.
  */
 function sharesFrom({ node, kind, rawSettings }: ResolvedNode, { serving }: ResolvedNode): readonly number[] | null {
