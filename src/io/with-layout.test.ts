@@ -50,7 +50,7 @@ describe("containers enclose only their members, titles fit, and nothing overlap
     const corners = fc.array(fc.record({ x: fc.nat(600), y: fc.nat(400) }), { minLength: 12, maxLength: 12 });
     const property = fc.property(nestedDesigns(14), corners, (design, drawn) => {
       const boxes = new Map(drawn.map((corner, index) => [`n${index}`, { ...corner, width: 80, height: 60 }]));
-      expectValidLayout(withLayout(design, boxes));
+      expectValidLayout(withLayout(design, { sourceBoxes: boxes }));
     });
     fc.assert(property, { numRuns: searchRuns });
   });
@@ -135,7 +135,7 @@ test("widens the gaps until every label fits in full", () => {
 test("preserves the arrangement of a drawing, even against the direction of its calls", () => {
   const corners = { a: [300, 5], b: [150, 0], c: [2, 8], d: [145, 130] };
   const boxes = new Map(Object.entries(corners).map(([id, [x = 0, y = 0]]) => [id, { x, y, width: 48, height: 48 }]));
-  const box = boxesOf(withLayout(designOf("a b c", "b d"), boxes));
+  const box = boxesOf(withLayout(designOf("a b c", "b d"), { sourceBoxes: boxes }));
   expect(["c", "b", "a", "d"].map(box)).toMatchObject([
     { x: 0, y: 0 },
     { x: 294, y: 0 },

@@ -4,11 +4,11 @@ import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
-import type { Box, Size } from "#src/core/design/geometry/box.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import { chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { searchLayout } from "#src/core/design/layout/search-layout.ts";
+import { type GridOptions, gridLayout } from "#src/core/design/layout/grid-layout.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import type { Placement } from "#src/core/design/quick-layout.ts";
@@ -16,28 +16,29 @@ import type { Placement } from "#src/core/design/quick-layout.ts";
 const { isContainer } = kindDirectory;
 const noteGap = 24;
 
+type LayoutOptions = Pick<GridOptions, "target" | "sourceBoxes">;
+
 /**
  * Positions every node and note that has no position, and sizes the containers. If some nodes have positions, they move
  * only to make space for a container that grows.
- * @param sourceBoxes the nodes' boxes in the diagram that they were imported from, whose arrangement is preserved
  */
-export function withLayout(design: Design, sourceBoxes?: ReadonlyMap<string, Box>): Design {
-  const placed = withPlacement(design, placeNodes(design, sourceBoxes));
+export function withLayout(design: Design, options: LayoutOptions = {}): Design {
+  const placed = withPlacement(design, placeNodes(design, options));
   return withPlacement(placed, placeNotes(placed));
 }
 
-function placeNodes(design: Design, sourceBoxes: ReadonlyMap<string, Box> | undefined): Placement {
+function placeNodes(design: Design, options: LayoutOptions): Placement {
   const missing = new Set([...design.nodes.values()].flatMap(({ id, position }) => (position ? [] : [id])));
   if (missing.size < design.nodes.size) {
     const isAsync = (edge: DesignEdge): boolean => strokeStyleOf(edge, undefined) === "dashed";
     return placeNewNodes(design, missing, { isContainer, isAsync });
   }
   const labelShapesOf = (edge: DesignEdge): readonly LabelShape[] => {
-    const options = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false };
-    const { chip, label } = edgeTextOf(design, edge, undefined, options);
+    const shown = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false };
+    const { chip, label } = edgeTextOf(design, edge, undefined, shown);
     return chipShapes(chip, label, 1);
   };
-  return searchLayout(design, { isContainer, labelShapesOf, sourceBoxes });
+  return gridLayout(design, { ...options, isContainer, labelShapesOf });
 }
 
 /** Places free notes in rows below the diagram. */

@@ -84,7 +84,7 @@ export function buildImport(
   }
   const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
   const collapse = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));
-  design = sourceBoxes.size > 0 ? collapse(withLayout(design, sourceBoxes)) : withLayout(collapse(design));
+  design = sourceBoxes.size > 0 ? collapse(withLayout(design, { sourceBoxes })) : withLayout(collapse(design));
   return succeed({ design, preview: { ...describeImport(design, current, components, links, rows), isMeasured } });
 }
 

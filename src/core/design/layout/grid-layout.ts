@@ -1,6 +1,6 @@
 import { seededRandom } from "#src/core/util/random.ts";
 import type { Design } from "../document.ts";
-import type { Box } from "../geometry/box.ts";
+import type { Box, Size } from "../geometry/box.ts";
 import { type Placement, quickLayout } from "../quick-layout.ts";
 import { type Arrangement, annealCells } from "./anneal-cells.ts";
 import { assignDrawnCells } from "./drawn-cells.ts";
@@ -12,8 +12,10 @@ import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
 import { type LabelShapesOf, widenCrowdedGaps } from "./widen-crowded-gaps.ts";
 
-export interface SearchOptions extends Pick<GridSizing, "isContainer"> {
-  readonly labelShapesOf: LabelShapesOf;
+export interface GridOptions extends Pick<GridSizing, "isContainer"> {
+  /** The available space, in px. */
+  readonly target?: Size | undefined;
+  readonly labelShapesOf?: LabelShapesOf;
   /** The boxes of the nodes in the diagram that they were imported from, by ID. */
   readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
 }
@@ -32,7 +34,10 @@ const temperatures = { fresh: 260, drawn: 90, refining: 50 } as const;
  * Improves the quick layout with a search for few crossings, short connections, and the shape of a screen. Then widens
  * the gaps until the labels fit. The result is deterministic, and the search takes bounded time.
  */
-export function searchLayout(design: Design, { isContainer, labelShapesOf, sourceBoxes }: SearchOptions): Placement {
+export function gridLayout(
+  design: Design,
+  { isContainer, labelShapesOf = () => [], sourceBoxes }: GridOptions,
+): Placement {
   const sizing = { isContainer, overhangs: noteOverhangs(design, isContainer) };
   const workFor = ({ items }: GridGraph): number => (totalWork * items.length) / design.nodes.size;
   const toBlock = (graph: GridGraph): Block => {
