@@ -1,4 +1,3 @@
-import type { Page } from "@playwright/test";
 import { metricTile, openInspectorGroup, openTab, visitEverySection } from "./support/analysis-pane.ts";
 import {
   captureDownload,
@@ -7,6 +6,7 @@ import {
   designName,
   dropFile,
   openTemplate,
+  runCommand,
   storedDesigns,
 } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -46,11 +46,8 @@ test("no feature violates the Content Security Policy or calls another origin", 
   await expect(page.getByRole("dialog")).toContainText("Service");
   await page.keyboard.press("Escape");
 
-  for (const name of await listExportNames(page)) {
-    await page.getByRole("button", { name: "Export" }).click();
-    const { bytes } = await captureDownload(page, () =>
-      page.getByRole("menuitem").getByText(name, { exact: true }).click(),
-    );
+  for (const name of ["design file", "as SVG", "as PNG", "report as HTML", "report as Markdown"]) {
+    const { bytes } = await captureDownload(page, () => runCommand(page, `Export ${name}`));
     expect(bytes.length, name).toBeGreaterThan(100);
   }
   await dropFile(page, "not-a-design.txt", "nothing");
@@ -97,14 +94,3 @@ test("markup, styles, and scripts in a malicious file render as plain text", asy
   expect(await storedDesigns(page)).toHaveLength(1);
   await expect(page).not.toHaveTitle("breached");
 });
-
-async function listExportNames(page: Page): Promise<readonly string[]> {
-  await page.getByRole("button", { name: "Export" }).click();
-  const entries = page.getByRole("menuitem").filter({ hasText: /^Export (design|as|report)/ });
-  await expect(entries.first()).toBeVisible();
-  const names: string[] = [];
-  for (const entry of await entries.all()) names.push((await entry.getByText(/^Export/).innerText()).trim());
-  await page.keyboard.press("Escape");
-  expect(names.length).toBeGreaterThanOrEqual(4);
-  return names;
-}

@@ -7,6 +7,7 @@ import {
   dropFile,
   openTemplate,
   renameDesign,
+  runCommand,
   savedIndicator,
   storedDesign,
   storedDesigns,
@@ -86,14 +87,13 @@ test("reports match the screen, and invalid files change nothing", async ({ page
     const tile = metricTile(page, "Max throughput");
     await expect(tile).toContainText(/\d req\/s/);
     const maxThroughput = /[\d,]+/.exec(await tile.innerText())?.[0] ?? "no number";
-    const report = (await exportFile(page, /Markdown/)).bytes.toString();
+    const report = (await captureDownload(page, () => runCommand(page, "Export report as Markdown"))).bytes.toString();
     expect(report).toMatch(/^# URL shortener$/m);
     expect(report).toMatch(new RegExp(`^\\| ${maxThroughput}\\sreq/s \\|`, "m"));
     for (const expected of ["Follow a link", "Redirect API", "Link cache"]) expect(report).toContain(expected);
     expect(report).not.toMatch(/undefined|NaN|\[object|null/);
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await page.getByRole("button", { name: "Export" }).click();
-    await page.getByRole("menuitem", { name: /summary/ }).click();
+    await runCommand(page, "Copy summary as Markdown");
     await expect(page.getByText("Copied the summary as Markdown.")).toBeVisible();
     const summary = await page.evaluate(() => navigator.clipboard.readText());
     expect(report).toContain(summary.trimEnd());

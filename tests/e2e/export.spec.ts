@@ -47,8 +47,10 @@ test("PNG export offers sizes, themes, backgrounds, a title, and a legend, and r
   expect(exporterRequests).toEqual([]);
   const png1x = await exportFile(page, "Export as PNG");
   expect(exporterRequests).toHaveLength(1);
-  const png2x = await exportFile(page, "Export as PNG (2×)");
-  await clickExportItem(page, "Dark");
+  const png2x = await captureDownload(page, () => runCommand(page, "Export as PNG (2×)"));
+  await runCommand(page, "Image export options");
+  await page.getByRole("radio", { name: "Dark" }).check({ force: true });
+  await page.keyboard.press("Escape");
   const dark = await exportFile(page, "Export as PNG");
   const [small, large, darkImage] = [
     await inspectPng(page, png1x.bytes.toString("base64")),
@@ -136,7 +138,7 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
       (await navigator.clipboard.read()).flatMap((item) => [...item.types]),
     );
     expect(types).toEqual(["image/png"]);
-    await clickExportItem(page, "Copy as SVG");
+    await runCommand(page, "Copy as SVG");
     await expect(page.getByText("Copied the diagram as SVG.")).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     expect(copied).toMatch(/^<svg [\s\S]*Read balancer[\s\S]*<\/svg>\s*$/);

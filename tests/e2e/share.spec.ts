@@ -222,8 +222,7 @@ test("a simulation exports as an animated GIF of at most 10 s and 5 MB", { tag: 
   await dropFile(page, "shop.line.txt", "web 300/s -> api -> redis, pg");
   await press(page, "Simulate");
   await page.waitForTimeout(4000);
-  await press(page, "Export");
-  const { bytes } = await captureDownload(page, () => page.getByRole("menuitem", { name: /GIF/ }).click());
+  const { bytes } = await captureDownload(page, () => runCommand(page, "Export simulation as GIF"));
   const animation = await page.evaluate(async (base64) => {
     const decoder = new ImageDecoder({
       type: "image/gif",

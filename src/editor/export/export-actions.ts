@@ -35,6 +35,7 @@ export function exportActions(session: Session): readonly Action[] {
   return [
     shareAction("best", "Share", ["export", "send", "authors", "goals"]),
     shareAction("link", "Share link", ["address", "URL", "embed"]),
+    shareAction("picture", "Image export options", ["image theme", "background", "transparent", "legend"]),
     shareAction("tools", "Export to another tool", [
       "mermaid",
       "draw.io",

@@ -41,7 +41,7 @@ export function drawEdgeLabels(
   return (chip === undefined ? "" : withTooltip(guess, text.chip, chip.lines)) + withTooltip(label, text.label, lines);
 }
 
-export function drawGuessChip(box: Box, lines: readonly string[], palette: DiagramPalette): string {
+function drawGuessChip(box: Box, lines: readonly string[], palette: DiagramPalette): string {
   const mark = { x: box.x + 11, y: box.y + box.height / 2 };
   return [
     svgRect(box, radius, `fill="${palette.panel}" stroke="${palette.fieldLine}" stroke-dasharray="3 2"`),

@@ -8,7 +8,6 @@ import { formatPercent } from "#src/core/util/format.ts";
 import { drawRiskIcon } from "./draw-card.ts";
 import { drawBar, drawShardBars } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
-import { drawGuessChip } from "./draw-edge-labels.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { num, svgRect } from "./svg-text.ts";
 
@@ -17,7 +16,6 @@ export interface LegendSubjects {
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];
   readonly edges: readonly Pick<EdgeAppearance, "strokeStyle" | "state">[];
-  readonly hasGuesses: boolean;
   /** Null if no journey is highlighted. */
   readonly journeyName: string | null;
 }
@@ -60,7 +58,7 @@ function usedKeys<Key extends string>(labels: Readonly<Record<Key, string>>, val
 
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
 export function legendEntries(
-  { cards, containers, edges, hasGuesses, journeyName }: LegendSubjects,
+  { cards, containers, edges, journeyName }: LegendSubjects,
   palette: DiagramPalette,
   backdrop: DiagramPalette,
 ): readonly LegendEntry[] {
@@ -80,11 +78,6 @@ export function legendEntries(
     ),
     journeyName !== null &&
       line(`${journeyName}: each step adds its mean latency`, { strokeStyle: "solid", state: "journey" }),
-    hasGuesses && {
-      label: "Guessed traffic",
-      symbol: drawGuessChip({ x: 0, y: -1, width: 22, height: 22 }, [], palette),
-      width: 22,
-    },
     ...usedKeys(barLabels, barStates).map((state) => ({
       label: barLabels[state],
       symbol: drawBar({ x: 0, y: 8, width: 34, height: 4 }, { state, fill: barFills[state] }, backdrop),

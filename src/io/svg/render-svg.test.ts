@@ -170,12 +170,12 @@ describe("renderSvg", () => {
     expect(legendOf("api x1 -> postgres")).toEqual(["Compute", "Data store", "Sync call"]);
     const legend = legendOf("users 100/s -> api x3 -> redis, postgres with 4 shards\napi -> kafka -> worker");
     expect(legend).toEqual(
-      expect.arrayContaining(["Cache", "Multiple instances", "Async call", "Guessed traffic", "Utilization by shard"]),
+      expect.arrayContaining(["Cache", "Multiple instances", "Async call", "Utilization by shard"]),
     );
     expect(legend.filter((label) => /Replication|External|Overloaded|step/.test(label))).toEqual([]);
   });
 
-  test("draws guess chips, and the steps of a highlighted journey", () => {
+  test("draws guesses as plain labels, and the steps of a highlighted journey", () => {
     const design = designFromText("users 100 reads/s -> api x3 -> redis, postgres");
     const analysis = prepareAnalysis(design, catalog);
     if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
@@ -183,7 +183,8 @@ describe("renderSvg", () => {
     const flow = report.journeys[0]?.flow;
     const journey = flow === undefined ? null : { name: "Browse", isWrite: false, path: journeySteps(flow) };
     const texts = textsOf(renderSvg(design, catalog, report, { ...plain, journey }));
-    expect(texts).toContain("?");
+    expect(texts).not.toContain("?");
+    expect(texts.join(" ")).toContain("on cache miss");
     expect(texts.filter((text) => /^\+[\d.]+\s.s$/.test(text))).toHaveLength(3);
     expect(textsOf(renderSvg(design, catalog, report, plain)).filter((text) => text.startsWith("+"))).toEqual([]);
   });

@@ -145,7 +145,7 @@ export function renderDiagram(
     const isDashed = kindOf(id)?.wash === 1;
     return [{ box, kind: node.kind, name, title, titleBounds, fill, isDashed, severity: severityOf(id) }];
   });
-  const textOptions = { hasMetrics: !isSketch, hasChips: true, hitRatio: null, isCut: false };
+  const textOptions = { hasMetrics: !isSketch, hasChips: false, hitRatio: null, isCut: false };
   const edges = new Map(
     [...visibleEdges].map(([id, edge]) => {
       const merged = groups.merged.get(id);
@@ -199,8 +199,7 @@ export function renderDiagram(
     ];
   });
 
-  const hasGuesses = [...labels.values()].some(({ shape }) => shape.chip !== undefined);
-  const subjects = { cards, containers, edges: [...edges.values()], hasGuesses, journeyName: journey?.name ?? null };
+  const subjects = { cards, containers, edges: [...edges.values()], journeyName: journey?.name ?? null };
   const legend = options.hasLegend === true ? legendEntries(subjects, palette, backdrop) : [];
   // A label can extend into the margin, but not beyond it. A negative size still gives the right sides.
   const labelCores = [...labels.values()].map(({ center, shape }): Box => {

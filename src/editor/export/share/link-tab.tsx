@@ -64,7 +64,7 @@ export function LinkTab() {
             value={link}
             onFocus={({ target }) => target.select()}
           />
-          <LinkLength length={link.length} />
+          {link.length > linkLimits.mail && <LongLinkWarning length={link.length} />}
         </>
       ) : (
         <Banner
@@ -89,28 +89,12 @@ export function LinkTab() {
   );
 }
 
-function LinkLength({ length }: { readonly length: number }) {
-  const { mail, chats, documents } = linkLimits;
-  const widthOf = (characters: number) => `${(100 * characters) / documents}%`;
-  const advice =
-    length <= mail
-      ? "Short enough for email, chat, and documents."
-      : length <= chats
-        ? `Works in chat. Some email clients truncate links after ${formatCount(mail)} characters.`
-        : "Chat and email might truncate this link. Put it in a document, or send the file.";
+function LongLinkWarning({ length }: { readonly length: number }) {
+  const fitsInChat = length <= linkLimits.chats;
   return (
-    <div className={styles["length"]}>
-      <div aria-hidden="true">
-        <i style={{ width: widthOf(length) }} />
-        {Object.entries(linkLimits).map(([name, limit]) => (
-          <span key={name} style={{ width: widthOf(limit) }}>
-            {formatCount(limit)} {name}
-          </span>
-        ))}
-      </div>
-      <p>
-        <strong>{formatCount(length)} characters.</strong> {advice}
-      </p>
-    </div>
+    <Banner tone="near" title={`${fitsInChat ? "Email" : "Email and chat"} might truncate this link`}>
+      It has {formatCount(length)} characters. Paste it into a {fitsInChat ? "chat" : "document"}, or send the design
+      file.
+    </Banner>
   );
 }

@@ -190,7 +190,7 @@ function contentOf({ design, catalog, report, options, scene }: Diagram, count: 
     .filter(({ source, target }) => boxes.has(source) && boxes.has(target))
     .map((edge) => ({ ...edge, ...appearance.edgeStyle(edge) }));
   const plainCards = cards.map(({ card }) => ({ card: { ...card, shardBars: null }, severity: null }));
-  const subjects = { cards: plainCards, containers: [], edges, hasGuesses: false, journeyName: null };
+  const subjects = { cards: plainCards, containers: [], edges, journeyName: null };
   const [part, whole] = [boxes, scene.nodeBoxes].map((shown) =>
     formatCount([...shown.keys()].flatMap(idsIn).length, { digits: 15 }),
   );
