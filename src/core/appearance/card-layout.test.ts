@@ -2,10 +2,19 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
-import { fitCaption, layoutName, type NameOptions, nameLeft } from "./card-layout.ts";
+import {
+  cardScales,
+  detailLevelAt,
+  detailLevels,
+  fitCaption,
+  layoutName,
+  legibleZoomOf,
+  type NameOptions,
+  nameLeft,
+} from "./card-layout.ts";
 
 const full: NameOptions = { level: "whole", isSketch: false, hasRisk: false };
-const variants = (["whole", "medium", "small", "least"] as const).flatMap((level) =>
+const variants = detailLevels.flatMap((level) =>
   [false, true].map((isSketch): NameOptions => ({ level, isSketch, hasRisk: !isSketch })),
 );
 
@@ -23,6 +32,22 @@ test("uses smaller type and a third line before it truncates", () => {
   const name = "Customer notification preferences service eu-west-1";
   const { lines, fontSize } = layoutName(name, full);
   expect([lines.join(" "), lines.length, fontSize]).toEqual([name, 3, 11]);
+});
+
+test.each([
+  ["Order service", 0.34],
+  ["Elasticsearch", 0.38],
+  ["Recommendation service", 0.47],
+  ["Customer Notification Service", 0.53],
+])("%s is whole and at least 10 px from a zoom of at most %d", (name, limit) => {
+  const isLegibleAt = (zoom: number) => {
+    const { fontSize, isTruncated } = layoutName(name, { ...full, level: detailLevelAt(zoom) });
+    return !isTruncated && fontSize * zoom > 9.999;
+  };
+  const lowest = legibleZoomOf(name);
+  expect(lowest).toBeLessThanOrEqual(limit);
+  expect(isLegibleAt(lowest - 0.005)).toBe(false);
+  for (let zoom = lowest; zoom < 1; zoom += 0.005) expect(isLegibleAt(zoom), `${zoom}`).toBe(true);
 });
 
 describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
@@ -57,8 +82,8 @@ describe.each(variants)("at level $level (sketch: $isSketch)", (options) => {
       fc.property(fc.string({ unit: "grapheme", maxLength: 80 }), (name) => {
         const { lines, fontSize, lineHeight, hasTile } = layoutName(name, options);
         const left = hasTile ? nameLeft.besideTile : nameLeft.alone;
-        for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThan(192);
-        const headerHeight = options.isSketch ? 74 : { whole: 42, medium: 44, small: 47, least: 63 }[options.level];
+        for (const line of lines) expect(left + textWidth(line, fontSize, 600)).toBeLessThanOrEqual(194);
+        const headerHeight = options.isSketch ? 74 : cardScales[options.level].headerHeight - 1;
         expect(lines.length * lineHeight).toBeLessThanOrEqual(headerHeight);
       }),
     );

@@ -2,8 +2,41 @@ import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { breakPolicies, truncateToWidth, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 
-/** A card's level of detail, from the largest on screen to the smallest. Only "whole" shows all metrics. */
-export type NodeDetailLevel = "whole" | "medium" | "small" | "least";
+/**
+ * A card's levels of detail, from the largest on screen to the smallest. "whole" has all metrics, "medium" has one,
+ * and "small" has only the utilization bar. "least" and "tiny" also drop the icon.
+ */
+export const detailLevels = ["whole", "medium", "small", "least", "tiny"] as const;
+export type NodeDetailLevel = (typeof detailLevels)[number];
+
+interface CardScale {
+  readonly minZoom: number;
+  /** For metrics, tags, and badges, in canvas units. */
+  readonly fontSize: number;
+  /** The height of the tinted area with the name, in canvas units. */
+  readonly headerHeight: number;
+}
+
+/** Keep these in sync with the card's CSS. Below the last zoom, names are under 6 px and can't be read. */
+export const cardScales: Readonly<Record<NodeDetailLevel, CardScale>> = {
+  whole: { minZoom: 0.85, fontSize: 13, headerHeight: 43 },
+  medium: { minZoom: 0.65, fontSize: 17, headerHeight: 45 },
+  small: { minZoom: 0.47, fontSize: 22, headerHeight: 58 },
+  least: { minZoom: 0.385, fontSize: 26, headerHeight: 60 },
+  tiny: { minZoom: 0.2, fontSize: 26, headerHeight: 62 },
+};
+
+/** Tolerance for floating-point error in a computed zoom. */
+const epsilon = 1e-6;
+
+/** `zoom` is in pixels per canvas unit, on screen or on paper. */
+export function detailLevelAt(zoom: number): NodeDetailLevel {
+  return detailLevels.find((level) => zoom >= cardScales[level].minZoom - epsilon) ?? "tiny";
+}
+
+export function hasMetricText(level: NodeDetailLevel): level is "whole" | "medium" {
+  return level === "whole" || level === "medium";
+}
 
 export interface NameLayout {
   readonly lines: readonly string[];
@@ -23,7 +56,8 @@ interface NameStyle {
 
 /** The distance from a card's left edge to its name. Keep these in sync with the card's CSS. */
 export const nameLeft = { besideTile: 51, alone: 7 } as const;
-const nameRight = { besideTile: 189, alone: 191 } as const;
+/** `textWidth` overestimates by 3%, so a name ends about 5 units before this. */
+const nameRight = { besideTile: 189, alone: 194 } as const;
 /** The risk icon of a full card is beside the first line of the name, or the first two of three. */
 const riskIconWidth = 17;
 export const captionFontSize = 13;
@@ -33,41 +67,42 @@ const captionWidth = 145;
 const withTile = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: true });
 const alone = (fontSize: number, maxLines: number): NameStyle => ({ fontSize, maxLines, hasTile: false });
 
-/**
- * Styles in order of preference. The first group is at least 11 px on screen at the level's lowest zoom. The second is
- * smaller, and only avoids truncation.
- */
-type NameStyles = readonly [legible: readonly NameStyle[], smaller: readonly NameStyle[]];
+/** Groups of styles in order of preference. A name breaks inside an identifier before it tries the next group. */
+type NameStyles = readonly (readonly NameStyle[])[];
 
-const metricsStyles: Readonly<Record<NodeDetailLevel, NameStyles>> = {
-  whole: [
-    [withTile(14.2, 1), withTile(13, 1), withTile(14.2, 2), withTile(13, 2)],
-    [withTile(12, 2), withTile(11, 3)],
-  ],
-  medium: [
-    [withTile(18, 1), withTile(17, 2), alone(17, 2)],
-    [alone(15, 2), alone(13, 2)],
-  ],
-  small: [
-    [withTile(22, 2), alone(22, 2)],
-    [alone(19, 2), alone(17, 2)],
-  ],
-  least: [
-    [withTile(25, 2), alone(25, 2)],
-    [alone(21, 2), alone(18, 3)],
-  ],
-};
+/** Sizes from `largest` down in small steps, so that a long name is only as much smaller than the others as it must be. */
+function shrinking(largest: number, smallest: number, height: number): NameStyles {
+  return Array.from({ length: 2 * (largest - smallest) + 1 }, (_, step) => {
+    const fontSize = largest - step / 2;
+    return [alone(fontSize, Math.min(3, Math.floor(height / fontSize)))];
+  });
+}
 
-/** A sketch has no metrics, so its name is larger and can use the card's full height. */
-const sketchStyles: Readonly<Record<NodeDetailLevel, NameStyles>> = {
-  whole: [[withTile(18, 2), withTile(16, 2), withTile(14.2, 3), withTile(13, 3)], [withTile(11, 4)]],
-  medium: [
-    [withTile(18, 2), withTile(17, 2), alone(17, 3)],
-    [alone(15, 3), alone(13, 3)],
-  ],
-  small: [[withTile(22, 2), alone(22, 2)], [alone(19, 3)]],
-  least: metricsStyles.least,
-};
+/** A sketch has no metrics, so its name can use the card's full height. */
+function nameHeightOf(level: NodeDetailLevel, isSketch: boolean): number {
+  return isSketch ? 70 : cardScales[level].headerHeight - 1;
+}
+
+function stylesOf(level: NodeDetailLevel, isSketch: boolean): NameStyles {
+  const height = nameHeightOf(level, isSketch);
+  switch (level) {
+    case "whole":
+      return isSketch
+        ? [[withTile(18, 2), withTile(16, 2), withTile(14.2, 3), withTile(13, 3)], [withTile(11, 4)]]
+        : [
+            [withTile(14.2, 1), withTile(13, 1), withTile(14.2, 2), withTile(13, 2)],
+            [withTile(12, 2), withTile(11, 3)],
+          ];
+    case "medium":
+      return [[withTile(17, 2), alone(17, 2)], ...shrinking(17, 13, height)];
+    case "small":
+      return [[withTile(22, 2), alone(22, 2)], ...shrinking(22, 16, height)];
+    case "least":
+      return shrinking(26, 16, height);
+    case "tiny":
+      return shrinking(30, 16, height);
+  }
+}
 
 export interface NameOptions {
   readonly level: NodeDetailLevel;
@@ -83,13 +118,31 @@ const layouts = new GenerationalCache<NameLayout>(4000);
  */
 export function layoutName(name: string, { level, isSketch, hasRisk }: NameOptions): NameLayout {
   const inset = hasRisk && level === "whole" ? riskIconWidth : 0;
-  const styles = (isSketch ? sketchStyles : metricsStyles)[level];
   return layouts.getOrCreate(`${level} ${isSketch} ${inset} ${name}`, () =>
-    fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), styles, inset),
+    fitName(name.replace(/[ \t\r\n]+/g, " ").trim(), stylesOf(level, isSketch), inset, nameHeightOf(level, isSketch)),
   );
 }
 
-function fitName(name: string, groups: NameStyles, riskInset: number): NameLayout {
+/** In pixels. */
+const minLegibleFontSize = 10;
+
+/**
+ * Returns the lowest zoom from which a name is whole and at least 10 px. For a name that's too long for any card, it's
+ * the zoom of a full card.
+ */
+export function legibleZoomOf(name: string): number {
+  let lowest = cardScales.whole.minZoom;
+  for (const level of detailLevels.slice(1)) {
+    const { fontSize, isTruncated } = layoutName(name, { level, isSketch: false, hasRisk: false });
+    if (isTruncated) break;
+    const zoom = minLegibleFontSize / fontSize;
+    if (zoom > cardScales[level].minZoom) return Math.min(lowest, zoom);
+    lowest = cardScales[level].minZoom;
+  }
+  return lowest;
+}
+
+function fitName(name: string, groups: NameStyles, riskInset: number, height: number): NameLayout {
   const widthOf = ({ hasTile, maxLines }: NameStyle, line: number): number =>
     (hasTile ? nameRight.besideTile - nameLeft.besideTile : nameRight.alone - nameLeft.alone) -
     (line < (maxLines > 2 ? 2 : 1) ? riskInset : 0);
@@ -100,7 +153,7 @@ function fitName(name: string, groups: NameStyles, riskInset: number): NameLayou
       for (const style of group) {
         const lines = wrapParagraph(name, fontOf(style), (line) => widthOf(style, line), policy);
         const fits = lines.every((text, line) => textWidth(text, style.fontSize, 600) <= widthOf(style, line));
-        if (fits && lines.length <= style.maxLines) return toLayout(lines, style, false);
+        if (fits && lines.length <= style.maxLines) return toLayout(lines, style, height, false);
         last = { style, lines };
       }
     }
@@ -109,11 +162,16 @@ function fitName(name: string, groups: NameStyles, riskInset: number): NameLayou
   const kept = lines.slice(0, Math.min(style.maxLines, lines.length) - 1);
   const rest = kept.reduce((text, line) => text.slice(line.length).trimStart(), name);
   const truncated = [...kept, rest].map((text, line) => truncateToWidth(text, fontOf(style), widthOf(style, line)));
-  return toLayout(truncated, style, true);
+  return toLayout(truncated, style, height, true);
 }
 
-function toLayout(lines: readonly string[], { fontSize, hasTile }: NameStyle, isTruncated: boolean): NameLayout {
-  const lineHeight = Math.round(fontSize * (fontSize < 20 ? 1.18 : 1.06));
+function toLayout(
+  lines: readonly string[],
+  { fontSize, hasTile }: NameStyle,
+  height: number,
+  isTruncated: boolean,
+): NameLayout {
+  const lineHeight = Math.min(Math.round(fontSize * (fontSize < 20 ? 1.18 : 1.06)), Math.floor(height / lines.length));
   return { lines, fontSize, lineHeight, hasTile, isTruncated };
 }
 

@@ -4,7 +4,7 @@ import { textWidth } from "./text-width.ts";
 
 export const titleInset = { x: 14, y: 8 } as const;
 /** Title font sizes by zoom level. These must match the container CSS. */
-export const titleSizes = { whole: 13, medium: 17, small: 22, least: 25 } as const;
+export const titleSizes = { whole: 13, medium: 17, small: 22, least: 26, tiny: 28 } as const;
 /** Returns the width of the icon before a title, including its gap. */
 export const titleIconWidth = (size: number): number => size + 5;
 /** Gap between a title and a passing edge or the title's badge. */

@@ -40,6 +40,7 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
         ) : (
           <span
             className={styles["name"]}
+            data-name={name}
             dir={isRightToLeft(name) ? "rtl" : "ltr"}
             style={{ fontSize: layout.fontSize, lineHeight: `${layout.lineHeight}px` }}
           >
