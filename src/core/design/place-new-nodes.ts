@@ -1,7 +1,8 @@
 import { appendTo } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./document.ts";
+import { annotationSize } from "./geometry/annotation-text.ts";
 import type { Box, Size } from "./geometry/box.ts";
-import { annotationSize, boundingBoxOf } from "./geometry/scene.ts";
+import { boundingBoxOf } from "./geometry/scene.ts";
 import { noteOverhangs } from "./layout/note-overhangs.ts";
 import { type IsContainer, shownSize } from "./layout/shown-size.ts";
 import { containerPadding, emptyContainerSize } from "./node-sizes.ts";

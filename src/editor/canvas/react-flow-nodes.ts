@@ -1,9 +1,9 @@
 import { type Edge, type Node, Position } from "@xyflow/react";
 import type { Annotation, Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { annotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { collapsedSize } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
-import { annotationSize } from "#src/core/design/geometry/scene.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { ancestorsOf, anchorIdOf } from "#src/core/design/queries.ts";
 import { definedFields } from "#src/core/util/collections.ts";

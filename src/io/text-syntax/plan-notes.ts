@@ -1,12 +1,12 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
-import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
+import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import { noteLeaderLine } from "#src/core/design/geometry/note-leader-line.ts";
-import { defaultAnnotationSize, sceneOf } from "#src/core/design/geometry/scene.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Draft } from "./design-draft.ts";

@@ -1,9 +1,9 @@
 import { addTo, descending } from "#src/core/util/collections.ts";
 import { omit } from "../commands/command-result.ts";
 import type { Annotation, Design, DesignNode } from "../document.ts";
+import { annotationSize } from "../geometry/annotation-text.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
-import { annotationSize } from "../geometry/scene.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";

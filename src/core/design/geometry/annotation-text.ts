@@ -25,3 +25,18 @@ export function annotationTextHeight(annotation: Annotation, width: number): num
   const lines = sumBy(wrapAnnotationText(annotation, width), (paragraph) => paragraph.lines.length);
   return lines * annotationFont.lineHeight + 2 * annotationPadding[annotation.type].top;
 }
+
+export const defaultAnnotationSize = {
+  note: { width: 220, height: 110 },
+  text: { width: 220, height: 22 },
+  frame: { width: 320, height: 200 },
+  freehand: { width: 0, height: 0 },
+  arrow: { width: 0, height: 0 },
+  image: { width: 320, height: 200 },
+} as const;
+
+/** Returns an annotation's set or default size, with the height increased to fit its text. */
+export function annotationSize(annotation: Annotation): { readonly width: number; readonly height: number } {
+  const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
+  return { width, height: Math.max(height, annotationTextHeight(annotation, width)) };
+}

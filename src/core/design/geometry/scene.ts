@@ -4,7 +4,7 @@ import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
 import { placeMissing } from "../quick-layout.ts";
-import { annotationTextHeight } from "./annotation-text.ts";
+import { annotationSize } from "./annotation-text.ts";
 import type { Box } from "./box.ts";
 import { collapsedSize, collapsedViewOf } from "./collapsed-view.ts";
 import { arrowSegment, type LineSegment } from "./free-arrow.ts";
@@ -34,7 +34,7 @@ export interface SceneAnnotation {
   readonly image?: DesignImage;
 }
 
-/** Computes the absolute bounds of all nodes and annotations. Nodes without a position get a quick layout. */
+/** Computes the absolute bounds of all nodes and annotations. Nodes without a position get the grid layout. */
 export function sceneOf(design: Design, isContainer: (kind: string) => boolean): Scene {
   const whole = withAllPositions(design, isContainer);
   const placed = collapsedViewOf(whole).design;
@@ -94,21 +94,6 @@ export function sceneOf(design: Design, isContainer: (kind: string) => boolean):
 /** Edges route around notes only. Text can label an edge, and frames and images render behind edges. */
 export function isObstacle({ type }: Annotation): boolean {
   return type === "note";
-}
-
-export const defaultAnnotationSize = {
-  note: { width: 220, height: 110 },
-  text: { width: 220, height: 22 },
-  frame: { width: 320, height: 200 },
-  freehand: { width: 0, height: 0 },
-  arrow: { width: 0, height: 0 },
-  image: { width: 320, height: 200 },
-} as const;
-
-/** Returns an annotation's set or default size, with the height increased to fit its text. */
-export function annotationSize(annotation: Annotation): { readonly width: number; readonly height: number } {
-  const { width, height } = annotation.size ?? defaultAnnotationSize[annotation.type];
-  return { width, height: Math.max(height, annotationTextHeight(annotation, width)) };
 }
 
 function annotationBox(annotation: Annotation, at: Position): Box {

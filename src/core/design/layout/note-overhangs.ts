@@ -1,5 +1,5 @@
 import type { Design } from "../document.ts";
-import { annotationSize } from "../geometry/scene.ts";
+import { annotationSize } from "../geometry/annotation-text.ts";
 import type { Overhang } from "./grid-boxes.ts";
 import { type IsContainer, shownSize } from "./shown-size.ts";
 

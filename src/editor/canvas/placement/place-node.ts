@@ -5,9 +5,9 @@ import { addAnnotation } from "#src/core/design/commands/annotation-commands.ts"
 import { belowMembers } from "#src/core/design/commands/reparent-item.ts";
 import { addNodeAndAdopt } from "#src/core/design/commands/update-containment.ts";
 import type { Annotation, Color, DesignNode, Position } from "#src/core/design/document.ts";
+import { defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
-import { defaultAnnotationSize } from "#src/core/design/geometry/scene.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
 import { gridStep } from "../alignment.ts";
