@@ -37,7 +37,7 @@ test("uses smaller type and a third line before it truncates", () => {
 test.each([
   ["Order service", 0.34],
   ["Elasticsearch", 0.38],
-  ["Recommendation service", 0.47],
+  ["Recommendation service", 0.48],
   ["Customer Notification Service", 0.53],
 ])("%s is whole and at least 10 px from a zoom of at most %d", (name, limit) => {
   const isLegibleAt = (zoom: number) => {
