@@ -1,4 +1,5 @@
 import { ChevronRight } from "lucide-react";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { SeverityBadge } from "#src/editor/shared/risks/severity-badge.tsx";
@@ -42,9 +43,20 @@ export function NoRisksNote({ children }: { readonly children: string }) {
   return <PaneNote>{reason ?? (isChecking && !hasResult ? "Checking for risks…" : children)}</PaneNote>;
 }
 
-function whyUnknown({ report, redaction }: SessionState): string | null {
+function whyUnknown({
+  design,
+  report,
+  redaction,
+  analysisFailure,
+  reportRevision,
+  modelRevision,
+}: SessionState): string | null {
   if (redaction !== null) return "Risks are hidden during practice.";
-  if (report === null || report.journeys.length === 0) return "Risks appear once the design has traffic.";
+  if (report === null || report.journeys.length === 0) {
+    if (analysisFailure !== null) return "Risks can't be checked, because the analysis failed.";
+    const isComputing = report === null || reportRevision < modelRevision;
+    return isComputing && hasTraffic(design) ? "Computing risks…" : "Risks appear once the design has traffic.";
+  }
   if (report.isUnsolved === true) return "Risks can't be checked at this load.";
   return report.omitted?.some(({ what }) => what === "risks")
     ? "None found, but the design is too large to check completely."
