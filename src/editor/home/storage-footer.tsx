@@ -23,7 +23,14 @@ interface StorageFooterProps {
 /** The home page footer, which shows the trash, the storage location, and the age of the last backup. */
 export function StorageFooter(props: StorageFooterProps) {
   const { designs, health, isTrashShown, onShowTrash, backupFile, onSaveBackup, onSnooze } = props;
-  const { connection, backup, backupFile: file, persistence, evictsInactiveSites } = useStore(health);
+  const {
+    connection,
+    backup,
+    backupFile: file,
+    persistence,
+    promptForPersistence,
+    evictsInactiveSites,
+  } = useStore(health);
   const trashed = designs.filter((design) => design.trashedAtMs !== null).length;
   if (designs.length === 0 || connection === "unavailable") return null;
   const savedAtMs = designs.map((design) => design.savedAtMs);
@@ -44,7 +51,7 @@ export function StorageFooter(props: StorageFooterProps) {
         {describeAutoBackup(file) ?? (
           <>
             Your designs are stored <strong>in this browser only</strong>.{" "}
-            {reminder.isDue && describeEvictionRisk(reminder)}
+            {(reminder.isDue || promptForPersistence !== null) && describeEvictionRisk(reminder)}
           </>
         )}{" "}
         {describeBackupAge(reminder)}
@@ -53,6 +60,7 @@ export function StorageFooter(props: StorageFooterProps) {
         <Button icon={<Download size={16} />} onClick={onSaveBackup}>
           Back up all designs
         </Button>
+        {promptForPersistence !== null && <Button onClick={promptForPersistence}>Allow persistent storage…</Button>}
         <AutoBackupButtons file={file} controls={backupFile} />
         {reminder.isDue && (
           <Button variant="quiet" onClick={onSnooze}>

@@ -28,6 +28,8 @@ export interface StorageHealth {
   readonly unsavedDesigns: readonly UnsavedDesign[];
   /** Whether the browser granted persistent storage, which prevents eviction when disk space is low. */
   readonly persistence: "unknown" | "promised" | "not-promised";
+  /** Opens the browser's prompt for persistent storage. Null if the browser decides without a prompt, or has an answer. */
+  readonly promptForPersistence: (() => void) | null;
   /** True if the browser deletes a site's data after seven days of browser use without a visit to the site. */
   readonly evictsInactiveSites: boolean;
   readonly backup: BackupTimestamps;
@@ -43,6 +45,7 @@ export function createStorageHealth(): StoreApi<StorageHealth> {
     recovered: [],
     unsavedDesigns: [],
     persistence: "unknown",
+    promptForPersistence: null,
     evictsInactiveSites: false,
     backup: { savedAtMs: null, putOffUntilMs: null },
     backupFile: { state: "impossible" },

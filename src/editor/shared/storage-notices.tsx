@@ -1,8 +1,11 @@
+import type { ReactElement } from "react";
 import { useStore } from "zustand";
 import type { StoreApi } from "zustand/vanilla";
 import type { StorageHealth } from "#src/editor/session/storage-health.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
+import { createPersistentToggle, useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 
 interface StorageNoticesProps {
   /** True if a design is open. The editor reports its own save errors, so that banner is omitted here. */
@@ -12,7 +15,8 @@ interface StorageNoticesProps {
 
 /** Shows banners about browser storage problems and how to resolve them. */
 export function StorageNotices({ health, isEditing = false }: StorageNoticesProps) {
-  const { connection, message, missingDesigns, restored, recovered, unsavedDesigns } = useStore(health);
+  const { connection, message, missingDesigns, restored, recovered, unsavedDesigns, promptForPersistence } =
+    useStore(health);
   return (
     <>
       {connection === "newer-version" && (
@@ -86,6 +90,36 @@ export function StorageNotices({ health, isEditing = false }: StorageNoticesProp
           clear site data or run low on disk space. You can still open any files that you downloaded.
         </Banner>
       )}
+      {isEditing && promptForPersistence !== null && <PersistenceOffer onAccept={promptForPersistence} />}
     </>
+  );
+}
+
+const persistenceOffer = createPersistentToggle("plimsoll.persistence-offer", true, "answered");
+const editsBeforeOffer = 5;
+
+/** Explains the browser's storage prompt once the user has work to lose. After an answer, only the home page offers it. */
+function PersistenceOffer({ onAccept }: { readonly onAccept: () => void }): ReactElement | null {
+  const isUnanswered = useToggleValue(persistenceOffer);
+  const hasStoredEdits = useSession(
+    ({ revision, saveState }) =>
+      revision >= editsBeforeOffer && ["saved", "saving", "unsaved"].includes(saveState.state),
+  );
+  if (!isUnanswered || !hasStoredEdits) return null;
+  const accept = () => {
+    persistenceOffer.toggle();
+    onAccept();
+  };
+  return (
+    <Banner
+      onDismiss={persistenceOffer.toggle}
+      actions={
+        <Button size="small" onClick={accept}>
+          Allow persistent storage…
+        </Button>
+      }
+    >
+      This browser can delete your designs if disk space runs low.
+    </Banner>
   );
 }

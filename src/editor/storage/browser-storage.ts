@@ -47,8 +47,13 @@ export function openBrowserStorage({ kinds, clock, health, flush, onDataLoss }: 
   });
   const webStore = getLocalStorage();
   health.setState({ evictsInactiveSites: evictsInactiveSites() });
+  const persist = () => {
+    health.setState({ promptForPersistence: null });
+    void requestPersistence().then((persistence) => health.setState({ persistence }));
+  };
   void checkPersistence().then((persistence) => {
     if (health.getState().persistence === "unknown") health.setState({ persistence });
+    if (persistence === "not-promised" && promptsForPersistence()) health.setState({ promptForPersistence: persist });
   });
   const localBackups = createLocalBackups({ startWorker: startLocalBackupWorker, files: localBackupFiles });
   const database = createDesignStorage({
@@ -60,7 +65,10 @@ export function openBrowserStorage({ kinds, clock, health, flush, onDataLoss }: 
     names: webStore,
     channel: typeof BroadcastChannel === "undefined" ? null : new BroadcastChannel("plimsoll-designs"),
     onMissingDesigns: (missingDesigns) => health.setState({ missingDesigns }),
-    onFirstSave: () => void requestPersistence().then((persistence) => health.setState({ persistence })),
+    onFirstSave() {
+      // Users tend to block a prompt that they didn't ask for.
+      if (!promptsForPersistence()) persist();
+    },
   });
   const storage = withLocalBackups({
     database,
@@ -112,9 +120,12 @@ function evictsInactiveSites(): boolean {
   return navigator.vendor.startsWith("Apple") && !window.matchMedia("(display-mode: standalone)").matches;
 }
 
-/**
- * Requests persistent storage, which prevents eviction. Some browsers prompt the user, and others decide automatically.
- */
+/** Only Firefox prompts. The Permissions API can't detect that, because Chromium also reports the state "prompt". */
+function promptsForPersistence(): boolean {
+  return navigator.userAgent.includes("Firefox/");
+}
+
+/** Requests persistent storage, which prevents eviction. */
 async function requestPersistence(): Promise<StorageHealth["persistence"]> {
   try {
     const { storage } = navigator;
