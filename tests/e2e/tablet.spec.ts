@@ -117,3 +117,26 @@ async function createTouchInput(page: Page, pace?: { readonly secondsApart: numb
     return touch.send("Input.dispatchTouchEvent", { type, touchPoints, ...(pace === undefined ? {} : { timestamp }) });
   };
 }
+
+test("a finger scrolls the list of all components, and drags one out sideways", async ({ page }) => {
+  await page.setViewportSize({ width: 820, height: 700 });
+  await openEmptyDesign(page);
+  await page.getByRole("toolbar", { name: "Add a component" }).getByRole("button", { name: "More" }).tap();
+  const list = page.getByRole("region", { name: "All components" });
+  const worker = list.getByRole("button", { name: "Worker", exact: true });
+  await worker.scrollIntoViewIfNeeded();
+  const finger = await createTouchInput(page, { secondsApart: 0.5 });
+  const swipe = async (right: number, down: number) => {
+    const { x, y } = await settledBoxOf(worker);
+    for (const step of [0, 0.3, 0.6, 1])
+      await finger(step === 0 ? "touchStart" : "touchMove", { x: x + 20 + right * step, y: y + 20 + down * step });
+    await finger("touchEnd");
+  };
+  const before = await boxOf(worker);
+  await swipe(5, -80);
+  await expect.poll(async () => (await boxOf(worker)).y).toBeLessThan(before.y - 30);
+  await expect(componentNodes(page)).toHaveCount(0);
+  await swipe(350, -30);
+  await expect(componentNode(page, "Worker")).toBeVisible();
+  await expect(list).toBeHidden();
+});

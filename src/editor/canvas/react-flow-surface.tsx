@@ -1,23 +1,19 @@
-import { Background, BackgroundVariant, type EdgeTypes, type NodeTypes, ReactFlow, SelectionMode } from "@xyflow/react";
 import {
-  type DragEvent,
-  type MouseEvent,
-  type TouchEvent as ReactTouchEvent,
-  useMemo,
-  useState,
-  useSyncExternalStore,
-} from "react";
-import { catalog, kindDirectory } from "#library/catalog.ts";
+  Background,
+  BackgroundVariant,
+  type EdgeTypes,
+  type NodeTypes,
+  ReactFlow,
+  SelectionMode,
+  useStoreApi,
+} from "@xyflow/react";
+import { type MouseEvent, type TouchEvent as ReactTouchEvent, useMemo, useState, useSyncExternalStore } from "react";
+import { kindDirectory } from "#library/catalog.ts";
 import { fitContainer } from "#src/core/design/commands/group-commands.ts";
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import {
-  componentDragType,
-  draggedKindOf,
-  parseDragData,
-  pendingComponent,
-} from "#src/editor/shared/components/node-creation.ts";
+import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -39,7 +35,7 @@ import { findBundledEdgeAt, selectBundledEdges, useEdgeBundling } from "./edges/
 import { focusItem } from "./focus.ts";
 import { ContainerNode } from "./groups/container-node.tsx";
 import { CollapsedEdge, CollapsedNode, GroupsHost } from "./groups/lazy-groups.tsx";
-import { clearDropPreview, dropComponent, dropOnDatabase, previewDrop } from "./insert/drop-component.ts";
+import { dropOnDatabase } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { RatePrompt } from "./keyboard/rate-prompt.tsx";
@@ -63,7 +59,6 @@ const nodeTypes: NodeTypes = {
   arrow: FreeArrowNode,
 };
 const edgeTypes: EdgeTypes = { connection: ConnectionEdge, merged: CollapsedEdge };
-const multiSelectKeys = ["Shift", "Meta", "Control"];
 const middleButton = [1];
 const bothButtons = [0, 1];
 
@@ -107,7 +102,7 @@ export function FlowSurface() {
       deleteKeyCode={null}
       selectionKeyCode={null}
       panActivationKeyCode={null}
-      multiSelectionKeyCode={multiSelectKeys}
+      multiSelectionKeyCode={null}
       selectionOnDrag={tool === "select" && !isTouch && !isSpaceHeld}
       selectionMode={SelectionMode.Partial}
       panOnDrag={isPanning || isTouch ? bothButtons : middleButton}
@@ -151,6 +146,7 @@ const layers = (
 
 function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
   const tools = useCanvasTools();
+  const flowStore = useStoreApi();
   return useMemo(() => {
     const { canvas, session, view } = tools;
     const clientPoint = (event: { readonly clientX: number; readonly clientY: number }) => ({
@@ -162,7 +158,14 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       return source === undefined ? null : view.toCanvas(clientPoint(source));
     };
     let pointerDownPoint: Position | null = null;
+    // React Flow would track key events instead, so a modifier would stick if the system took its `keyup`.
+    const readModifiers = (event: MouseEvent | ReactTouchEvent) => {
+      const multiSelectionActive = extendsSelection(event);
+      if (flowStore.getState().multiSelectionActive !== multiSelectionActive)
+        flowStore.setState({ multiSelectionActive });
+    };
     const onPointerDown = (event: MouseEvent | ReactTouchEvent) => {
+      readModifiers(event);
       pointerDownPoint = pointer(event);
     };
     let lastViewport = view.viewport();
@@ -198,6 +201,7 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       // Use the same event types as React Flow's drag, because other events round coordinates differently.
       onMouseDownCapture: onPointerDown,
       onTouchStartCapture: onPointerDown,
+      onClickCapture: readModifiers,
       onNodeDragStart: (event: globalThis.MouseEvent | TouchEvent, _node: FlowNode, nodes: FlowNode[]) => {
         const point = pointer(event);
         const offset =
@@ -260,8 +264,12 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         const container = containerAt(design, canvas.getState().boxes, isContainerKind, point);
         session.select(container === null ? [] : [container], []);
       },
-      onNodeClick: (event: MouseEvent) => {
-        applyToolAt(tools, view.toCanvas(clientPoint(event)), event.shiftKey);
+      onNodeClick: (event: MouseEvent, { id }: FlowNode) => {
+        if (applyToolAt(tools, view.toCanvas(clientPoint(event)), event.shiftKey) || extendsSelection(event)) return;
+        if (event.target instanceof Element && event.target.closest("button") !== null) return;
+        // React Flow ignores a click on an item that is already selected.
+        const { selectedNodes, selectedEdges } = session.store.getState();
+        if (selectedNodes.has(id) && selectedNodes.size + selectedEdges.size > 1) session.select([id], []);
       },
       // Double-clicking empty canvas adds text at that point.
       onDoubleClick: (event: MouseEvent) => {
@@ -269,25 +277,8 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
         if (isPane && session.store.getState().saveState.state !== "read-only")
           addAnnotationAt(tools, "text", view.toCanvas(clientPoint(event)));
       },
-      onDragOver: (event: DragEvent) => {
-        if (!event.dataTransfer.types.includes(componentDragType)) return;
-        event.preventDefault();
-        event.dataTransfer.dropEffect = "copy";
-        previewDrop(tools, draggedKindOf(event.dataTransfer), view.toCanvas(clientPoint(event)));
-      },
-      onDragLeave: ({ currentTarget, relatedTarget }: DragEvent) => {
-        // The event also fires between elements of the canvas.
-        if (!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))) clearDropPreview(tools);
-      },
-      onDrop: (event: DragEvent) => {
-        clearDropPreview(tools);
-        const nodeSpec = parseDragData(event.dataTransfer.getData(componentDragType));
-        if (nodeSpec === null || !catalog.has(nodeSpec.kind)) return;
-        event.preventDefault();
-        dropComponent(tools, nodeSpec, view.toCanvas(clientPoint(event)));
-      },
     };
-  }, [tools, setIsAutoPanEnabled]);
+  }, [tools, flowStore, setIsAutoPanEnabled]);
 }
 
 /**
@@ -307,6 +298,10 @@ function applyToolAt(tools: CanvasTools, point: Position, keepTool: boolean): bo
   } else if (typeof tool !== "string" && "write" in tool) addAnnotationAt(tools, tool.write, point);
   else return false;
   return true;
+}
+
+function extendsSelection({ shiftKey, metaKey, ctrlKey }: MouseEvent | ReactTouchEvent): boolean {
+  return shiftKey || metaKey || ctrlKey;
 }
 
 const coarsePointerQuery = matchMedia("(pointer: coarse)");

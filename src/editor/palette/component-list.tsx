@@ -19,8 +19,14 @@ const arrowKeySteps: ReadonlyMap<string, 1 | -1> = new Map([
   ["ArrowLeft", -1],
 ]);
 
+interface ComponentListProps {
+  readonly onClose: () => void;
+  /** Called after a component is dragged onto the canvas. */
+  readonly onDrop: () => void;
+}
+
 /** Lists all component types by category. Its search also finds products, such as Redis. */
-export function ComponentList({ onClose }: { readonly onClose: () => void }): ReactElement {
+export function ComponentList({ onClose, onDrop }: ComponentListProps): ReactElement {
   const addAtCenter = useAddAtCenter();
   const [query, setQuery] = useState("");
   const root = useRef<HTMLElement>(null);
@@ -40,7 +46,7 @@ export function ComponentList({ onClose }: { readonly onClose: () => void }): Re
     if (event.key === "Escape" && (query === "" || !isInSearch)) onClose();
     else if (event.key === "Enter" && isInSearch && bestMatch !== undefined) addAtCenter(bestMatch.choice);
     else if (step !== undefined && (!isInSearch || event.key === "ArrowDown")) {
-      const stops = [...(root.current?.querySelectorAll<HTMLElement>("input, [draggable]") ?? [])];
+      const stops = [...(root.current?.querySelectorAll<HTMLElement>("input, [data-entry]") ?? [])];
       stops[stops.indexOf(event.target as HTMLElement) + step]?.focus();
     } else return;
     event.preventDefault();
@@ -51,7 +57,7 @@ export function ComponentList({ onClose }: { readonly onClose: () => void }): Re
     <ul className={isSearching ? undefined : styles["grid"]}>
       {entries.map((entry) => (
         <li key={`${entry.choice.kind} ${entry.choice.preset}`}>
-          <EntryButton entry={entry} isTabStop={entry === tabStop} />
+          <EntryButton entry={entry} isTabStop={entry === tabStop} onDrop={onDrop} />
         </li>
       ))}
     </ul>
@@ -92,12 +98,18 @@ export function ComponentList({ onClose }: { readonly onClose: () => void }): Re
   );
 }
 
-function EntryButton({ entry, isTabStop }: { readonly entry: ComponentEntry; readonly isTabStop: boolean }) {
+interface EntryButtonProps extends Pick<ComponentListProps, "onDrop"> {
+  readonly entry: ComponentEntry;
+  readonly isTabStop: boolean;
+}
+
+function EntryButton({ entry, isTabStop, onDrop }: EntryButtonProps): ReactElement {
   const { choice, title, hint, summary } = entry;
   return (
     <button
       type="button"
-      {...useComponentButton(choice)}
+      {...useComponentButton(choice, onDrop)}
+      data-entry
       className={styles["entry"]}
       tabIndex={isTabStop ? 0 : -1}
       title={summary}

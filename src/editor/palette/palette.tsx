@@ -59,6 +59,7 @@ export function ComponentPalette(): ReactElement | null {
   );
   useDismissList(isListOpen, setListOpen, palette);
   if (!isShown) return null;
+  const closeList = () => setListOpen(false);
   const tabStopProps = (index: number) => ({ tabIndex: index === tabStop ? 0 : -1, onFocus: () => setTabStop(index) });
   return (
     <aside ref={palette} className={styles["palette"]} aria-label="Component palette">
@@ -66,7 +67,7 @@ export function ComponentPalette(): ReactElement | null {
         <VerticalToolbar className={styles["column"]} aria-label="Common components" data-over-drawing>
           <div className={styles["tiles"]}>
             {commonKinds.map(([kind, label], index) => (
-              <TileButton key={kind} kind={kind} label={label} {...tabStopProps(index)} />
+              <TileButton key={kind} kind={kind} label={label} onDrop={closeList} {...tabStopProps(index)} />
             ))}
           </div>
           <button
@@ -85,8 +86,9 @@ export function ComponentPalette(): ReactElement | null {
       )}
       {isListOpen ? (
         <ComponentList
+          onDrop={closeList}
           onClose={() => {
-            setListOpen(false);
+            closeList();
             moreButton.current?.focus();
           }}
         />
@@ -104,15 +106,16 @@ interface TileButtonProps {
   readonly label: string;
   readonly tabIndex: number;
   readonly onFocus: () => void;
+  readonly onDrop: () => void;
 }
 
-function TileButton({ kind, label, ...tabStopProps }: TileButtonProps): ReactElement {
+function TileButton({ kind, label, onDrop, ...tabStopProps }: TileButtonProps): ReactElement {
   const definition = catalog.get(kind);
   return (
     <button
       type="button"
       {...tabStopProps}
-      {...useComponentButton({ kind })}
+      {...useComponentButton({ kind }, onDrop)}
       className={styles["tile"]}
       aria-label={definition?.title}
       title={`${definition?.title}: ${definition?.summary}`}
@@ -137,13 +140,11 @@ function useDismissList(
     const closeIfOutside = ({ target }: Event) => {
       if (target instanceof Node && palette.current?.contains(target) === false) close();
     };
-    document.addEventListener("dragend", close);
     document.addEventListener("pointerdown", closeIfOutside, true);
     const unsubscribe = store.subscribe(({ tool }, before) => {
       if (tool !== before.tool && pendingComponent(tool) !== null) close();
     });
     return () => {
-      document.removeEventListener("dragend", close);
       document.removeEventListener("pointerdown", closeIfOutside, true);
       unsubscribe();
     };

@@ -1,7 +1,9 @@
 import { LayoutGrid, Pencil } from "lucide-react";
+import type { ReactElement } from "react";
+import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useAction, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "./touch-bar.module.css";
-import { TouchComponentButton } from "./touch-component-button.tsx";
+import { useComponentDrag } from "./use-component-drag.ts";
 
 /** The component types in the bar, each with a short label and whether it also appears on phones. */
 const touchKinds: readonly (readonly [kind: string, label: string, isOnPhones?: true])[] = [
@@ -47,5 +49,28 @@ export function TouchBar() {
         More
       </button>
     </div>
+  );
+}
+
+interface TouchComponentButtonProps {
+  readonly kind: string;
+  readonly label: string;
+  /** If true, the button is hidden on phones. */
+  readonly isWideOnly: boolean;
+  readonly onTap: () => void;
+}
+
+function TouchComponentButton({ kind, label, isWideOnly, onTap }: TouchComponentButtonProps): ReactElement {
+  return (
+    <button
+      type="button"
+      {...useComponentDrag({ kind })}
+      className={styles["button"]}
+      data-wide={isWideOnly ? "" : undefined}
+      onClick={onTap}
+    >
+      <ComponentTile kind={kind} size={24} variant="soft" />
+      {label}
+    </button>
   );
 }

@@ -2,16 +2,14 @@ import { type ComponentProps, useCallback } from "react";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import type { Tool } from "#src/editor/session/session.ts";
 import { addToSelectedDatabase } from "#src/editor/shared/components/add-to-database.ts";
-import { pendingComponent, setDragData } from "#src/editor/shared/components/node-creation.ts";
+import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { useActionStore, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { type ComponentDragProps, useComponentDrag } from "./use-component-drag.ts";
 
-type ButtonProps = Pick<
-  ComponentProps<"button">,
-  "aria-pressed" | "draggable" | "onClick" | "onDragStart" | "onDragEnd"
->;
+type ButtonProps = ComponentDragProps & Pick<ComponentProps<"button">, "aria-pressed" | "onClick">;
 
 /** Returns the props of a button that adds a component: by a drag, by a click and then a canvas click, or by Enter. */
-export function useComponentButton(choice: ComponentChoice): ButtonProps {
+export function useComponentButton(choice: ComponentChoice, onDrop?: () => void): ButtonProps {
   const session = useSessionCommands();
   const addAtCenter = useAddAtCenter();
   const isPending = useSession(({ tool }) => {
@@ -20,13 +18,7 @@ export function useComponentButton(choice: ComponentChoice): ButtonProps {
   });
   return {
     "aria-pressed": isPending,
-    draggable: true,
-    onDragStart({ dataTransfer }) {
-      setDragData(dataTransfer, choice);
-      dataTransfer.effectAllowed = "copy";
-      document.documentElement.setAttribute("data-dragging-component", "");
-    },
-    onDragEnd: () => document.documentElement.removeAttribute("data-dragging-component"),
+    ...useComponentDrag(choice, onDrop),
     onClick({ detail }) {
       if (addToSelectedDatabase(session, choice.kind)) return;
       // `detail` is 0 if the click came from a keyboard or a screen reader, which has no pointer position.

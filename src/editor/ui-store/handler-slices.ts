@@ -11,9 +11,15 @@ function defineHandler<Handler>(): Slice<Handler | null> {
 /** Opens the quick add field and replaces its text. Null keeps the current text. */
 export const openQuickAddSlice = defineHandler<(text: string | null) => void>();
 
-/** Previews or drops a component that is dragged by touch. Returns false if the position is outside the canvas. */
-export const touchDropSlice =
-  defineHandler<(component: ComponentChoice, client: Position, isDropped: boolean) => boolean>();
+/** Receives a component that is dragged from the palette. Positions are in client pixels. */
+export interface ComponentDropTarget {
+  preview(component: ComponentChoice, client: Position): void;
+  clearPreview(): void;
+  /** Returns false if the position is outside the canvas. */
+  drop(component: ComponentChoice, client: Position): boolean;
+}
+
+export const componentDropSlice = defineHandler<ComponentDropTarget>();
 
 /** Returns the center and shape of the visible canvas, which determine where new components go. */
 export const placementAreaSlice = defineHandler<() => PlacementArea>();

@@ -22,13 +22,13 @@ export function dropOnDatabase(tools: CanvasTools, kind: string, point: Position
 }
 
 /** Highlights the database, connection, or container that would receive a dropped component. */
-export function previewDrop(tools: CanvasTools, kind: string | undefined, point: Position): void {
+export function previewDrop(tools: CanvasTools, kind: string, point: Position): void {
   if (previewDatabaseDrop(tools, kind, point)) tools.canvas.setState({ dropTarget: null, insertInto: null });
   else tools.canvas.dragOver(point);
 }
 
 /** Returns true if the component would become part of the database at the point. */
-export function previewDatabaseDrop(tools: CanvasTools, kind: string | undefined, point: Position): boolean {
+export function previewDatabaseDrop(tools: CanvasTools, kind: string, point: Position): boolean {
   const drop = findDatabaseDrop(tools, kind, point);
   const shown = tools.canvas.getState().databaseDrop;
   if (drop?.id !== shown?.id || drop?.label !== shown?.label) tools.canvas.setState({ databaseDrop: drop });
@@ -39,7 +39,7 @@ export function clearDropPreview({ canvas }: CanvasTools): void {
   canvas.setState({ dropTarget: null, insertInto: null, databaseDrop: null });
 }
 
-function findDatabaseDrop(tools: CanvasTools, kind: string | undefined, point: Position): CanvasState["databaseDrop"] {
+function findDatabaseDrop(tools: CanvasTools, kind: string, point: Position): CanvasState["databaseDrop"] {
   const { nodes } = tools.session.store.getState().design;
   const pixel = { ...point, width: 1, height: 1 };
   for (const [id, box] of tools.canvas.getState().boxes) {

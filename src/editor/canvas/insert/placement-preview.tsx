@@ -1,11 +1,12 @@
-import { useCallback, useEffect, useRef } from "react";
+import { type ComponentProps, type ReactElement, useEffect, useMemo, useRef, useState } from "react";
+import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
 import type { ComponentChoice } from "#src/core/component-api/component-search.ts";
 import { productName } from "#src/core/component-api/product-name.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { initialNodeSize, pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
-import { touchDropSlice } from "#src/editor/ui-store/handler-slices.ts";
+import { type ComponentDropTarget, componentDropSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { useCanvasTools } from "../canvas-context.ts";
@@ -13,10 +14,14 @@ import { inkToolOf } from "../ink-tool.ts";
 import { clearDropPreview, dropComponent, previewDatabaseDrop, previewDrop } from "./drop-component.ts";
 import styles from "./placement-preview.module.css";
 
+/** A smaller drag preview would be illegible, and a finger would cover it. */
+const minDragScale = 0.6;
+
 /** Previews the component being placed. The preview follows the pointer at the component's final size. */
 export function PlacementPreview() {
-  useTouchDrop();
+  const dragged = useDraggedComponent();
   const tool = useSession((state) => state.tool);
+  if (dragged !== null) return <Ghost {...dragged} />;
   const nodeSpec = pendingComponent(tool);
   return nodeSpec === null ? null : <PointerGhost nodeSpec={nodeSpec} isDragToSize={inkToolOf(tool) === "area"} />;
 }
@@ -33,8 +38,6 @@ function PointerGhost({
   const { view } = tools;
   const { kind } = nodeSpec;
   const ghost = useRef<HTMLDivElement>(null);
-  const { width, height } = initialNodeSize(nodeSpec);
-  const Icon = kindIcons.get(nodeSpec.kind);
   useEffect(() => {
     // Write to the DOM directly so that pointer moves don't trigger a React render.
     const onPointerMove = ({ clientX, clientY, pointerType, target, buttons }: PointerEvent) => {
@@ -42,7 +45,7 @@ function PointerGhost({
       const isOver = target instanceof Element && target.closest(".react-flow") !== null;
       const isOverDatabase = previewDatabaseDrop(tools, kind, view.toCanvas({ x: clientX, y: clientY }));
       ghost.current.hidden = !isOver || isOverDatabase || pointerType === "touch" || (isDragToSize && buttons !== 0);
-      ghost.current.style.translate = `${clientX - width / 2}px ${clientY - height / 2}px`;
+      ghost.current.style.translate = `${clientX}px ${clientY}px`;
       ghost.current.style.scale = String(view.zoom());
     };
     document.addEventListener("pointermove", onPointerMove);
@@ -50,31 +53,61 @@ function PointerGhost({
       document.removeEventListener("pointermove", onPointerMove);
       clearDropPreview(tools);
     };
-  }, [tools, view, kind, width, height, isDragToSize]);
-  return (
-    <div ref={ghost} className={styles["carried"]} style={{ width, height }} aria-hidden="true" hidden>
+  }, [tools, view, kind, isDragToSize]);
+  return <Ghost ref={ghost} nodeSpec={nodeSpec} hidden />;
+}
+
+interface GhostProps extends Pick<ComponentProps<"div">, "ref" | "hidden" | "style"> {
+  readonly nodeSpec: ComponentChoice;
+}
+
+/** The outline of a new component, centered on the client position in its `translate` style. */
+function Ghost({ nodeSpec, style, ...props }: GhostProps): ReactElement {
+  const { width, height } = initialNodeSize(nodeSpec);
+  const Icon = kindIcons.get(nodeSpec.kind);
+  return createPortal(
+    <div
+      {...props}
+      className={styles["carried"]}
+      style={{ ...style, left: -width / 2, top: -height / 2, width, height }}
+      aria-hidden="true"
+      data-placement-preview
+    >
       {Icon === undefined ? null : <Icon size={20} />}
       {nodeSpec.preset === undefined ? catalog.get(nodeSpec.kind)?.title : productName(nodeSpec.preset)}
-    </div>
+    </div>,
+    document.body,
   );
 }
 
-/** Handles components dragged from the palette by touch, because browsers have no native drag and drop for touch. */
-function useTouchDrop(): void {
+/** Makes the canvas the drop target of the palette. Returns the preview of the current drag, if any. */
+function useDraggedComponent(): GhostProps | null {
   const tools = useCanvasTools();
-  usePublish(
-    touchDropSlice,
-    useCallback(
-      (nodeSpec: ComponentChoice, client: Position, isReleased: boolean) => {
-        const isOver = document.elementFromPoint(client.x, client.y)?.closest(".react-flow") != null;
-        if (!isOver || isReleased) clearDropPreview(tools);
-        if (!isOver) return false;
-        const point = tools.view.toCanvas(client);
-        if (isReleased) dropComponent(tools, nodeSpec, point);
-        else previewDrop(tools, nodeSpec.kind, point);
+  const [dragged, setDragged] = useState<GhostProps | null>(null);
+  const target = useMemo((): ComponentDropTarget => {
+    const { canvas, view } = tools;
+    return {
+      preview(nodeSpec, client) {
+        if (isOverCanvas(client)) previewDrop(tools, nodeSpec.kind, view.toCanvas(client));
+        else clearDropPreview(tools);
+        const style = { translate: `${client.x}px ${client.y}px`, scale: String(Math.max(view.zoom(), minDragScale)) };
+        setDragged({ nodeSpec, style, hidden: canvas.getState().databaseDrop !== null });
+      },
+      clearPreview() {
+        clearDropPreview(tools);
+        setDragged(null);
+      },
+      drop(nodeSpec, client) {
+        if (!isOverCanvas(client)) return false;
+        dropComponent(tools, nodeSpec, view.toCanvas(client));
         return true;
       },
-      [tools],
-    ),
-  );
+    };
+  }, [tools]);
+  usePublish(componentDropSlice, target);
+  return dragged;
+}
+
+function isOverCanvas({ x, y }: Position): boolean {
+  return document.elementFromPoint(x, y)?.closest(".react-flow") != null;
 }

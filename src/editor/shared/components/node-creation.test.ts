@@ -2,23 +2,7 @@ import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { addConnectedNode, createNode, parseDragData, serializeDragData } from "./node-creation.ts";
-
-describe("drag data", () => {
-  it("round-trips through text", () => {
-    expect(parseDragData(serializeDragData({ kind: "cache", preset: "Redis" }))).toEqual({
-      kind: "cache",
-      preset: "Redis",
-    });
-    expect(parseDragData(serializeDragData({ kind: "service" }))).toEqual({ kind: "service" });
-  });
-
-  it("is rejected if it doesn't name a known component type", () => {
-    for (const text of ["", "{", "[]", '"service"', '{"kind":"no-such-kind"}', '{"kind":5}', '{"kind":"__proto__"}']) {
-      expect(parseDragData(text)).toBeNull();
-    }
-  });
-});
+import { addConnectedNode, createNode } from "./node-creation.ts";
 
 describe("createNode", () => {
   it("assigns unique IDs and names, with or without a parent", () => {

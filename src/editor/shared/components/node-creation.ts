@@ -6,38 +6,10 @@ import { connectNodes } from "#src/core/design/commands/edge-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import { parseJsonOrNull } from "#src/core/util/parse-json.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
-
-/** The MIME type for dragging a component. It must be lowercase, because browsers lowercase drag data types. */
-export const componentDragType = "application/x-plimsoll-part";
-
-export function serializeDragData(component: ComponentChoice): string {
-  return JSON.stringify(component);
-}
-
-/** Browsers reveal only the MIME types before the drop, so a second type names the dragged component type. */
-export function setDragData(transfer: DataTransfer, component: ComponentChoice): void {
-  transfer.setData(componentDragType, serializeDragData(component));
-  transfer.setData(`${componentDragType}+${component.kind}`, component.kind);
-}
-
-export function draggedKindOf({ types }: DataTransfer): string | undefined {
-  const prefix = `${componentDragType}+`;
-  return types.find((type) => type.startsWith(prefix))?.slice(prefix.length);
-}
-
-/** Parses drag data, which is untrusted. Returns null unless it names a component type in the catalog. */
-export function parseDragData(text: string): ComponentChoice | null {
-  const value = parseJsonOrNull(text);
-  if (!isPlainRecord(value) || typeof value["kind"] !== "string" || !catalog.has(value["kind"])) return null;
-  const { kind, preset } = value;
-  return typeof preset === "string" ? { kind, preset } : { kind };
-}
 
 /** Returns the component that the next canvas click places, or null if another tool is active. */
 export function pendingComponent(tool: Tool): ComponentChoice | null {

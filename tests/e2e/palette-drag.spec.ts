@@ -1,0 +1,60 @@
+import type { Locator } from "@playwright/test";
+import { boxOf, componentNodes, openEmptyDesign } from "./support/canvas.ts";
+import { componentNode } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test("components can be dragged from the palette and then selected", async ({ page }) => {
+  await openEmptyDesign(page);
+  const palette = page.getByLabel("Component palette");
+  const list = page.getByRole("region", { name: "All components" });
+  const button = (parent: Locator, name: string) => parent.getByRole("button", { name, exact: true });
+  const preview = page.locator("[data-placement-preview]");
+  const startDrag = async (source: Locator, x: number, y: number) => {
+    await source.hover();
+    await page.mouse.down();
+    await page.mouse.move(x, y, { steps: 3 });
+  };
+
+  await test.step("Escape or a drop outside the canvas cancels the drag", async () => {
+    await startDrag(button(palette, "Cache"), 500, 300);
+    await expect(preview).toHaveText("Cache");
+    await page.keyboard.press("Escape");
+    await expect(preview).toHaveCount(0);
+    await page.mouse.up();
+    await startDrag(button(palette, "Cache"), 500, 10);
+    await page.mouse.up();
+    await expect(button(palette, "Cache")).toHaveAttribute("aria-pressed", "false");
+    await expect(componentNodes(page)).toHaveCount(0);
+  });
+
+  await test.step("the list of all components lets a drop through to the canvas under it", async () => {
+    await button(palette, "More components").click();
+    await startDrag(button(list, "Client"), 300, 500);
+    await page.mouse.up();
+    await expect(page.getByRole("textbox", { name: "Name of Client" })).toBeFocused();
+    await expect(list).toBeHidden();
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("a pen drags a component", async () => {
+    const input = await page.context().newCDPSession(page);
+    const { x, y } = await boxOf(button(palette, "Worker"));
+    const pen = { pointerType: "pen", button: "left", buttons: 1, clickCount: 1, y: y + 20 } as const;
+    await input.send("Input.dispatchMouseEvent", { ...pen, type: "mousePressed", x: x + 20 });
+    await input.send("Input.dispatchMouseEvent", { ...pen, type: "mouseMoved", x: 700 });
+    await input.send("Input.dispatchMouseEvent", { ...pen, type: "mouseReleased", x: 700, buttons: 0 });
+    await expect(page.getByRole("textbox", { name: "Name of Worker" })).toBeFocused();
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("only the click's own modifier extends the selection", async () => {
+    const selected = page.locator(".react-flow__node.selected");
+    await page.locator("body").dispatchEvent("keydown", { key: "Shift", code: "ShiftLeft", shiftKey: true });
+    await componentNode(page, "Client").click();
+    await expect(selected).toHaveText([/Client/]);
+    await componentNode(page, "Worker").click({ modifiers: ["Shift"] });
+    await expect(selected).toHaveCount(2);
+    await componentNode(page, "Client").click();
+    await expect(selected).toHaveText([/Client/]);
+  });
+});
