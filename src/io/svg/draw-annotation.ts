@@ -4,35 +4,37 @@ import { minScreenSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { dashes, drawArrowhead } from "./draw-edge.ts";
 import { type colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
 import { escapeXml, num, svgText } from "./svg-text.ts";
 
-/** Draws a note, text, image, frame, freehand stroke, or standalone arrow. */
+/** Draws a note, text, image, frame, freehand stroke, or standalone arrow. `textScale` enlarges only its text. */
 export function drawAnnotation(
   { annotation, box, line, image }: SceneAnnotation,
   palette: DiagramPalette,
   colors: (typeof colorPalettes)["light"],
+  textScale = 1,
 ): string {
   const { points = [], penWidth = 2, type, colour: color } = annotation;
   const swatch = color === undefined ? undefined : colors[color];
   const frame = `x="${num(box.x)}" y="${num(box.y)}" width="${num(box.width)}" height="${num(box.height)}"`;
   switch (type) {
     case "note":
-      return `<g>${drawLeaderLine(line, swatch?.ink ?? palette.edge)}<rect ${frame} rx="2" ${swatch === undefined ? `fill="${palette.track}" fill-opacity="0.55"` : `fill="${swatch.wash}"`}/><rect x="${num(box.x)}" y="${num(box.y)}" width="3" height="${num(box.height)}" fill="${swatch?.ink ?? palette.edge}"/>${drawText(annotation, box, palette.ink)}</g>`;
+      return `<g>${drawLeaderLine(line, swatch?.ink ?? palette.edge)}<rect ${frame} rx="2" ${swatch === undefined ? `fill="${palette.track}" fill-opacity="0.55"` : `fill="${swatch.wash}"`}/><rect x="${num(box.x)}" y="${num(box.y)}" width="3" height="${num(box.height)}" fill="${swatch?.ink ?? palette.edge}"/>${drawText(annotation, box, textScale, palette.ink)}</g>`;
     case "text":
-      return drawText(annotation, box, swatch?.ink ?? palette.ink);
+      return drawText(annotation, box, textScale, swatch?.ink ?? palette.ink);
     case "frame":
-      return `<g><rect ${frame} rx="4" fill="none" stroke="${palette.edge}" stroke-dasharray="2 4"/>${drawText(annotation, box, palette.muted)}</g>`;
+      return `<g><rect ${frame} rx="4" fill="none" stroke="${palette.edge}" stroke-dasharray="2 4"/>${drawText(annotation, box, textScale, palette.muted)}</g>`;
     case "freehand":
       return points.length < 4
         ? ""
         : `<path d="${freehandPath(annotation, box)}" fill="none" stroke="${swatch?.ink ?? palette.ink}" stroke-width="${num(penWidth)}" stroke-linecap="round" stroke-linejoin="round"/>`;
     case "arrow":
-      return line === undefined ? "" : drawArrow(annotation, line, palette);
+      return line === undefined ? "" : drawArrow(annotation, line, textScale, palette);
     case "image":
       return image === undefined
-        ? `<g><rect ${frame} rx="4" fill="none" stroke="${palette.edge}" stroke-dasharray="2 4"/>${drawText(annotation, box, palette.muted)}</g>`
+        ? `<g><rect ${frame} rx="4" fill="none" stroke="${palette.edge}" stroke-dasharray="2 4"/>${drawText(annotation, box, textScale, palette.muted)}</g>`
         : drawImage(annotation, image, frame);
   }
 }
@@ -54,7 +56,12 @@ function drawLeaderLine(line: LineSegment | undefined, ink: string): string {
 }
 
 /** Draws a standalone arrow with a centered label. The dotted line and open heads distinguish it from a connection. */
-function drawArrow({ heads = "end", text = "" }: Annotation, line: LineSegment, palette: DiagramPalette): string {
+function drawArrow(
+  { heads = "end", text = "" }: Annotation,
+  line: LineSegment,
+  textScale: number,
+  palette: DiagramPalette,
+): string {
   const [from, to] = line;
   const tips = [heads === "none" ? null : tipOf(line), heads === "both" ? tipOf([to, from]) : null];
   const label = text.replace(/\s+/g, " ").trim();
@@ -64,24 +71,48 @@ function drawArrow({ heads = "end", text = "" }: Annotation, line: LineSegment, 
     ...tips.map((tip) => (tip === null ? "" : drawArrowhead(tip, "open", minScreenSize.head, palette.muted))),
     label === ""
       ? ""
-      : svgText(middle.x, middle.y, label, { size: annotationFont.size, ink: palette.ink, align: "middle" }),
+      : svgText(middle.x, middle.y, label, {
+          size: annotationFont.size * textScale,
+          ink: palette.ink,
+          align: "middle",
+        }),
   ].join("");
 }
 
-/** Draws an annotation's text, aligning each paragraph by its writing direction. */
-function drawText(annotation: Annotation, box: Box, ink: string): string {
-  const { size, lineHeight } = annotationFont;
+/** Wraps an annotation's text. Enlarged text ends in an ellipsis if it outgrows the box. */
+export function fitAnnotationText(annotation: Annotation, box: Box, scale: number) {
   const { top, left, right } = annotationPadding[annotation.type];
-  let baseline = box.y + top + size;
-  const elements: string[] = [];
-  for (const { lines, isRightToLeft } of wrapAnnotationText(annotation, box.width)) {
-    const x = isRightToLeft ? box.x + box.width - right : box.x + left;
-    for (const line of lines) {
-      elements.push(svgText(x, baseline, line, { size, ink, isRightToLeft, align: isRightToLeft ? "right" : "left" }));
-      baseline += lineHeight;
-    }
-  }
-  return elements.join("");
+  const width = (box.width - left - right) / scale;
+  const all = wrapAnnotationText(annotation, width + left + right).flatMap(({ lines, isRightToLeft }) =>
+    lines.map((text) => ({ text, isRightToLeft })),
+  );
+  const lineHeight = Math.max(annotationFont.lineHeight, 1.15 * annotationFont.size * scale);
+  const count = scale === 1 ? all.length : Math.max(1, Math.floor((box.height - top) / lineHeight));
+  const isTruncated = count < all.length;
+  const lines = all
+    .slice(0, count)
+    .map((line, index) =>
+      isTruncated && index === count - 1
+        ? { ...line, text: truncateToWidth(`${line.text}…`, annotationFont, width) }
+        : line,
+    );
+  return { lines, lineHeight, isTruncated };
+}
+
+/** Draws an annotation's text, aligning each paragraph by its writing direction. */
+function drawText(annotation: Annotation, box: Box, scale: number, ink: string): string {
+  const size = annotationFont.size * scale;
+  const { top, left, right } = annotationPadding[annotation.type];
+  const { lines, lineHeight } = fitAnnotationText(annotation, box, scale);
+  return lines
+    .map(({ text, isRightToLeft }, index) => {
+      const [x, y] = [
+        isRightToLeft ? box.x + box.width - right : box.x + left,
+        box.y + top / scale + size + index * lineHeight,
+      ];
+      return svgText(x, y, text, { size, ink, isRightToLeft, align: isRightToLeft ? "right" : "left" });
+    })
+    .join("");
 }
 
 /**

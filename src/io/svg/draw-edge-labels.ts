@@ -17,7 +17,12 @@ export function drawEdgeLabels(
   isAlert: boolean,
   palette: DiagramPalette,
 ): string {
-  const { chip, lines, height } = shape;
+  const { chip, lines, height, scale } = shape;
+  if (scale !== 1) {
+    const unscaled = { ...shape, height: height / scale, scale: 1 };
+    const svg = drawEdgeLabels(text, { center: { x: 0, y: 0 }, shape: unscaled }, isAlert, palette);
+    return `<g transform="translate(${num(center.x)} ${num(center.y)}) scale(${scale})">${svg}</g>`;
+  }
   const colors = isAlert
     ? { ...palette, panel: palette.overWash, line: palette.over, fieldLine: palette.over, ink: palette.overText }
     : palette;

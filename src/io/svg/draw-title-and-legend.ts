@@ -1,4 +1,5 @@
-import type { Box } from "#src/core/design/geometry/box.ts";
+import type { Position } from "#src/core/design/document.ts";
+import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { truncateToWidth, wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { type LegendEntry, symbolHeight } from "./legend-entries.ts";
@@ -28,20 +29,40 @@ export function drawTitleAndLegend(
     const style = { size: titleFont.size, ink: palette.ink, isStrong: true, isRightToLeft };
     return svgText(diagram.x, baselineAt(top + (index + 0.5) * titleLineHeight, titleFont.size), text, style);
   });
-  let width = Math.max(diagram.width, ...lines.map(({ text }) => textWidth(text, titleFont.size, titleFont.weight)));
-  let bottom = diagram.y + diagram.height;
-  let [x, y] = [0, bottom + gap.diagram];
+  const bottom = diagram.y + diagram.height + (legend.length === 0 ? 0 : gap.diagram);
+  const drawn = drawLegend(legend, { x: diagram.x, y: bottom }, maxWidth, palette);
+  const width = Math.max(
+    diagram.width,
+    drawn.width,
+    ...lines.map(({ text }) => textWidth(text, titleFont.size, titleFont.weight)),
+  );
+  return {
+    svg: [...elements, drawn.svg].join("\n").trim(),
+    bounds: { x: diagram.x, y: top, width, height: bottom + drawn.height - top },
+  };
+}
+
+/** Draws the entries in rows that wrap, or in one column. */
+export function drawLegend(
+  legend: readonly LegendEntry[],
+  origin: Position,
+  maxWidth: number,
+  palette: DiagramPalette,
+  isColumn = false,
+): Size & { readonly svg: string } {
+  const elements: string[] = [];
+  let [x, y, width, height] = [0, 0, 0, 0];
   for (const entry of legend) {
     const indent = entry.width === 0 ? 0 : entry.width + gap.symbol;
     const label = truncateToWidth(entry.label, legendFont, maxWidth - indent);
     const entryWidth = indent + textWidth(label, legendFont.size);
-    if (x > 0 && x + entryWidth > maxWidth) [x, y] = [0, y + symbolHeight + gap.row];
+    if (x > 0 && (isColumn || x + entryWidth > maxWidth)) [x, y] = [0, y + symbolHeight + gap.row];
     const baseline = baselineAt(symbolHeight / 2, legendFont.size);
     const text = svgText(indent, baseline, label, { size: legendFont.size, ink: palette.muted });
-    elements.push(`<g transform="translate(${num(diagram.x + x)} ${num(y)})">${entry.symbol}${text}</g>`);
+    elements.push(`<g transform="translate(${num(origin.x + x)} ${num(origin.y + y)})">${entry.symbol}${text}</g>`);
     width = Math.max(width, x + entryWidth);
-    bottom = y + symbolHeight;
+    height = y + symbolHeight;
     x += entryWidth + gap.entry;
   }
-  return { svg: elements.join("\n"), bounds: { x: diagram.x, y: top, width, height: bottom - top } };
+  return { svg: elements.join("\n"), width, height };
 }

@@ -1,12 +1,13 @@
 import { icons } from "#library/icons.ts";
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import type { Design, Position } from "#src/core/design/document.ts";
+import type { Annotation, Design, Position } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import {
@@ -19,6 +20,7 @@ import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shape
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -28,7 +30,7 @@ import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
-import { drawAnnotation } from "./draw-annotation.ts";
+import { drawAnnotation, fitAnnotationText } from "./draw-annotation.ts";
 import { drawCard, drawRiskIcon } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
@@ -37,7 +39,7 @@ import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
 import type { ImageBackground } from "./image-options.ts";
-import { legendEntries } from "./legend-entries.ts";
+import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { colorPalettes, type DiagramPalette, palettes } from "./palette.ts";
 import { svgRoot } from "./svg-root.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
@@ -85,7 +87,8 @@ export interface RenderOptions extends AppearanceOptions {
 }
 
 const margin = 32;
-const titleType = { size: titleSizes.whole } as const;
+/** In pixels. Labels and notes grow to this size in a zoomed-out diagram. */
+const minFontSize = 10;
 const containerOpacity = { light: 0.55, dark: 0.2, page: 0.35 } as const;
 
 /**
@@ -117,7 +120,55 @@ export function renderDiagram(
   report: DiagramMetrics | null,
   options: RenderOptions,
 ): RenderedDiagram {
-  const { theme, background = "canvas", isOverview = false } = options;
+  const drawn = drawDiagram(design, catalog, report, options);
+  const { cards, routes, labels, backdrop } = drawn;
+  const legend = options.hasLegend === true ? drawn.legend : [];
+  // A label can extend into the margin, but not beyond it. A negative size still gives the right sides.
+  const labelCores = [...labels.values()].map(({ center, shape }): Box => {
+    const [width, height] = [shape.width - 2 * margin, shape.height - 2 * margin];
+    return { x: center.x - width / 2, y: center.y - height / 2, width, height };
+  });
+  const content = boundingBoxOf([drawn.bounds, ...labelCores]);
+  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, options.title ?? "", legend, backdrop);
+  const view = {
+    x: bounds.x - margin,
+    y: bounds.y - margin,
+    width: Math.max(120, bounds.width + 2 * margin),
+    height: Math.max(80, bounds.height + 2 * margin),
+  };
+  const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
+  const background = options.background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`;
+  const svg = [svgRoot(view, design.name), background, drawn.body, titleAndLegend, "</svg>"]
+    .filter((element) => element !== "")
+    .join("\n");
+  const file = `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+  return { svg: file, view, cards, routes, labels };
+}
+
+export interface DrawnDiagram extends Pick<RenderedDiagram, "cards" | "routes" | "labels"> {
+  /** The SVG elements. */
+  readonly body: string;
+  /** The box around the cards, groups, and annotations. */
+  readonly bounds: Box;
+  /** The box around everything, including routes, labels, and tags. */
+  readonly extent: Box;
+  readonly backdrop: DiagramPalette;
+  readonly legend: readonly LegendEntry[];
+  readonly truncatedNotes: readonly Annotation[];
+  readonly omittedLabels: readonly { readonly source: string; readonly target: string; readonly label: string }[];
+}
+
+/** Draws a diagram without a frame, with the detail that the canvas has at `zoom`. */
+export function drawDiagram(
+  design: Design,
+  catalog: Catalog,
+  report: DiagramMetrics | null,
+  options: Omit<RenderOptions, "withSource" | "title" | "hasLegend"> & { readonly zoom?: number },
+): DrawnDiagram {
+  const { theme, background, isOverview = false, zoom = 1 } = options;
+  const level = isOverview || detailLevelAt(zoom) !== "whole" ? "small" : "whole";
+  const titleType = { size: titleSizes[detailLevelAt(zoom)] };
+  const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
   const arranged = options.isExpanded === true ? withAllExpanded(design, isContainer) : design;
   const scene = sceneOf(isOverview ? { ...arranged, annotations: new Map() } : arranged, isContainer);
@@ -133,7 +184,7 @@ export function renderDiagram(
   const routes = routeEdges(scene.obstacles, [...visibleEdges.values()]);
 
   const severityOf = (id: string): Severity | null =>
-    isOverview ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
+    level !== "whole" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
   const lines = [...routes.values()].map(({ points }) => points);
   const containers = scene.containers.flatMap(({ id, box }): readonly DrawnContainer[] => {
     const node = scene.design.nodes.get(id);
@@ -168,24 +219,26 @@ export function renderDiagram(
     const isOnPath = ids.some((member) => journey?.path.nodeIds.has(member));
     return [{ ...drawn, box, severity: severityOf(id), step, isOnPath }];
   });
-  const level = isOverview ? "small" : "whole";
   const decorations = new Map(
     cards.map(({ node, card, step }) => [node.id, cardDecorations(card, step !== undefined, level)]),
   );
   const decorationsOf = (id: string): CardDecorations => decorations.get(id) ?? noDecorations;
   const labelShapes = new Map(
     [...(isOverview ? [] : edges)].flatMap(([id, { text }]) =>
-      text.chip + text.label === "" ? [] : [[id, chipShapes(text.chip, text.label, 1)] as const],
+      text.chip + text.label === "" ? [] : [[id, chipShapes(text.chip, text.label, textScale)] as const],
     ),
   );
-  const labels = placeLabels(new Map([...routes].map(([id, { points }]) => [id, points])), labelShapes, [
+  const decorationBounds = cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id)));
+  const obstacles = [
     ...scene.nodeBoxes.values(),
-    ...cards.flatMap(({ node, box }) => decorationBoxes(box, decorationsOf(node.id))),
+    ...decorationBounds,
     ...containers.map(({ titleBounds }) => titleBounds),
     ...scene.annotations.flatMap(({ annotation, box }) =>
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
-  ]);
+  ];
+  const paths = new Map([...routes].map(([id, { points }]) => [id, points]));
+  const labels = placeLabels(paths, labelShapes, obstacles, textScale === 1 ? "cover" : "leave-out");
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card, severity, step } = drawn;
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
@@ -200,27 +253,12 @@ export function renderDiagram(
   });
 
   const subjects = { cards, containers, edges: [...edges.values()], journeyName: journey?.name ?? null };
-  const legend = options.hasLegend === true ? legendEntries(subjects, palette, backdrop) : [];
-  // A label can extend into the margin, but not beyond it. A negative size still gives the right sides.
-  const labelCores = [...labels.values()].map(({ center, shape }): Box => {
-    const [width, height] = [shape.width - 2 * margin, shape.height - 2 * margin];
-    return { x: center.x - width / 2, y: center.y - height / 2, width, height };
-  });
-  const content = boundingBoxOf([scene.bounds, ...labelCores]);
-  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, options.title ?? "", legend, backdrop);
-  const view = {
-    x: bounds.x - margin,
-    y: bounds.y - margin,
-    width: Math.max(120, bounds.width + 2 * margin),
-    height: Math.max(80, bounds.height + 2 * margin),
-  };
-  const frame = `x="${num(view.x)}" y="${num(view.y)}" width="${num(view.width)}" height="${num(view.height)}"`;
-  const svg = [
-    svgRoot(view, design.name),
+  const body = [
     `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
-    background === "transparent" ? "" : `<rect ${frame} fill="${backdrop.canvas}"/>`,
-    ...containers.map((container) => drawContainer(container, backdrop)),
-    ...scene.annotations.map((annotation) => drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme])),
+    ...containers.map((container) => drawContainer(container, titleType.size, backdrop)),
+    ...scene.annotations.map((annotation) =>
+      drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme], textScale),
+    ),
     ...[...routes].map(([id, { points }]) => {
       const [style, target = ""] = [edges.get(id), visibleEdges.get(id)?.target];
       const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
@@ -231,13 +269,36 @@ export function renderDiagram(
       const placement = labels.get(id);
       return placement === undefined ? "" : drawEdgeLabels(text, placement, state === "over", palette);
     }),
-    titleAndLegend,
-    "</svg>",
-  ]
-    .filter((element) => element !== "")
-    .join("\n");
-  const file = `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
-  return { svg: file, view, cards: scene.nodeBoxes, routes, labels };
+  ];
+  const extent = boundingBoxOf([
+    scene.bounds,
+    ...decorationBounds,
+    ...lines.flat().map((point) => ({ ...point, width: 0, height: 0 })),
+    ...[...labels.values()].map(({ center, shape: { width, height } }) => ({
+      x: center.x - width / 2,
+      y: center.y - height / 2,
+      width,
+      height,
+    })),
+  ]);
+  return {
+    body: body.filter((element) => element !== "").join("\n"),
+    bounds: scene.bounds,
+    extent: { x: extent.x - 6, y: extent.y - 6, width: extent.width + 12, height: extent.height + 12 },
+    backdrop,
+    legend: legendEntries(subjects, palette, backdrop),
+    cards: scene.nodeBoxes,
+    routes,
+    labels,
+    truncatedNotes: scene.annotations.flatMap(({ annotation, box, image }) =>
+      annotation.type !== "arrow" && image === undefined && fitAnnotationText(annotation, box, textScale).isTruncated
+        ? annotation
+        : [],
+    ),
+    omittedLabels: [...visibleEdges.values()].flatMap(({ id, source, target }) =>
+      labelShapes.has(id) && !labels.has(id) ? { source, target, label: edges.get(id)?.text.label ?? "" } : [],
+    ),
+  };
 }
 
 interface DrawnContainer {
@@ -252,10 +313,9 @@ interface DrawnContainer {
   readonly severity: Severity | null;
 }
 
-function drawContainer(container: DrawnContainer, palette: DiagramPalette): string {
+function drawContainer(container: DrawnContainer, size: number, palette: DiagramPalette): string {
   const { box, kind, name, title, titleBounds, fill, isDashed, severity } = container;
   const { x, y } = titleBounds;
-  const { size } = titleType;
   return [
     name === title ? "<g>" : `<g><title>${escapeXml(name)}</title>`,
     svgRect(box, 16, `${fill} stroke="${palette.containerLine}"${isDashed ? ' stroke-dasharray="3 3"' : ""}`),
@@ -266,9 +326,14 @@ function drawContainer(container: DrawnContainer, palette: DiagramPalette): stri
   ].join("");
 }
 
-function cardDecorations(card: CardAppearance, hasStep: boolean, level: "small" | "whole"): CardDecorations {
+function cardDecorations(card: CardAppearance, hasStep: boolean, level: NodeDetailLevel): CardDecorations {
   const sheets = card.state === "down" ? 0 : sheetCount(card.machineCount);
-  return { sheets, hasStep, hasTag: tagOf(card) !== null, ...(level === "small" && { compactFontSize: 22 }) };
+  return {
+    sheets,
+    hasStep,
+    hasTag: tagOf(card) !== null,
+    ...(level !== "whole" && { compactFontSize: cardScales[level].fontSize }),
+  };
 }
 
 /** Draws the highlight around a node. */
