@@ -9,6 +9,10 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   const blastRadius = await openSection(page, "Blast radius");
   await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/Region eu-west/]);
   await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", { timeout: 30_000 });
+  const harmless = blastRadius.getByRole("row", { name: /No impact/ });
+  await expect(harmless).toHaveCount(0);
+  await blastRadius.getByRole("button", { name: /^Show \d+ failures? with no impact/ }).click();
+  await expect(harmless.first()).toBeVisible();
   await page.getByRole("radio", { name: "All instances" }).check({ force: true });
   const row = page.getByRole("row", { name: /^Link cache/ });
   await row.press("Enter");

@@ -2,7 +2,7 @@ import { MessageCircleQuestionMark } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { formatCount, formatMultiple } from "#src/core/util/format.ts";
+import { formatCount, formatMultiple, formatQuantity } from "#src/core/util/format.ts";
 import { blastRadius } from "#src/core/what-if/blast-radius.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
@@ -18,7 +18,7 @@ import { SearchField } from "#src/editor/widgets/fields/search-field.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { Table } from "#src/editor/widgets/table.tsx";
-import { PaneNote } from "../pane-text.tsx";
+import { PaneLink, PaneNote } from "../pane-text.tsx";
 import tables from "./risk-tables.module.css";
 import { WhatIfDetail } from "./what-if-detail.tsx";
 import { outageKey, whatIfColumns } from "./what-if-table.tsx";
@@ -98,12 +98,15 @@ function OutageResults({ design, whatIf, isCurrent, isComplete }: OutageResultsP
   const [scope, setScope] = useState<Scope>("least");
   const [search, setSearch] = useState("");
   const [selectedKey, setSelectedKey] = useState<string | null>(null);
+  const [isExpanded, setExpanded] = useState(false);
   const session = useSessionCommands();
   const shown = whatIf.consequences.filter(({ loss: outage }) =>
     scope === "least" ? outage.isLeast : outage.scope === scope,
   );
   const query = search.trim().toLowerCase();
-  const rows = shown.filter(({ loss: outage }) => formatOutageName(design, outage).toLowerCase().includes(query));
+  const matches = shown.filter(({ loss: outage }) => formatOutageName(design, outage).toLowerCase().includes(query));
+  const harmlessCount = query === "" ? matches.filter(({ verdict }) => verdict === "fine").length : 0;
+  const rows = isExpanded || harmlessCount === 0 ? matches : matches.filter(({ verdict }) => verdict !== "fine");
   const selected = isCurrent ? (rows.find((row) => outageKey(row) === selectedKey) ?? null) : null;
   // During a simulation, the canvas shows the run instead.
   const previewed = useSimulatedEffects() === null ? selected : null;
@@ -137,7 +140,15 @@ function OutageResults({ design, whatIf, isCurrent, isComplete }: OutageResultsP
           selectedKey={selected === null ? null : outageKey(selected)}
           onSelect={(key) => setSelectedKey(key === selectedKey ? null : key)}
         />
-        {rows.length === 0 ? <PaneNote>No outages match your search.</PaneNote> : null}
+        {harmlessCount === 0 ? null : (
+          <div>
+            <PaneLink aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+              {isExpanded ? "Hide" : "Show"} {formatQuantity(harmlessCount, "failure")} with no{" "}
+              {whatIf.lostBefore.length > 0 ? "further impact" : "impact"}
+            </PaneLink>
+          </div>
+        )}
+        {matches.length === 0 ? <PaneNote>No outages match your search.</PaneNote> : null}
       </section>
       {selected === null ? (
         <PaneNote>

@@ -82,9 +82,7 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
   ];
 }
 
-function findBottleneck({
-  saturated,
-  fullestNext,
-}: Consequence): { readonly node: string; readonly utilization: number } | null {
-  return saturated[0] ?? fullestNext;
+/** Returns null if the outage adds no load to the busiest component, which would otherwise repeat in every row. */
+function findBottleneck({ saturated, fullestNext, moreLoaded }: Consequence): Consequence["fullestNext"] {
+  return saturated[0] ?? (moreLoaded.some(({ node }) => node === fullestNext?.node) ? fullestNext : null);
 }
