@@ -1,6 +1,6 @@
 import { BookOpen, MessageCircleQuestionMark, Replace, SlidersHorizontal } from "lucide-react";
 import { type JSX, useState } from "react";
-import { productOfPreset, productsInName, productsOf, productsOfKind } from "#src/core/appearance/products-of.ts";
+import { productChoicesOf, productOfPreset, productsInName, productsOf } from "#src/core/appearance/products-of.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { shardingSettings } from "#src/core/component-api/sharding.ts";
 import { setReason } from "#src/core/design/commands/decision-commands.ts";
@@ -70,7 +70,7 @@ export function NodeIdentity({ design, node, kind }: NodeProps): JSX.Element {
 function ProductField({ node, kind }: Omit<NodeProps, "design">): JSX.Element | null {
   const { run } = useSessionCommands();
   const [current] = productsOf(node, kind);
-  const known = productsOfKind(kind);
+  const known = productChoicesOf(kind);
   const products = current === undefined || known.includes(current) ? known : [current, ...known];
   if (products.length === 0) return null;
   const isNamed = productsInName(node.name ?? node.id, kind).length > 0;

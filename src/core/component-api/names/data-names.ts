@@ -14,12 +14,12 @@ export const dataNames: NameRows = {
     products("CockroachDB|cockroach|crdb, YugabyteDB|yugabyte, TiDB, OceanBase", "CockroachDB, 3 nodes of 8 vCPU"),
     products("SQLite", "SQLite, embedded"),
     products("(Amazon) RDS", "Amazon RDS, two zones"),
-    products("(Amazon) Aurora, Aurora writer, Aurora Serverless", "Amazon Aurora, 8 vCPU"),
+    products("(Amazon) Aurora, =Aurora writer, Aurora Serverless", "Amazon Aurora, 8 vCPU"),
     products("Cloud SQL", "Google Cloud SQL, two zones"),
     products("Azure SQL, SQL Managed Instance", "Azure SQL Database, 8 vCPU"),
     products("(Google Cloud) Spanner", "Google Cloud Spanner, 3 nodes"),
     managed(
-      `AlloyDB, PlanetScale, Supabase, !Neon, Neon Postgres, Turso, Cloudflare D1, Heroku Postgres,
+      `AlloyDB, PlanetScale, Supabase, !Neon, =Neon Postgres, Turso, Cloudflare D1, Heroku Postgres,
       Crunchy Bridge, Aurora DSQL, PolarDB, (Amazon) QLDB`,
       "Managed SQL database",
     ),
@@ -55,14 +55,14 @@ export const dataNames: NameRows = {
   "consistent-hash-ring": [nouns("consistent hash ring, hash ring")],
   "document-store": [
     nouns("document store, document database, doc store, doc DB, NoSQL"),
-    products("MongoDB|mongo|mongo db, mongod, FerretDB", "MongoDB replica set of 3, 8 vCPU"),
+    products("MongoDB|mongo|mongo db, =mongod, FerretDB", "MongoDB replica set of 3, 8 vCPU"),
     products("Couchbase", "Couchbase, 3 nodes"),
     products("CouchDB", "CouchDB, 4 vCPU"),
     products("RavenDB, RethinkDB, MarkLogic, SurrealDB"),
     products("Firestore, Firebase, Realtime Database, Cloud Datastore", "Firestore"),
     products("(Amazon) DocumentDB", "Amazon DocumentDB, 8 vCPU"),
     managed(
-      "Cosmos DB|cosmosdb|cosmos, MongoDB Atlas|mongo atlas, !Atlas, Cloudant, Fauna, Convex, Couchbase Capella",
+      "Cosmos DB|cosmosdb|cosmos, MongoDB Atlas|mongo atlas, =!Atlas, Cloudant, Fauna, Convex, Couchbase Capella",
       "Managed document store",
     ),
   ],
@@ -79,7 +79,7 @@ export const dataNames: NameRows = {
       "Self-hosted key-value store, 8 cores",
     ),
     managed(
-      "(Azure) Table Storage, Workers KV, Cloudflare KV, Vercel KV, Deno KV, Tablestore",
+      "(Azure) Table Storage, Workers KV, =Cloudflare KV, Vercel KV, Deno KV, Tablestore",
       "Managed key-value store",
     ),
   ],
@@ -94,7 +94,7 @@ export const dataNames: NameRows = {
   "graph-database": [
     nouns("graph database, graph DB, graph store, knowledge graph, triple store"),
     products("Neo4j, Dgraph, JanusGraph, ArangoDB, Memgraph, TigerGraph, NebulaGraph, OrientDB, FalkorDB, Stardog"),
-    managed("(Amazon) Neptune, AuraDB, Neo4j Aura", "Managed graph database"),
+    managed("(Amazon) Neptune, =AuraDB, Neo4j Aura", "Managed graph database"),
   ],
   "time-series-database": [
     nouns(`time-series database|tsdb, time-series DB, time-series, metrics DB, metrics database, metrics store,
@@ -106,7 +106,7 @@ export const dataNames: NameRows = {
     products("~Prometheus", "Prometheus TSDB, scrapes"),
     products("Graphite, QuestDB, OpenTSDB, KairosDB, TDengine, IoTDB, GreptimeDB, CrateDB, kdb"),
     managed(
-      "(Amazon) Timestream, InfluxDB Cloud, Timescale Cloud, (Azure) Data Explorer, Kusto, ADX, SiteWise",
+      "(Amazon) Timestream, InfluxDB Cloud, Timescale Cloud, (Azure) Data Explorer, =Kusto, =ADX, SiteWise",
       "Managed time-series database",
     ),
   ],
@@ -122,7 +122,7 @@ export const dataNames: NameRows = {
     ),
     products("(Amazon) Athena", "Amazon Athena"),
     managed(
-      `Snowflake, (Amazon) Redshift, BigQuery|bq, (Azure) Synapse, Synapse Analytics, Databricks,
+      `Snowflake, (Amazon) Redshift, BigQuery|bq, (Azure) Synapse, =Synapse Analytics, Databricks,
       Microsoft Fabric, Firebolt, MotherDuck, Starburst, MaxCompute`,
       "Managed warehouse",
     ),
@@ -137,7 +137,7 @@ export const dataNames: NameRows = {
       "Vector database, 8 cores",
     ),
     products(
-      `Elasticsearch|elastic search|elastic, !ES, ES cluster, OpenSearch, Vespa, Lucene, Sphinx, Manticore,
+      `Elasticsearch|elastic search|elastic, =!ES, =ES cluster, OpenSearch, Vespa, Lucene, Sphinx, Manticore,
       Quickwit`,
       "Elasticsearch, 3 nodes of 8 cores",
     ),
@@ -145,14 +145,17 @@ export const dataNames: NameRows = {
     products("Typesense", "Typesense, all in memory"),
     products("Meilisearch", "Meilisearch, 4 cores"),
     products("Algolia", "Algolia"),
-    products("Milvus, Qdrant, Weaviate, Chroma, ChromaDB, FAISS, LanceDB, pgvector, Marqo", "Vector database, 8 cores"),
+    products(
+      "Milvus, Qdrant, Weaviate, Chroma, =ChromaDB, FAISS, LanceDB, pgvector, Marqo",
+      "Vector database, 8 cores",
+    ),
     products(
       `Pinecone, Zilliz, Turbopuffer, Qdrant Cloud, Weaviate Cloud, Vertex AI Vector Search, Vectorize,
       S3 Vectors`,
       "Managed vector database",
     ),
     managed(
-      `Elastic Cloud, Amazon OpenSearch, (Azure) AI Search, Cognitive Search, Azure Search, CloudSearch,
+      `Elastic Cloud, Amazon OpenSearch, (Azure) AI Search, =Cognitive Search, =Azure Search, CloudSearch,
       (Amazon) Kendra, Coveo, Atlas Search`,
       "Managed search",
     ),
@@ -167,8 +170,8 @@ export const dataNames: NameRows = {
     products("Ceph, OpenStack Swift", "Ceph, 6 nodes"),
     products("Iceberg, Delta Lake, Hudi, Parquet"),
     managed(
-      `(Amazon) S3, Google Cloud Storage|gcs, Cloud Storage, Azure Blob, Azure Blob Storage, Azure Storage,
-      storage account, ADLS, (Cloudflare) R2, Glacier, Backblaze, Backblaze B2, Wasabi, DigitalOcean Spaces,
+      `(Amazon) S3, Google Cloud Storage|gcs, =Cloud Storage, =Azure Blob, Azure Blob Storage, Azure Storage,
+      =storage account, ADLS, (Cloudflare) R2, Glacier, =Backblaze, Backblaze B2, Wasabi, DigitalOcean Spaces,
       Alibaba OSS, Tigris, Firebase Storage, (Amazon) ECR`,
       "Managed object storage",
     ),
@@ -179,17 +182,17 @@ export const dataNames: NameRows = {
     products("NFS, Samba, GlusterFS, CephFS, Lustre, NetApp, JuiceFS", "NFS server, 8 cores"),
     products("HDFS, GFS", "HDFS, 10 data nodes"),
     products("Azure Files", "Azure Files, premium"),
-    products("Google Filestore, Cloud Filestore", "Google Filestore, basic SSD"),
+    products("Google Filestore, =Cloud Filestore", "Google Filestore, basic SSD"),
     managed("(Amazon) EFS, (Amazon) FSx", "Amazon EFS, elastic"),
   ],
   "block-storage": [
     nouns("block storage, disk, persistent disk, managed disk, persistent volume, !volume, SSD, HDD, NVMe, SAN"),
-    products("(Amazon) EBS, EBS volume", "Amazon EBS gp3"),
+    products("(Amazon) EBS, =EBS volume", "Amazon EBS gp3"),
   ],
   cache: [
     nouns("cache, caching, LRU, in-memory store"),
     generic("session store"),
-    products("Redis, KeyDB, Dragonfly, DragonflyDB, Garnet", "Redis, one shard"),
+    products("Redis, KeyDB, Dragonfly, =DragonflyDB, Garnet", "Redis, one shard"),
     products("Redis Sentinel", "Redis, one primary and 2 replicas"),
     products("Valkey", "Valkey, one shard"),
     products("Memcached|memcache, EVCache", "Memcached, 4 cores"),
@@ -206,7 +209,7 @@ export const dataNames: NameRows = {
   "query-cache": [
     nouns("query cache, result cache"),
     products("ReadySet"),
-    managed("DAX, DynamoDB Accelerator", "Managed query cache"),
+    managed("DAX, =DynamoDB Accelerator", "Managed query cache"),
   ],
   "materialised-view": [nouns("materialised view, materialized view, read model, summary table")],
   "bloom-filter": [

@@ -20,6 +20,8 @@ export interface NameEntry {
   /** Where in a label this name must appear to decide the component type. A `preset-only` name never decides it. */
   readonly scope: "last-word" | "whole-name" | "preset-only";
   readonly isTranslation: boolean;
+  /** True if another entry names the same product, so that lists omit this one. */
+  readonly isSynonym: boolean;
 }
 
 const englishRows: NameRows = {
@@ -34,13 +36,23 @@ const englishRows: NameRows = {
 function parseRows(table: NameRows, isTranslation: boolean): NameEntry[] {
   return Object.entries(table).flatMap(([kind, rows]) =>
     rows.flatMap(({ names, nameClass, preset }) =>
-      names.split(/,\s*/).map((name): NameEntry => {
+      names.split(/,\s*/).map((text): NameEntry => {
+        const name = text.replace(/^=/, "");
         const scope = name.startsWith("!") ? "whole-name" : name.startsWith("~") ? "preset-only" : "last-word";
         const forms = name
           .replace(/^[!~]/, "")
           .replace(/^\((.+?)\) ([^|]+)/, "$1 $2|$2")
           .split("|");
-        return { kind, spelling: forms[0] ?? name, forms, nameClass, preset, scope, isTranslation };
+        return {
+          kind,
+          spelling: forms[0] ?? name,
+          forms,
+          nameClass,
+          preset,
+          scope,
+          isTranslation,
+          isSynonym: name !== text,
+        };
       }),
     ),
   );
