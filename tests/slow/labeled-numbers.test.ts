@@ -99,13 +99,16 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   const [, throughput = [], latency = [], availability = [], cost = []] = pane(
     createElement(MetricTiles, { ref: null }),
   );
-  const [labels = [], values = [], details = []] = tableIn(markdown, /^\| Max throughput.*\| Monthly cost \|/m);
+  const [labels = [], values = [], details = []] = tableIn(
+    markdown,
+    /^\| (?:Max throughput|Saturates at).*\| Monthly cost \|/m,
+  );
   for (const [index, tile] of [throughput, latency, availability, cost].entries())
     expect.soft(tile.join(" "), "report tile").toContain(`${labels[index]} ${values[index]}`);
 
-  const maxThroughput =
-    /Max throughput: (?:at most )?([\d,.]+)/.exec(cli)?.[1] ?? (/No load meets/.test(cli) ? "0" : "");
-  expect.soft(throughput[1]?.replace("≤ ", ""), "max throughput").toBe(maxThroughput);
+  const maxThroughput = /Max throughput: (?:at most )?([\d,.]+)/.exec(cli)?.[1] ?? "";
+  if (/No load meets/.test(cli)) expect.soft(throughput.join(" ")).toMatch(/^Saturates at [1-9].*No load meets/);
+  else expect.soft(throughput[1]?.replace("≤ ", ""), "max throughput").toBe(maxThroughput);
   const autoSized = [cli, markdown, pane(createElement(Bottlenecks)).flat().join(" ")].map(
     (text) => /is auto-sized to [^.]*\. .*?\.(?=\s|$)/.exec(text)?.[0],
   );

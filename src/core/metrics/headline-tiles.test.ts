@@ -60,8 +60,8 @@ describe("max throughput", () => {
     expect(tileOf("throughput", file, 3.95)).toMatch(/missed \| \d+% below 3\.95× load$/);
   });
 
-  test("is 0 if no load meets an SLO, and unlimited if nothing has a capacity", () => {
-    expect(tileOf("throughput", twoJourneys)).toBe("0 req/s | missed | No load meets the SLO");
+  test("is the saturation point if no load meets an SLO, and unlimited if nothing has a capacity", () => {
+    expect(tileOf("throughput", twoJourneys)).toBe("400 req/s | missed | No load meets the SLO");
     expect(tileOf("throughput", { ...withRate(400, 100), edges: [] })).toBe("Unlimited | info | No capacity limits");
   });
 

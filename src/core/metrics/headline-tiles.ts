@@ -96,7 +96,11 @@ function throughputTile(design: Design, report: HeadlineReport, overloadStatus: 
   const amount = { ...base, value: loadLimit.isUpperBound === true ? `≤${UNIT_SPACE}${value}` : value, unit };
   if (maxLoad === 0) {
     const description = formatLoadLimit(design, report);
-    return { ...amount, status: "missed", detail: "No load meets the SLO", description };
+    const missed = { status: "missed", detail: "No load meets the SLO", description } as const;
+    if (report.maxLoad === null) return { ...emptyTile(labels.throughput, ""), ...missed };
+    // Load isn't the cause, and "0 req/s" would suggest that the design serves nothing.
+    const saturation = splitUnit(formatMaxRateOf(report.maxLoad * peakRateOf(report)));
+    return { label: "Saturates at", metric: { of: "design", figure: "maxLoad" }, ...saturation, ...missed };
   }
   const description = `${formatLimit(maxLoad)} peak load, set by ${formatLimitCause(design, report, loadLimit)}.`;
   const autoSized = describeAutoSizedLimit(design, report);
@@ -154,7 +158,7 @@ function latencyTile(
   if (slo.isNotEvaluated === true) return { ...tile, status: "info", detail: ", SLO not checked", description };
   if (!slo.met && slo.percentile === 99 && p99 <= slo.target) {
     const reason = "Failed requests count against the SLO, but the p99 latency covers only successful ones.";
-    return { ...tile, status: "missed", detail: ", errors miss SLO", description: `${description} ${reason}` };
+    return { ...tile, status: "missed", detail: ", high error rate", description: `${description} ${reason}` };
   }
   const percentile = slo.percentile === 99 ? "" : `p${formatNumber(slo.percentile, { digits: 6 })} `;
   const detail = `, ${percentile}SLO ${formatSloValues(slo).target}`;

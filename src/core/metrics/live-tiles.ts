@@ -41,7 +41,7 @@ function latencyTile(design: Design, id: string, { journeys }: Pick<LiveState, "
   if (sloMs === undefined) return { ...tile, status: "info", detail: ", no SLO" };
   // Failed requests count against the SLO, so more than 1% of them misses it however fast the rest are.
   if (journey.p99Ms <= sloMs && journey.errorRate > 0.01) {
-    return { ...tile, status: "missed", detail: ", errors miss SLO" };
+    return { ...tile, status: "missed", detail: ", high error rate" };
   }
   return { ...tile, status: journey.p99Ms <= sloMs ? "met" : "missed", detail: `, SLO ${formatDurationMs(sloMs)}` };
 }
