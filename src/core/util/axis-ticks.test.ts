@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linearTicks } from "./axis-ticks.ts";
+import { linearTicks, timeTicks } from "./axis-ticks.ts";
 
 test.each([
   [0, 24, 5, [0, 5, 10, 15, 20]],
@@ -10,6 +10,13 @@ test.each([
 ])("linearTicks covers %d to %d in at most %d steps", (min, max, maxSteps, ticks) =>
   expect(linearTicks(min, max, maxSteps)).toEqual(ticks),
 );
+
+test.each([
+  [60, [0, 10, 20, 30, 40, 50, 60]],
+  [1500, [0, 300, 600, 900, 1200, 1500]],
+  [9000, [0, 1800, 3600, 5400, 7200, 9000]],
+  [700_000, [0, 172_800, 345_600, 518_400, 691_200]],
+])("timeTicks covers %d s in round clock units", (max, ticks) => expect(timeTicks(0, max, 6)).toEqual(ticks));
 
 test("linearTicks returns one tick for an empty range, and loses none to rounding", () => {
   expect(linearTicks(5, 5, 4)).toEqual([5]);

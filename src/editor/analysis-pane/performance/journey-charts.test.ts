@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { describeAccuracy } from "./latency-percentiles.tsx";
 import { findKneeLoad } from "./load-curve-section.tsx";
 import { loadThresholds } from "./load-thresholds.ts";
@@ -25,6 +28,17 @@ describe("waterfallHops", () => {
     expect(db?.startMs).toBeCloseTo((api?.networkMs ?? 0) + (api?.waitingMs ?? 0) + (api?.serviceMs ?? 0), 9);
     const total = hops.reduce((sum, hop) => sum + hop.networkMs + hop.waitingMs + hop.serviceMs, 0);
     expect(total / (journeyOf(report).latencyMs.mean ?? 0)).toBeCloseTo(1, 6);
+  });
+
+  test("starts the services behind a gateway together, and a cache miss after the cache", () => {
+    const sketch = sketchFrom("users 100 reads/s -> api gateway -> menu, orders\nmenu -> redis, postgres");
+    const analysis = prepareAnalysis(sketch, catalog);
+    if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
+    const hops = waterfallHops(sketch, journeyOf(reportAt(analysis.value, 1, { withFlows: true })));
+    const [menu, cache, database, orders] = hops.slice(-4);
+    expect(hops.filter(({ isAlternative }) => isAlternative)).toEqual([orders]);
+    expect(orders?.startMs).toBe(menu?.startMs);
+    expect(database?.startMs).toBeGreaterThan(cache?.startMs ?? Number.NaN);
   });
 
   test("starts calls with the same order in parallel, and the next call after the slowest", () => {

@@ -27,6 +27,7 @@ const pathColumns = ["share", "p50", "p99"] as const;
 export function RequestPaths({ design, journey }: Props) {
   const highlight = useHighlight();
   usePaths(journey.id);
+  const hops = waterfallHops(design, journey);
   return (
     <>
       {journey.paths.length === 0 ? (
@@ -41,10 +42,16 @@ export function RequestPaths({ design, journey }: Props) {
         <>
           <Waterfall
             label="Mean latency by component"
-            hops={waterfallHops(design, journey).map((hop) => ({ ...hop, label: nodeName(design, hop.id) }))}
+            hops={hops.map((hop) => ({
+              ...hop,
+              label: `${hop.isAlternative ? "or " : ""}${nodeName(design, hop.id)}`,
+            }))}
             totalMs={journey.latencyMs.mean ?? 0}
             onSelect={(id) => highlight([id])}
           />
+          {hops.some(({ isAlternative }) => isAlternative) ? (
+            <PaneNote>Alternatives start together. Each time is weighted by its percentage of requests.</PaneNote>
+          ) : null}
           <PaneDetails summary="Latency breakdown table">
             <BreakdownTable design={design} journey={journey} />
           </PaneDetails>

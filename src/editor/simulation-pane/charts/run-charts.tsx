@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
+import { timeTicks } from "#src/core/util/axis-ticks.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import type { SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
@@ -19,7 +20,7 @@ interface RunChartsProps {
 }
 
 const cursorGroup = "simulation";
-const xAxis = { label: "simulated time", min: 0, format: formatSimulatedTime };
+const xAxis = { label: "simulated time", min: 0, format: formatSimulatedTime, ticks: timeTicks };
 const height = 150;
 /** Margins that fit rates in the thousands and most component names. */
 const minMargins = { left: 62, right: 92 };

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
-import { linearTicks } from "#src/core/util/axis-ticks.ts";
+import { timeTicks } from "#src/core/util/axis-ticks.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { describeEffect, formatEffectLabel, formatEffectTiming } from "#src/core/what-if/format-effect.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -126,7 +126,7 @@ export function ScenarioTimeline({
         {bars.length === 0 ? <span className={styles["none"]}>No effects yet</span> : null}
       </div>
       <div className={styles["axis"]} aria-hidden="true">
-        {linearTicks(0, runMs / 1000, 6).map((seconds) => (
+        {timeTicks(0, runMs / 1000, 6).map((seconds) => (
           <span key={seconds} style={{ left: `${(seconds * 100_000) / runMs}%` }}>
             {seconds === 0 ? "0" : formatSimulatedTime(seconds)}
           </span>

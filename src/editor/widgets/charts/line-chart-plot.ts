@@ -5,8 +5,10 @@ import { logTicks } from "../fields/slider-scale.ts";
 import { readTokens } from "../theme.ts";
 import {
   findLabelStart,
+  type LineAxis,
   type LineChartSpec,
   type LineTone,
+  lastVisibleValue,
   layoutLabelRow,
   spreadLabels,
   xRange,
@@ -165,10 +167,8 @@ function drawDirectLabels(plot: uPlot, spec: LineChartSpec, colors: ChartColors,
   const { ctx, bbox } = plot;
   const bottom = bbox.top + bbox.height;
   const ends = spec.series.flatMap((line) => {
-    const last = line.values.findLast((value): value is number => typeof value === "number" && Number.isFinite(value));
-    return last === undefined
-      ? []
-      : [{ line, y: Math.min(bottom, Math.max(bbox.top, plot.valToPos(last, "y", true))) }];
+    const last = lastVisibleValue(spec, line);
+    return last === null ? [] : [{ line, y: Math.min(bottom, Math.max(bbox.top, plot.valToPos(last, "y", true))) }];
   });
   const spread = spreadLabels(
     ends.map((end) => end.y),
@@ -193,9 +193,13 @@ interface ChartLayout {
   readonly topPadding: number;
 }
 
+function ticksOf({ ticks, scale }: LineAxis, [min, max]: readonly [number, number], count: number): readonly number[] {
+  return (ticks ?? (scale === "log" ? logTicks : linearTicks))(min, max, count);
+}
+
 function computeLayout(spec: LineChartSpec): ChartLayout {
   const y = yRange(spec);
-  const ticks = spec.yAxis.scale === "log" ? logTicks(y[0], y[1], 5) : linearTicks(y[0], y[1], 5);
+  const ticks = ticksOf(spec.yAxis, y, 5);
   const yWidth = Math.ceil(Math.max(...ticks.map((tick) => textWidth(spec.yAxis.format(tick)))) + 12);
   const labelWidth = Math.ceil(Math.max(0, ...spec.series.map((line) => textWidth(line.label))) + 12);
   const markerWidth = Math.max(0, ...(spec.markers ?? []).map((marker) => textWidth(marker.label)));
@@ -245,10 +249,7 @@ export function drawLineChart(
     grid: { stroke: colors["--line-soft"], width: 1 },
     ticks: { show: false },
     border: { show: false },
-    splits: () => {
-      const [low, high] = axis === "xAxis" ? layout.x : layout.y;
-      return [...(spec[axis].scale === "log" ? logTicks(low, high, maxTicks()) : linearTicks(low, high, maxTicks()))];
-    },
+    splits: () => [...ticksOf(spec[axis], axis === "xAxis" ? layout.x : layout.y, maxTicks())],
     values: (_plot, splits) => splits.map((split) => (split === null ? "" : spec[axis].format(split))),
     // Without this filter, uPlot hides log axis labels that aren't powers of ten.
     filter: (_plot, splits) => splits,

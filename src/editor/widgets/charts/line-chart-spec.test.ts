@@ -1,5 +1,13 @@
 import { expect, test } from "vitest";
-import { findLabelStart, type LineChartSpec, layoutLabelRow, spreadLabels, xRange, yRange } from "./line-chart-spec.ts";
+import {
+  findLabelStart,
+  type LineChartSpec,
+  lastVisibleValue,
+  layoutLabelRow,
+  spreadLabels,
+  xRange,
+  yRange,
+} from "./line-chart-spec.ts";
 
 const axis = { label: "a", format: String };
 
@@ -66,4 +74,12 @@ test("findLabelStart moves a label past the markers that would cross it", () => 
   expect(findLabelStart(10, 30, [20], 5, 100)).toBe(25);
   expect(findLabelStart(10, 30, [20, 50], 5, 100)).toBe(55);
   expect(findLabelStart(10, 60, [20, 50], 5, 100)).toBe(10);
+});
+
+test("a line's label is level with the point where the line leaves the plot", () => {
+  const line = { label: "p50", values: [10, 20, 40, 900, null] };
+  const yAxis = { label: "", format: String };
+  const endingAt = (max: number) => ({ x: [0, 1, 2, 3, 4], series: [line], xAxis: { ...yAxis, max }, yAxis });
+  expect(lastVisibleValue(endingAt(1.5), line)).toBe(30);
+  expect(lastVisibleValue(endingAt(4), line)).toBe(900);
 });

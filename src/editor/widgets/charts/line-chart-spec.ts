@@ -6,6 +6,8 @@ export interface LineAxis {
   readonly label: string;
   readonly scale?: SliderScale;
   readonly format: (value: number) => string;
+  /** Replaces the default ticks, which are round decimal numbers. */
+  readonly ticks?: (min: number, max: number, maxSteps: number) => readonly number[];
   /** The axis bounds. By default, they fit the data, the band, and the target. */
   readonly min?: number;
   readonly max?: number;
@@ -66,6 +68,17 @@ export function xRange({ x, xAxis }: LineChartSpec): readonly [number, number] {
   const min = xAxis.min ?? extent.min;
   const max = xAxis.max ?? extent.max;
   return max > min ? [min, max] : [min, min + (Math.abs(min) || 1)];
+}
+
+/** Returns the value at which a line ends or leaves the plot on the right, or null if it has no visible point. */
+export function lastVisibleValue(spec: LineChartSpec, { values }: LineSeries): number | null {
+  const [, right] = xRange(spec);
+  const index = spec.x.findLastIndex((x, at) => x <= right && Number.isFinite(values[at]));
+  const [x, nextX, value, next] = [spec.x[index], spec.x[index + 1], values[index], values[index + 1]];
+  if (x === undefined || value == null) return null;
+  if (nextX === undefined || next == null || !Number.isFinite(next)) return value;
+  const fraction = (right - x) / (nextX - x);
+  return spec.yAxis.scale === "log" ? value * (next / value) ** fraction : value + (next - value) * fraction;
 }
 
 /**
