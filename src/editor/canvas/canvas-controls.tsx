@@ -38,6 +38,7 @@ export function ActionButton({ id, icon, className }: ActionButtonProps) {
   return (
     <IconButton
       className={className}
+      data-action={id}
       label={action.name}
       icon={icon}
       size="small"

@@ -210,12 +210,16 @@ interface OpenMenuAtPointProps extends MenuAtPointProps {
   readonly point: { readonly x: number; readonly y: number };
 }
 
+/** The widest menu with its margins, in pixels. */
+const maxMenuSpan = 330;
+
 function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps) {
   const container = usePortalContainer();
   const [query, setQuery] = useState("");
   const content = useRef<HTMLDivElement>(null);
   const isSearchable = typeof items === "function";
   const entries = isSearchable ? items(query) : items;
+  const hasSpaceBeside = Math.max(point.x, window.innerWidth - point.x) >= maxMenuSpan;
   // Focus the best match, so that Enter selects it.
   useLayoutEffect(() => {
     if (query !== "") (content.current?.querySelector<HTMLElement>("[role=menuitem]") ?? content.current)?.focus();
@@ -260,6 +264,8 @@ function OpenMenuAtPoint({ point, label, items, onClose }: OpenMenuAtPointProps)
         <Primitive.Content
           ref={content}
           className={styles["menu"]}
+          // Beside the point, a tall menu can slide up and use the window's whole height.
+          side={hasSpaceBeside ? "right" : "bottom"}
           align="start"
           sideOffset={2}
           collisionPadding={8}

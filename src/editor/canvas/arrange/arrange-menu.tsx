@@ -42,7 +42,11 @@ export function ArrangeMenu() {
       ...arrangeActions(tools.session, () => {
         const { selectedNodes } = tools.session.store.getState();
         const box = boundsOfItems(tools, selectedNodes);
-        if (box !== null) setPoint(tools.view.toClient(centerOf(box)));
+        const button = document.querySelector('[data-action="wrap"]');
+        if (button !== null && getComputedStyle(button).visibility === "visible") {
+          const { left, bottom } = button.getBoundingClientRect();
+          setPoint({ x: left, y: bottom + 4 });
+        } else if (box !== null) setPoint(tools.view.toClient(centerOf(box)));
       }),
       ...copyPropertiesActions(tools.session),
     ],
