@@ -16,6 +16,11 @@ function open(name: string, text: string) {
   return read;
 }
 
+test("names the type once if a component's caption starts with it", () => {
+  const chart = writeMermaid(open("Pay.line.txt", "api -> stripe").value, catalog, null);
+  expect(chart).toContain("<small>Payment provider, limit 100/s</small>");
+});
+
 const design = open(
   "Shop.line.txt",
   `users 1k/s -> lb x2 -> api x4 -> redis, postgres with 8 shards and 2 read replicas

@@ -47,7 +47,7 @@ export function createExportLabeler(design: Design, catalog: Catalog, report: An
               index.nodes.get(node.id)?.instances,
             );
       // A caption without a number only repeats the type.
-      const size = /\d/.test(caption) ? caption : "";
+      const size = /\d/.test(caption) ? joinDetails(...caption.split(", ").filter((clause) => clause !== type)) : "";
       const isNamedAfterType = (node.name ?? node.id).toLowerCase() === type.toLowerCase();
       return { type, size, details: joinDetails(isNamedAfterType ? "" : type, size) };
     },

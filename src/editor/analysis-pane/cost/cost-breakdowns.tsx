@@ -40,7 +40,7 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
         describe={(item) => {
           const { of, id, name } = item;
           const billed = billedResources(design, item);
-          const caption = capitalize(`${billed[0] ?? ""}${billed.length > 1 ? ` +${billed.length - 1}` : ""}`);
+          const caption = capitalize(billed.join(", "));
           return {
             key: `${of} ${id}`,
             name,
@@ -55,7 +55,11 @@ export function ComponentCosts({ design, report }: BreakdownProps) {
                 <ComponentLabel
                   id={of === "node" ? id : ""}
                   name={name}
-                  caption={<span title={capitalize(billed.join(", "))}>{caption}</span>}
+                  caption={
+                    <span className={styles["resources"]} title={caption}>
+                      {caption}
+                    </span>
+                  }
                 />
               </button>
             ),
