@@ -1,5 +1,5 @@
 import { addComponent, boxOf, componentNodes, connections, openEmptyDesign } from "./support/canvas.ts";
-import { componentNode, runCommand } from "./support/editor.ts";
+import { componentNode, openTemplate, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("the command palette adds components and explains unavailable commands", async ({ page }) => {
@@ -43,6 +43,40 @@ test("the command palette adds components and explains unavailable commands", as
     }
     await expect(connections(page)).toHaveCount(1);
   });
+});
+
+test("the command palette has every export and menu action, and opens the manual", async ({ page, context }) => {
+  await openTemplate(page);
+  const labels = [
+    ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown", "Export simulation as GIF"],
+    ...["Export to another tool", "Image export options", "Copy summary as Markdown", "Copy for GitHub"],
+    ...["Copy as SVG", "Copy description", "Copy visible tables"],
+  ];
+  const firstLine = (text: string) => text.trim().split("\n")[0] ?? "";
+  const menu = page.getByRole("menu");
+  for (const openMenu of [
+    () => page.getByRole("button", { name: "Export", exact: true }).click(),
+    () => page.getByRole("button", { name: "Menu", exact: true }).click(),
+    () => page.locator(".react-flow__pane").click({ button: "right", position: { x: 4, y: 4 } }),
+    () => componentNode(page, "Redirect API").click({ button: "right" }),
+  ]) {
+    await openMenu();
+    const items = menu.locator("[role^=menuitem]");
+    await expect(items.last()).toBeInViewport({ ratio: 1 });
+    labels.push(...(await items.allInnerTexts()).map(firstLine));
+    await page.keyboard.press("Escape");
+    await expect(menu).toHaveCount(0);
+  }
+  await page.keyboard.press("Control+k");
+  const options = page.getByRole("dialog", { name: "Commands" }).getByRole("option");
+  await expect(options.first()).toBeVisible();
+  const commands = (await options.allInnerTexts()).map(firstLine);
+  const isListed = (label: string) => commands.includes(label) || commands.includes(`Use ${label.toLowerCase()} theme`);
+  expect(labels.filter((label) => !isListed(label))).toEqual([]);
+
+  await page.keyboard.type("manual");
+  const [manual] = await Promise.all([context.waitForEvent("page"), page.keyboard.press("Enter")]);
+  await expect(manual.getByRole("link", { name: "Getting started" }).first()).toBeVisible();
 });
 
 test("Enter adds the first component search result, and dropping a connection on empty canvas opens the same search", {

@@ -2,7 +2,6 @@ import type { Page } from "@playwright/test";
 import { metricTile } from "./support/analysis-pane.ts";
 import {
   captureDownload,
-  type Download,
   designName,
   dropFile,
   openTemplate,
@@ -15,18 +14,18 @@ import {
 import { expect, test } from "./support/test.ts";
 
 const formats = [
-  { form: "design file", entry: /design file|\(JSON\)/i, name: "Taken away.plimsoll.json" },
-  { form: "SVG", entry: /SVG/, name: "Taken away.svg" },
-  { form: "PNG", entry: /PNG/, name: "Taken away.png" },
-  { form: "report", entry: /HTML/, name: "Taken away.html" },
+  { form: "design file", command: "Export design file", name: "Taken away.plimsoll.json" },
+  { form: "SVG", command: "Export as SVG", name: "Taken away.svg" },
+  { form: "PNG", command: "Export as PNG", name: "Taken away.png" },
+  { form: "report", command: "Export report as HTML", name: "Taken away.html" },
 ] as const;
 
 test("every export embeds the design and reopens as an identical new one", async ({ page }) => {
   await openEditedTemplate(page);
   const original = await storedDesign(page, "Taken away");
-  for (const [index, { form: format, entry: menuItem, name }] of formats.entries()) {
+  for (const [index, { form: format, command, name }] of formats.entries()) {
     await test.step(format, async () => {
-      const file = await exportFile(page, menuItem);
+      const file = await captureDownload(page, () => runCommand(page, command));
       expect(file.name).toBe(name);
       if (format === "design file") expect(file.bytes.toString()).toBe(original.text);
 
@@ -105,9 +104,4 @@ async function openEditedTemplate(page: Page): Promise<void> {
   await renameDesign(page, "Taken away");
   await expect.poll(async () => (await storedDesigns(page)).map(({ name }) => name)).toEqual(["Taken away"]);
   await expect(savedIndicator(page)).toBeVisible();
-}
-
-async function exportFile(page: Page, menuItem: RegExp): Promise<Download> {
-  await page.getByRole("button", { name: "Export" }).click();
-  return captureDownload(page, () => page.getByRole("menuitem", { name: menuItem }).first().click());
 }

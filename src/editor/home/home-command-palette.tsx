@@ -2,7 +2,7 @@ import { useEffect, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { startFromTemplate } from "#src/editor/shared/template-design.ts";
-import { chooseTheme } from "#src/editor/shared/theme-choice.ts";
+import { themeCommands } from "#src/editor/shared/theme-choice.ts";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { templates } from "#src/io/templates/templates.ts";
@@ -20,11 +20,12 @@ interface HomeCommandPaletteProps {
   readonly onClose: () => void;
 }
 
-const themes: readonly PaletteCommand[] = [
-  { id: "system", label: "Use system theme", keywords: ["theme"], onRun: () => chooseTheme("system") },
-  { id: "light", label: "Use light theme", keywords: ["theme", "light mode"], onRun: () => chooseTheme("light") },
-  { id: "dark", label: "Use dark theme", keywords: ["theme", "dark mode"], onRun: () => chooseTheme("dark") },
-];
+const manual: PaletteCommand = {
+  id: "manual",
+  label: "Manual",
+  keywords: ["docs", "documentation", "help"],
+  onRun: () => location.assign("#/manual"),
+};
 
 /** Searches designs, commands, templates, and interview questions from the home page. */
 export function HomeCommandPalette(props: HomeCommandPaletteProps) {
@@ -59,7 +60,7 @@ export function HomeCommandPalette(props: HomeCommandPaletteProps) {
       placeholder="Search designs, templates, and commands"
       find={(query) => [
         { id: "designs", heading: "Designs", commands: rankCommands(designCommands, query) },
-        { id: "do", heading: "Commands", commands: rankCommands([...actions, ...themes], query) },
+        { id: "do", heading: "Commands", commands: rankCommands([...actions, ...themeCommands, manual], query) },
         { id: "templates", heading: "Templates", commands: rankCommands(templateCommands, query) },
         { id: "questions", heading: "Interview questions", commands: findQuestions?.(query) ?? [] },
       ]}

@@ -24,6 +24,14 @@ export function chooseTheme(choice: ThemeChoice): void {
   for (const listener of listeners) listener();
 }
 
+/** The theme commands of the home page's and the editor's command palettes. */
+export const themeCommands = (["system", "light", "dark"] as const).map((choice) => ({
+  id: `theme-${choice}`,
+  label: `Use ${choice} theme`,
+  keywords: [`${choice} mode`],
+  onRun: () => chooseTheme(choice),
+}));
+
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);

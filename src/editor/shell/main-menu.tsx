@@ -22,7 +22,7 @@ const toolActionIds = [
   "single-letter-keys",
   "-",
 ];
-const helpActionIds = ["-", "guide", "help"];
+const helpActionIds = ["-", "manual", "guide", "help"];
 
 const themes = [
   ["system", "System"],

@@ -5,7 +5,7 @@ import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { paneToggleAction } from "#src/editor/shared/pane-layout.ts";
 import { showDesignSettings, showSettings } from "#src/editor/shared/show-settings.ts";
-import { chooseTheme } from "#src/editor/shared/theme-choice.ts";
+import { chooseTheme, themeCommands } from "#src/editor/shared/theme-choice.ts";
 import { useRegisteredActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
 export type ShellDialog = "search" | "find" | "help";
@@ -48,6 +48,14 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
         shortcuts: ["?"],
         disabledReason: alwaysEnabled,
         run: () => showDialog("help"),
+      },
+      {
+        id: "manual",
+        name: "Manual",
+        group: "help",
+        shortcuts: [],
+        disabledReason: alwaysEnabled,
+        run: () => void window.open("#/manual", "_blank", "noreferrer"),
       },
       ...(showPane === null ? [] : [paneToggleAction("toggle-pane", "Analysis pane", isPaneShown, showPane)]),
       {
@@ -106,6 +114,16 @@ export function useShellActions({ showDialog, showPane, isPaneShown }: ShellCont
           chooseTheme(isDark ? "light" : "dark");
         },
       },
+      ...themeCommands.map(
+        ({ id, label, onRun }): Action => ({
+          id,
+          name: label,
+          group: "view",
+          shortcuts: [],
+          disabledReason: alwaysEnabled,
+          run: onRun,
+        }),
+      ),
     ],
     [session, showDialog, showPane, isPaneShown],
   );
