@@ -23,6 +23,7 @@ test("panning, zooming, and dragging", async ({ page, baseURL }) => {
     compareCosts({
       title: "1,000 components, main-thread ms per mouse move",
       reference: "React Flow",
+      maxRatio: 1.2,
       measure: () => openLarge(page, baseURL ?? "", size).then(() => measureGestures(page)),
       measureReference: () => openBare(page, bareUrl, size).then(() => measureGestures(page)),
     }),

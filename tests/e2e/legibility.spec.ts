@@ -5,8 +5,8 @@ import { componentNode, dropFile, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 
-/** Minimum on-screen font size in pixels, with 0.5% tolerance for rounding. */
-const minFontSize = 11 * 0.995;
+/** Minimum font size in pixels, with 0.5% tolerance for rounding. Below 40%, a card has no space for larger text. */
+const minFontSizeAt = (percent: number) => 0.995 * (percent > 50 ? 11 : Math.min(10, percent / 4));
 const nodeWidth = 194;
 
 interface TextMeasurement {
@@ -108,6 +108,8 @@ async function zoomBy(page: Page, key: string, before: number): Promise<number> 
 test("categories differ in shape, and text is legible and not truncated at any zoom", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
+  // At this size, the fitted cards still have their icons.
+  await page.setViewportSize({ width: 1440, height: 900 });
   const kinds = listComponentKinds();
   await open(page, buildAllKindsDesign(kinds));
   await expect(componentNode(page, "Client")).toHaveAccessibleName(/per second/);
@@ -123,10 +125,10 @@ test("categories differ in shape, and text is legible and not truncated at any z
       const label = `${mode} at ${zoom}%`;
       const measurements = await measureNodeText(page);
       expect(
-        measurements.filter(({ size, overflow }) => size < minFontSize || overflow > 0.005),
+        measurements.filter(({ size, overflow }) => size < minFontSizeAt(zoom) || overflow > 0.005),
         label,
       ).toEqual([]);
-      if (zoom >= 44) {
+      if (zoom >= 20) {
         const truncated = kinds.filter(({ id, title }) => {
           const text = measurements.flatMap(({ nodeId, text }) => (nodeId === id ? [text] : [])).join("");
           // A line break can replace a space or follow a hyphen.

@@ -7,7 +7,15 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
-import { type CardAppearance, cardAppearance, formatCardMetric, sketchAppearance, tagOf } from "./card-appearance.ts";
+import { blastRadiusAppearance } from "./blast-radius-appearance.ts";
+import {
+  type CardAppearance,
+  cardAppearance,
+  formatCardMetric,
+  sketchAppearance,
+  tagAppearance,
+  tagOf,
+} from "./card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "./card-facts.ts";
 import { indexReports } from "./edge-appearance.ts";
 import { liveAppearance } from "./live-appearance.ts";
@@ -146,4 +154,18 @@ describe("in a simulation", () => {
     expect(barsOf({ offeredUtilization: 0.8, instancesUp: 3 })).toEqual(["0.8 near", "0.2 ok", "0.2 ok"]);
     expect(barsOf({ offeredUtilization: 0.2, instancesDown: 1 })).toEqual(["0 down", "0.2 ok", "0.2 ok"]);
   });
+});
+
+test.each([
+  [{ state: "full", utilization: 1.25, utilizationText: "125%" }, ["Overloaded", "Overloaded 125%", "Overloaded"]],
+  [{ state: "lost" }, ["Down", "Down", "Down"]],
+  [{ utilization: 1, utilizationText: "Blocked" }, [undefined, "Blocked", "Blocked"]],
+  [{ utilizationText: "1 down" }, [undefined, "1 down", "1 down"]],
+  [{ state: "failing", rateText: "60/s failing" }, [undefined, "Failing", "Failing"]],
+  [{ state: "failing", rateText: "60/s delayed" }, [undefined, "Delayed", "Delayed"]],
+  [{ utilization: 0.4, utilizationText: "20 → 40%" }, [undefined, undefined, undefined]],
+] as const)("a card without space for metrics reports the outage %j in its tag", (impact, texts) => {
+  const mark = { state: "loaded", utilization: null, utilizationText: "", rateText: "", ...impact } as const;
+  const card = blastRadiusAppearance(sketchAppearance(api, kindOf(api)), mark, "req");
+  expect((["medium", "small", "tiny"] as const).map((level) => tagAppearance(card, level)?.text)).toEqual(texts);
 });

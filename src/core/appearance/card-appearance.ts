@@ -8,6 +8,7 @@ import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";
 import type { DesignFacts, ReportFacts } from "./card-facts.ts";
+import { hasMetricText, type NodeDetailLevel } from "./card-layout.ts";
 import { countBadge, machineCount, nodeCaption } from "./node-appearance.ts";
 import { unnamedProductOf } from "./products-of.ts";
 import { type Bar, hasHotShard, shardBars, utilizationBar } from "./shard-bars.ts";
@@ -161,6 +162,35 @@ export function tagOf({ state, isBottleneck, isDegraded }: CardAppearance): Card
   if (state === "down") return "Down";
   if (state === "over") return "Overloaded";
   return isDegraded === true ? "Degraded" : isBottleneck ? "Bottleneck" : null;
+}
+
+export interface TagAppearance {
+  readonly icon: CardTag;
+  readonly text: string;
+  readonly state: LoadState;
+}
+
+/** A longer utilization would make the tag much wider than its card. */
+const shortPercentage = /^[\d.]{1,4}%$/;
+
+/** Returns a card's status tag. If the card is too small for metrics, the tag also reports the problems that they show. */
+export function tagAppearance(card: CardAppearance, level: NodeDetailLevel): TagAppearance | null {
+  const tag = tagOf(card);
+  const problem = hasMetricText(level) || (tag !== null && tag !== "Bottleneck") ? null : problemTag(card);
+  if (problem !== null || tag === null) return problem;
+  const value = card.status?.value ?? "";
+  const hasValue = level === "small" && tag !== "Degraded" && card.bar !== null && shortPercentage.test(value);
+  const state = tag !== "Bottleneck" ? "over" : card.state === "near" ? "near" : "ok";
+  return { icon: tag, text: hasValue ? `${tag} ${value}` : tag, state };
+}
+
+function problemTag({ status, throughput, bar }: CardAppearance): TagAppearance | null {
+  const icon = "Degraded";
+  if (status?.value === blockedValue) return { icon, text: blockedValue, state: "near" };
+  // A status with a state but no bar is an error rate or a count of failed instances.
+  if (status?.state !== undefined && bar === null) return { icon, text: formatCardMetric(status), state: status.state };
+  if (throughput?.state !== "over") return null;
+  return { icon, text: throughput.label.endsWith("delayed") ? "Delayed" : "Failing", state: "over" };
 }
 
 /** Returns the one metric of a compact card. Without a bar, that's the throughput unless something is wrong. */

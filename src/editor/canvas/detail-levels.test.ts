@@ -1,19 +1,23 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { layoutName } from "#src/core/appearance/card-layout.ts";
-import { sizeAt } from "./detail-levels.ts";
-import { zoomBounds } from "./react-flow-viewport.ts";
+import { sizeAt, textLevelOf } from "./detail-levels.ts";
 
-test("component type names are at least 11 px at every zoom level that shows node contents", () => {
-  for (let percent = 100 * zoomBounds.min; percent <= 100 * zoomBounds.max; percent += 1) {
-    const size = sizeAt(percent / 100);
-    expect(size === "far", `${percent}%`).toBe(percent < 44);
-    if (size === "far") continue;
+function fontSizeAt(name: string, percent: number, isSketch = false): number {
+  const level = textLevelOf(sizeAt(percent / 100));
+  return (layoutName(name, { level, isSketch, hasRisk: true }).fontSize * percent) / 100;
+}
+
+test("component type names are at least 10 px from 40% zoom, and 11 px from 50%", () => {
+  for (let percent = 40; percent <= 100; percent += 1) {
     for (const { title } of catalog.values()) {
-      for (const isSketch of [false, true]) {
-        const { fontSize } = layoutName(title, { level: size, isSketch, hasRisk: true });
-        expect((fontSize * percent) / 100, `${title} at ${percent}%`).toBeGreaterThanOrEqual(11 - 1e-9);
-      }
+      const smallest = Math.min(fontSizeAt(title, percent), fontSizeAt(title, percent, true));
+      expect(smallest, `${title} at ${percent}%`).toBeGreaterThanOrEqual(percent < 50 ? 10 : 11);
     }
   }
+});
+
+test("a card drops its name only below 6 px", () => {
+  for (let percent = 1; percent <= 100; percent += 1)
+    expect(sizeAt(percent / 100) === "far", `${percent}%`).toBe(fontSizeAt("Order service", percent) < 6);
 });

@@ -10,7 +10,7 @@ test("findBestFitArea uses the area that the toolbars don't cover", () => {
   expect(findBestFitArea(frame, [], diagram, 2).box).toEqual({ x: 0, y: 0, ...frame });
   const { box, zoom } = findBestFitArea(frame, [tools, dock], diagram, 2);
   expect(box).toEqual({ x: 62, y: 0, width: 1378, height: 740 });
-  expect(zoom).toBeCloseTo((1378 - 32) / 1076, 6);
+  expect(zoom).toBeCloseTo((1378 - 24) / 1076, 6);
 });
 
 test("findBestFitArea caps the zoom and picks the widest area for a small diagram", () => {
@@ -21,9 +21,9 @@ test("findBestFitArea caps the zoom and picks the widest area for a small diagra
 });
 
 test("findBestFitArea zooms slightly into the margins to reach the next detail level", () => {
-  const wide = { width: 1408 / 0.84, height: 100 };
+  const wide = { width: 1416 / 0.84, height: 100 };
   expect(findBestFitArea(frame, [], wide, 2).zoom).toBe(0.85);
-  expect(findBestFitArea(frame, [], { width: 1408 / 0.8, height: 100 }, 2).zoom).toBeCloseTo(0.8, 6);
+  expect(findBestFitArea(frame, [], { width: 1416 / 0.8, height: 100 }, 2).zoom).toBeCloseTo(0.8, 6);
 });
 
 test("findBestFitArea fits a wide diagram next to the component palette instead of below it", () => {

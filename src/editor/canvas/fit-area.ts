@@ -1,9 +1,9 @@
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { minZoomLevels, minZoomOf } from "./detail-levels.ts";
 
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
-const defaultMargin = 16;
+const defaultMargin = { x: 12, y: 16 };
 const minMargin = 4;
 /** Zoom to fit can shrink its margins to zoom in by this extra fraction, if that makes nodes show more detail. */
 const maxZoomGrowth = 0.05;
@@ -42,7 +42,7 @@ export function findBestFitArea(
   const minArea = Math.max(...free.map(areaOf)) / 2;
   let best: FitArea = { box: { x: 0, y: 0, ...frame }, zoom: 0 };
   for (const box of free.filter((first) => areaOf(first) >= minArea)) {
-    const zoom = Math.min(maxZoom, zoomToFit(box, diagram, defaultMargin));
+    const zoom = Math.min(maxZoom, zoomToFit(box, diagram, defaultMargin.x, defaultMargin.y));
     const isLarger = zoom > best.zoom || (zoom === best.zoom && areaOf(box) > areaOf(best.box));
     if (isLarger) best = { box, zoom };
   }
@@ -63,9 +63,11 @@ export function isUncovered(box: Box, frame: Pick<Box, "width" | "height">, cove
 }
 
 function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width" | "height">): number {
-  const next = minZoomLevels.find((threshold) => threshold > zoom && threshold <= zoom * (1 + maxZoomGrowth));
+  const next = [cardScales.tiny, cardScales.small, cardScales.medium, cardScales.whole]
+    .map(({ minZoom }) => minZoom)
+    .find((threshold) => threshold > zoom && threshold <= zoom * (1 + maxZoomGrowth));
   // Below full detail, the bottleneck tag hangs under its card and needs the whole vertical margin.
-  const verticalMargin = next === minZoomOf("whole") ? minMargin : defaultMargin;
+  const verticalMargin = next === cardScales.whole.minZoom ? minMargin : defaultMargin.y;
   return next !== undefined && next <= zoomToFit(box, diagram, minMargin, verticalMargin) ? next : zoom;
 }
 
@@ -73,7 +75,7 @@ function zoomToFit(
   box: Box,
   { width, height }: Pick<Box, "width" | "height">,
   marginX: number,
-  marginY = marginX,
+  marginY: number,
 ): number {
   return Math.min((box.width - 2 * marginX) / Math.max(1, width), (box.height - 2 * marginY) / Math.max(1, height));
 }

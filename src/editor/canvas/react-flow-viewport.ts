@@ -86,7 +86,8 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
     const size = () => frame() ?? new DOMRect(0, 0, 1, 1);
     /** Returns the largest uncovered area, in pixels relative to the canvas. */
     const uncoveredArea = () => findBestFitArea(size(), covered(size()), { width: 1, height: 1 }, 1).box;
-    const limit = (zoom: number) => clamp(zoom, zoomBounds.min, zoomBounds.max);
+    // Zoom to fit can go below the minimum, so that it always shows everything.
+    const limit = (zoom: number) => clamp(zoom, Math.min(zoomBounds.min, flow.getZoom()), zoomBounds.max);
     const view: FlowView = {
       toCanvas: (client) => flow.screenToFlowPosition({ ...client }),
       toClient: (position) => flow.flowToScreenPosition({ ...position }),
@@ -121,7 +122,7 @@ export function useFlowView(frame: () => DOMRect | null): FlowView {
       },
       fit(box, { isInstant = false, maxZoom = maxFitZoom } = {}) {
         const uncoveredArea = findBestFitArea(size(), covered(size()), box, maxZoom);
-        const zoom = limit(uncoveredArea.zoom);
+        const zoom = uncoveredArea.zoom > 0 ? uncoveredArea.zoom : zoomBounds.min;
         void flow.setViewport(
           {
             x: uncoveredArea.box.x + (uncoveredArea.box.width - box.width * zoom) / 2 - box.x * zoom,

@@ -6,15 +6,18 @@ import type { FitOptions } from "./react-flow-viewport.ts";
 
 /** Returns the bounding box of the items, or null if none of them is on the canvas. A hidden item counts as its card. */
 export function boundsOfItems({ canvas }: CanvasTools, ids: Iterable<string>): Box | null {
-  const { boxes, removedBoxes, groups } = canvas.getState();
-  const found = [...ids].flatMap((id) => boxes.get(groups.shownAs.get(id) ?? id) ?? removedBoxes.get(id) ?? []);
+  const { boxes, removedBoxes, groups, routes } = canvas.getState();
+  const cornersOf = (id: string) => routes.get(id)?.points.map(({ x, y }) => ({ x, y, width: 0, height: 0 })) ?? [];
+  const found = [...ids].flatMap(
+    (id) => boxes.get(groups.shownAs.get(id) ?? id) ?? removedBoxes.get(id) ?? cornersOf(id),
+  );
   return found.length === 0 ? null : boundingBoxOf(found);
 }
 
-/** Returns the IDs of all items on the canvas, including removed items that a comparison shows. */
+/** Returns the IDs of all items on the canvas, including connections and the removed items that a comparison shows. */
 export function allItemIds({ canvas }: CanvasTools): readonly string[] {
-  const { boxes, removedBoxes } = canvas.getState();
-  return [...boxes.keys(), ...removedBoxes.keys()];
+  const { boxes, removedBoxes, routes } = canvas.getState();
+  return [...boxes.keys(), ...removedBoxes.keys(), ...routes.keys()];
 }
 
 /** Reveals a new item together with the rest of the diagram, as long as names stay readable. */

@@ -7,7 +7,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { CanvasTools } from "./canvas-context.ts";
 import type { CanvasState } from "./canvas-state.ts";
-import { sizeAt } from "./detail-levels.ts";
+import { detailAt } from "./detail-levels.ts";
 import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
@@ -120,7 +120,7 @@ function refit(tools: CanvasTools, isInstant: boolean): void {
   if ([...canvas.getState().boxes.values()].every(isVisible)) return;
   const fitZoom = findBestFitArea(frame, covered, withCardOverhang(bounds), viewport.zoom).zoom;
   // A user who has zoomed far into a large design would lose their place, so keep only the selection in view.
-  const isZoomedIn = sizeAt(fitZoom) === "far" && viewport.zoom > 2 * fitZoom;
+  const isZoomedIn = detailAt(fitZoom) === "far" && viewport.zoom > 2 * fitZoom;
   if (!isZoomedIn) {
     fitDiagram(tools, viewport.zoom);
     return;

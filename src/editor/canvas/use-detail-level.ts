@@ -1,15 +1,16 @@
 import { useCallback } from "react";
 import type { CanvasStore } from "./canvas-store.ts";
-import { sizeAt } from "./detail-levels.ts";
+import { detailAt, sizeAt } from "./detail-levels.ts";
 import { useOnZoom } from "./react-flow-viewport.ts";
 
-/** Updates the canvas's `size` and `data-size` attribute when the zoom level crosses a step. */
+/** Updates the canvas's `size`, `detail`, and `data-size` attribute when the zoom level crosses a step. */
 export function useDetailLevel(canvas: CanvasStore, frame: HTMLElement | null): void {
   const applyZoom = useCallback(
     (zoom: number) => {
-      const size = sizeAt(zoom);
+      const [size, detail] = [sizeAt(zoom), detailAt(zoom)];
       if (frame !== null && frame.dataset["size"] !== size) frame.dataset["size"] = size;
-      if (canvas.getState().size !== size) canvas.setState({ size, detail: size === "far" ? "far" : "full" });
+      const before = canvas.getState();
+      if (before.size !== size || before.detail !== detail) canvas.setState({ size, detail });
     },
     [canvas, frame],
   );

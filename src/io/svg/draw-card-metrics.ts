@@ -1,4 +1,5 @@
 import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
@@ -33,13 +34,13 @@ export function drawCardMetrics({ x, y, width }: Box, card: CardAppearance, pale
 }
 
 export function drawCompactMetrics({ x, y, width }: Box, card: CardAppearance, palette: DiagramPalette): string {
-  const size = 22;
+  const size = cardScales.medium.fontSize;
   const metric = compactMetricOf(card);
   const left = x + inset;
-  if (card.bar === null) return drawMetric(left, y + 70, metric, size, palette);
+  if (card.bar === null) return drawMetric(left, y + 67, metric, size, palette);
   const metricLeft = x + width - inset - metricWidth(metric, size);
-  const track = { x: left, y: y + 59, width: Math.max(0, metricLeft - 9 - left), height: 6 };
-  return drawBar(track, card.bar, palette) + drawMetric(metricLeft, y + 70, metric, size, palette);
+  const track = { x: left, y: y + 58, width: Math.max(0, metricLeft - 9 - left), height: 6 };
+  return drawBar(track, card.bar, palette) + drawMetric(metricLeft, y + 67, metric, size, palette);
 }
 
 /** Splits a metric into runs of one font weight, each with its offset from the left. */

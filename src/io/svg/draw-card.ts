@@ -1,6 +1,14 @@
-import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { type CardAppearance, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
-import { captionFontSize, fitCaption, layoutName, nameLeft } from "#src/core/appearance/card-layout.ts";
+import {
+  captionFontSize,
+  cardScales,
+  fitCaption,
+  hasMetricText,
+  layoutName,
+  type NodeDetailLevel,
+  nameLeft,
+} from "#src/core/appearance/card-layout.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Position } from "#src/core/design/document.ts";
@@ -8,15 +16,14 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
 import type { Severity } from "#src/core/results/finding.ts";
-import { drawCardMetrics, drawCompactMetrics } from "./draw-card-metrics.ts";
+import { drawBar, drawCardMetrics, drawCompactMetrics, metricsLayout } from "./draw-card-metrics.ts";
 import { drawGroupBody } from "./draw-group-body.ts";
 import { type DrawnCard, drawTile } from "./draw-tile.ts";
 import { categoryColors, type DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
 
 export interface CardOptions {
-  /** "small" has large text and one metric, for a diagram that's scaled far down. */
-  readonly level: "whole" | "small";
+  readonly level: NodeDetailLevel;
   readonly isSketch: boolean;
   readonly severity: Severity | null;
   /** Whether the selected journey uses the component. Null if no journey is selected. */
@@ -24,8 +31,6 @@ export interface CardOptions {
 }
 
 const radius = 10;
-const headerHeights = { whole: 44, small: 49 } as const;
-const fontSizes = { whole: 13, small: 22 } as const;
 const captionLineHeight = 16;
 
 /** Draws a card as the canvas shows it. Its tooltip has the full name and caption. */
@@ -33,21 +38,35 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   const { card, group } = drawn;
   const { level, severity, journeyRole } = options;
   const isSketch = options.isSketch && group === undefined;
-  const header = { ...box, height: isSketch ? box.height : headerHeights[level] };
-  const drawMetrics = level === "whole" ? drawCardMetrics : drawCompactMetrics;
+  const isNameOnly = isSketch || (!hasMetricText(level) && card.bar === null && group === undefined);
+  const header = { ...box, height: isNameOnly ? box.height : cardScales[level].headerHeight + 1 };
   const bodyPalette = journeyRole === "off-path" ? { ...palette, ink: palette.muted } : palette;
   return [
     `<g><title>${escapeXml([card.name, card.caption].filter((text) => text !== "").join(", "))}</title>`,
-    drawSheets(box, card, palette),
+    hasMetricText(level) ? drawSheets(box, card, palette) : "",
     drawFace(box, header.height, card, journeyRole, palette),
     drawHeader(header, drawn, { ...options, isSketch }, palette),
-    group !== undefined ? drawGroupBody(box, group, bodyPalette) : isSketch ? "" : drawMetrics(box, card, bodyPalette),
+    isNameOnly ? "" : drawBody(box, drawn, level, bodyPalette),
     severity === null || level !== "whole"
       ? ""
       : drawRiskIcon({ x: box.x + box.width - 22, y: box.y + 8 }, severity, card.state, palette),
     drawTag(box, card, level, palette),
     "</g>",
   ].join("");
+}
+
+function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, palette: DiagramPalette): string {
+  if (hasMetricText(level)) {
+    if (group !== undefined) return drawGroupBody(box, group, palette);
+    return (level === "whole" ? drawCardMetrics : drawCompactMetrics)(box, card, palette);
+  }
+  const x = box.x + metricsLayout.inset;
+  const y = box.y + box.height - 4 - (74 - cardScales[level].headerHeight) / 2;
+  const track = { x, y, width: box.width - 2 * metricsLayout.inset, height: 6 };
+  return (
+    (group === undefined ? "" : svgText(x, box.y + 93, card.caption, { size: 20, ink: palette.muted })) +
+    (card.bar === null ? "" : drawBar(track, card.bar, palette))
+  );
 }
 
 export function drawSheets(
@@ -93,7 +112,7 @@ export function drawFace(
     state === "over"
       ? svgRect(inset(box, -5), radius + 5, `fill="${palette.over}" fill-opacity="0.14"`)
       : svgRect({ ...box, y: y + 1.5 }, radius, 'fill="#000000" fill-opacity="0.06"'),
-    svgRect(box, radius, `fill="${hasMetrics ? palette.panel : tint}"`),
+    svgRect(box, radius, `fill="${hasMetrics ? palette.panel : state === "over" ? palette.over : tint}"`),
     hasMetrics
       ? `<path d="${headerPath}" fill="${state === "over" ? palette.over : tint}"${isFaded ? ' fill-opacity="0.55"' : ""}/>`
       : "",
@@ -116,14 +135,15 @@ function drawHeader(header: Box, drawn: DrawnCard, options: CardOptions, palette
   const [ink, muted] = card.state === "over" ? [palette.onOver, palette.onOver] : [palette.ink, palette.muted];
   const nameStyle = { size: fontSize, ink, isStrong: true, isRightToLeft: isRightToLeft(card.name) };
   const captionBaseline = baselineAt(top + nameHeight + captionLineHeight / 2, captionFontSize);
-  const hasBadge = caption === "" && card.countBadge !== "" && (level !== "whole" || tagOf(card) === null);
+  const hasBadge =
+    caption === "" && card.countBadge !== "" && (level === "whole" ? tagOf(card) === null : level === "medium");
   return [
     hasTile ? drawTile(header.x + 9, middle - tileSize / 2, tileSize, drawn, palette) : "",
     ...lines.map((line, index) =>
       svgText(left, baselineAt(top + (index + 0.5) * lineHeight, fontSize), line, nameStyle),
     ),
     svgText(left, captionBaseline, caption, { size: captionFontSize, ink: muted }),
-    hasBadge ? drawCountBadge(header, card, fontSizes[level], palette) : "",
+    hasBadge ? drawCountBadge(header, card, cardScales[level].fontSize, palette) : "",
   ].join("");
 }
 
@@ -157,23 +177,24 @@ export function drawRiskIcon(
 }
 
 function drawTag(box: Box, card: CardAppearance, level: CardOptions["level"], palette: DiagramPalette): string {
-  const tag = tagOf(card);
+  const tag = tagAppearance(card, level);
   if (tag === null) return "";
   const colors = {
     ok: [palette.ink, palette.panel],
     near: [palette.nearTag, palette.onNearTag],
     over: [palette.over, palette.onOver],
-    down: [palette.over, palette.onOver],
   } as const;
-  const [fill, ink] = colors[card.state];
-  const size = fontSizes[level];
-  const [width, height] = [textWidth(tag, size, 600) + 2.15 * size, level === "whole" ? 20 : 30];
-  const [x, y] = [box.x + box.width - 6 - width, level === "whole" ? box.y - 17 : box.y + box.height - 1];
-  const ring = tag === "Bottleneck" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
+  const [fill, ink] = colors[tag.state];
+  const size = cardScales[level].fontSize;
+  const width = textWidth(tag.text, size, 600) + 2.15 * size;
+  const height = level === "whole" ? 20 : level === "medium" ? 23 : 29;
+  const x = box.x + (hasMetricText(level) ? box.width - 6 - width : (box.width - width) / 2);
+  const y = level === "whole" ? box.y - 17 : box.y + box.height - (level === "medium" ? 1 : 3);
+  const ring = tag.state !== "over" ? "" : ` stroke="${palette.canvas}" stroke-width="1.5"`;
   return [
     svgRect({ x, y, width, height }, height / 2, `fill="${fill}"${ring}`),
-    drawIcon(x + 0.54 * size, y + (height - 0.9 * size) / 2, 0.9 * size, tagIcons[tag], ink, null),
-    svgText(x + 1.74 * size, baselineAt(y + height / 2, size), tag, { size, ink, isStrong: true }),
+    drawIcon(x + 0.54 * size, y + (height - 0.9 * size) / 2, 0.9 * size, tagIcons[tag.icon], ink, null),
+    svgText(x + 1.74 * size, baselineAt(y + height / 2, size), tag.text, { size, ink, isStrong: true }),
   ].join("");
 }
 

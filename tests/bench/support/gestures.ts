@@ -1,5 +1,6 @@
 import { expect, type Page } from "@playwright/test";
-import { boxOf } from "../../e2e/support/canvas.ts";
+import { cardScales } from "#src/core/appearance/card-layout.ts";
+import { boxOf, currentZoom, wheelZoomTo } from "../../e2e/support/canvas.ts";
 import { gridOf, nodesPerRow } from "../bare-canvas/grid.ts";
 
 // Mouse gestures on a large design, used on both the app's canvas and the bare canvas. Each gesture asserts its effect.
@@ -22,7 +23,15 @@ export const gestures: readonly Gesture[] = [
   { name: "zooming in and out", act: zoomInAndOut },
   { name: "dragging one node, zoomed to fit", act: dragMiddle },
   { name: "dragging 50 nodes, zoomed to fit", prepare: selectFifty, act: dragFifty },
-  { name: "panning at 100% zoom", prepare: zoomIn, act: pan },
+  // This zoom has the most text on screen.
+  {
+    name: "panning at the lowest zoom with names",
+    prepare: (page) => zoomTo(page, 1.02 * cardScales.tiny.minZoom),
+    act: pan,
+  },
+  { name: "dragging one node at the lowest zoom with names", act: dragMiddle },
+  { name: "zooming in from the lowest zoom with names", act: zoomInAndOut },
+  { name: "panning at 100% zoom", prepare: (page) => zoomTo(page, 1), act: pan },
   { name: "dragging one node at 100% zoom", act: dragMiddle },
 ];
 
@@ -50,19 +59,8 @@ async function canvasCenter(page: Page): Promise<{ x: number; y: number; width: 
   return { x: box.x + box.width / 2, y: box.y + box.height / 2, width: box.width, height: box.height };
 }
 
-async function zoomIn(page: Page): Promise<void> {
-  const { x, y } = await canvasCenter(page);
-  await page.mouse.move(x, y);
-  // Hold Control so that the wheel zooms instead of panning.
-  await page.keyboard.down("Control");
-  for (let step = 0; step < 60; step += 1) {
-    const zoom = await page.evaluate(currentZoom);
-    if (zoom >= 0.95) break;
-    await page.mouse.wheel(0, -120);
-    await page.waitForTimeout(30);
-  }
-  await page.keyboard.up("Control");
-  expect(await page.evaluate(currentZoom)).toBeGreaterThan(0.9);
+async function zoomTo(page: Page, zoom: number): Promise<void> {
+  await wheelZoomTo(page, zoom);
   // Waits for work that follows a zoom, such as label placement, so that it isn't counted in the next gesture.
   await page.waitForTimeout(2500);
 }
@@ -85,11 +83,11 @@ async function pan(page: Page): Promise<void> {
 /** Zooms to 3× and back. */
 async function zoomInAndOut(page: Page): Promise<void> {
   const { x, y } = await canvasCenter(page);
-  const before = await page.evaluate(currentZoom);
+  const before = await currentZoom(page);
   await page.mouse.move(x, y);
   await page.keyboard.down("Control");
   for (let step = 0; step < movesPerGesture; step += 1) {
-    if (step === movesPerGesture / 2) expect((await page.evaluate(currentZoom)) / before).toBeCloseTo(3, 0);
+    if (step === movesPerGesture / 2) expect((await currentZoom(page)) / before).toBeCloseTo(3, 0);
     await page.mouse.wheel(0, step < movesPerGesture / 2 ? -18 : 18);
     // The browser coalesces wheel events within one frame.
     await page.evaluate(() => new Promise(requestAnimationFrame));
@@ -145,11 +143,6 @@ async function dragNode(page: Page, id: string): Promise<void> {
 
 function currentTransform(): string {
   return document.querySelector<HTMLElement>(".react-flow__viewport")?.style.transform ?? "";
-}
-
-function currentZoom(): number {
-  const transform = document.querySelector<HTMLElement>(".react-flow__viewport")?.style.transform ?? "";
-  return Number(/scale\(([\d.]+)\)/.exec(transform)?.[1] ?? 0);
 }
 
 function nearestNodeId([x, y]: readonly [number, number]): string {

@@ -64,6 +64,24 @@ export async function settledBoxOf(locator: Locator) {
   return before;
 }
 
+export function currentZoom(page: Page): Promise<number> {
+  return page.evaluate(
+    () => new DOMMatrix(document.querySelector<HTMLElement>(".react-flow__viewport")?.style.transform).a,
+  );
+}
+
+/** Zooms around the center of the canvas. */
+export async function wheelZoomTo(page: Page, zoom: number): Promise<void> {
+  const { x, y, width, height } = await boxOf(page.locator(".react-flow"));
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.keyboard.down("Control");
+  // React Flow doubles the zoom for every 500 px, or 50 px on macOS.
+  const pixelsPerDoubling = process.platform === "darwin" ? 50 : 500;
+  await page.mouse.wheel(0, -pixelsPerDoubling * Math.log2(zoom / (await currentZoom(page))));
+  await page.keyboard.up("Control");
+  await expect.poll(async () => (await currentZoom(page)) / zoom).toBeCloseTo(1, 2);
+}
+
 interface DragOptions {
   readonly by: { readonly x: number; readonly y: number };
   readonly button?: "left" | "middle";

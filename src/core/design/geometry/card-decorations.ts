@@ -6,7 +6,7 @@ import { type Box, overlaps } from "./box.ts";
 export interface CardDecorations {
   /** The number of sheets stacked behind the card. */
   readonly sheets: number;
-  /** The journey step, on the left of the top edge. */
+  /** The journey step, at the top left corner. */
   readonly hasStep: boolean;
   /** A status, such as "Bottleneck". It's on the right of the top edge, or below a compact card. */
   readonly hasTag: boolean;
@@ -16,6 +16,8 @@ export interface CardDecorations {
 
 export const noDecorations: CardDecorations = { sheets: 0, hasStep: false, hasTag: false };
 
+/** From this font size up, a card has no sheets or count, and its step badge has only the number. */
+const minimalFontSize = 22;
 const sheetOffset = 4;
 const arrowGap = 2;
 /** Half the width of an arrowhead. */
@@ -28,6 +30,11 @@ export function decorationBoxes(
 ): readonly Box[] {
   const { x, y, width, height } = card;
   const em = compactFontSize ?? 13;
+  if (em >= minimalFontSize) {
+    const step = { x: x + 5 - 1.6 * em, y: y - 8, width: 1.6 * em, height: 1.16 * em };
+    const status = { x: x + width / 2 - 110, y: y + height - 3, width: 220, height: 29 };
+    return [...(hasStep ? [step] : []), ...(hasTag ? [status] : [])];
+  }
   const stack = sheets * sheetOffset;
   const rise = compactFontSize === undefined ? 17 : 1.36 * em - 3;
   const tag = { x: x + width - 6 - 7.4 * em, y: y - rise, width: 7.4 * em, height: rise };

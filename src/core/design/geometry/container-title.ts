@@ -3,12 +3,20 @@ import type { Box } from "./box.ts";
 import { textWidth } from "./text-width.ts";
 
 export const titleInset = { x: 14, y: 8 } as const;
-/** Title font sizes by zoom level. These must match the container CSS. */
+/** Title font sizes by zoom level. */
 export const titleSizes = { whole: 13, medium: 17, small: 22, least: 26, tiny: 28 } as const;
 /** Returns the width of the icon before a title, including its gap. */
 export const titleIconWidth = (size: number): number => size + 5;
 /** Gap between a title and a passing edge or the title's badge. */
 const gap = 6;
+/** Large titles end here, inside the container's top padding. */
+const largeTitleBottom = 33;
+
+/** Shrinks a large title that's too wide for its container. It leaves space for the icon and the collapse button. */
+export function fitTitleSize(containerWidth: number, title: string, size: number): number {
+  const fitting = Math.floor((containerWidth - titleInset.x - 38) / (1 + textWidth(title, 1, 600)));
+  return Math.min(size, Math.max(titleSizes.medium, fitting));
+}
 
 /** Extends a title's box to include the square risk badge that follows it. */
 export function withBadge(title: Box): Box {
@@ -21,11 +29,12 @@ export function withBadge(title: Box): Box {
  */
 export function titleBox(container: Box, title: string, size: number, routes: Iterable<readonly Position[]>): Box {
   const availableWidth = container.width - 2 * titleInset.x;
+  const isLarge = size >= titleSizes.small;
   const defaultBox = {
     x: container.x + titleInset.x,
-    // A larger title grows upward, because the step badges and counts of compact cards grow toward it from below.
-    y: container.y + Math.max(0, titleInset.y + titleSizes.whole - size),
-    width: Math.min(availableWidth, titleIconWidth(size) + textWidth(title, size)),
+    // A larger title grows upward. A medium one also leaves space for the step badges and counts of the cards below.
+    y: container.y + Math.max(0, isLarge ? largeTitleBottom - size - 5 : titleInset.y + titleSizes.whole - size),
+    width: Math.min(availableWidth, titleIconWidth(size) + textWidth(title, size, isLarge ? 600 : 400)),
     height: size + 5,
   };
   const blockedSpans = crossingsOf(defaultBox, routes);

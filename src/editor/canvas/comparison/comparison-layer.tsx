@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { layoutName } from "#src/core/appearance/card-layout.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -13,6 +14,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
+import { textLevelOf } from "../detail-levels.ts";
 import { CanvasPortal } from "../portals.tsx";
 import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
 import styles from "./comparison-layer.module.css";
@@ -136,11 +138,13 @@ function boxStyle({ x, y, width, height }: Box) {
 
 function RemovedItemGhost({ item: { name, kind, box } }: { readonly item: RemovedItem }) {
   const isComponent = kind !== null && !isContainerKind(kind);
-  const Icon = isComponent ? kindIcons.get(kind) : undefined;
+  const level = useCanvas((state) => textLevelOf(state.size));
+  const { lines, fontSize, lineHeight, hasTile } = layoutName(name, { level, isSketch: false, hasRisk: false });
+  const Icon = isComponent && hasTile ? kindIcons.get(kind) : undefined;
   return (
     <div className={classNames(styles["ghost"], isComponent && styles["card"])} style={boxStyle(box)}>
       {Icon === undefined ? null : <Icon size={18} />}
-      <s>{name}</s>
+      {isComponent ? <s style={{ fontSize, lineHeight: `${lineHeight}px` }}>{lines.join("\n")}</s> : <s>{name}</s>}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import { liveStateOfEdgesInto, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { drawnReaders, withoutReplacedStandbys } from "#src/core/compile/resolve/replica-topology.ts";
@@ -21,14 +22,11 @@ type DecorationsByNode = ReadonlyMap<string, CardDecorations>;
 /** The stacks and tags that arrowheads and labels avoid. Equal values share one object, and plain cards have no entry. */
 export const cardDecorationsSlice = defineSlice<DecorationsByNode>(() => new Map());
 
-/** The font sizes of compact cards, as in card.module.css. */
-const compactFontSizes: { readonly [Size in ScreenSize]?: number } = { medium: 17, small: 22, least: 25 };
-
 const interned = new Map<string, CardDecorations>();
 
 function intern(sheets: number, hasStep: boolean, hasTag: boolean, size: ScreenSize): CardDecorations {
   const key = `${sheets} ${hasStep} ${hasTag} ${size}`;
-  const compactFontSize = compactFontSizes[size];
+  const compactFontSize = size === "whole" || size === "far" ? undefined : cardScales[size].fontSize;
   return getOrCreate(interned, key, () => ({
     sheets,
     hasStep,

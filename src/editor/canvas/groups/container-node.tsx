@@ -1,8 +1,10 @@
 import { type NodeProps, NodeResizer } from "@xyflow/react";
 import { memo } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts";
+import { fitTitleSize, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
@@ -11,6 +13,7 @@ import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { gridStep } from "../alignment.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { textLevelOf } from "../detail-levels.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
 import styles from "../nodes/node.module.css";
 import { RiskIcon } from "../nodes/risk-icon.tsx";
@@ -29,8 +32,10 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   const descendantCount = useSession((state) => descendantsOf(state.design, id).length);
   const hasMetrics = useSession(shouldShowMetrics);
   const worstSeverity = useWorstSeverity(id);
+  const screenSize = useCanvas((state) => state.size);
+  const isFar = screenSize === "far";
+  const level = textLevelOf(screenSize);
   const severity = hasMetrics ? worstSeverity : null;
-  const isFar = useCanvas((state) => state.detail === "far");
   const isTarget = useCanvas((state) => state.dropTarget === id);
   const titleShift = useCanvas((state) => state.titleShifts.get(id) ?? 0);
   const isRenaming = useCanvas((state) => state.renaming === id);
@@ -43,6 +48,9 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
     ({ design, selectedNodes }) =>
       hasNoTitle && [...selectedNodes].some((other) => ancestorsOf(design, other).includes(id)),
   );
+  // The rename field stays legible at any zoom.
+  const editorSize = useCanvas((state) => (isRenaming ? 12 * state.unitsPerPixel : 0));
+  const fontSize = Math.max(editorSize, fitTitleSize(width ?? 0, name, titleSizes[level]));
   const className = classNames(
     styles["container"],
     hasNoTitle && styles["group"],
@@ -61,14 +69,19 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
         <svg className={styles["rim"]} aria-hidden="true">
           <rect x={4} y={4} width={width ?? 0} height={height ?? 0} rx={16} />
         </svg>
-        <div className={styles["title"]} style={{ left: titleShift, maxWidth: `calc(100% - ${titleShift}px + 2px)` }}>
+        <div
+          className={classNames(styles["title"], !hasMetricText(level) && styles["largeTitle"])}
+          style={{ fontSize, left: titleShift, maxWidth: `calc(100% - ${titleShift}px + 2px)` }}
+        >
           {Icon === undefined || hasNoTitle ? null : <Icon />}
           {isRenaming ? (
             <NameEditor id={id} name={name} className={styles["nameEditor"]} />
           ) : hasNoTitle && !selected ? null : (
-            <span className={styles["titleText"]}>{name}</span>
+            <span className={styles["titleText"]} title={hasMetricText(level) ? undefined : name}>
+              {name}
+            </span>
           )}
-          {severity === null ? null : <RiskIcon id={id} severity={severity} />}
+          {severity === null || !hasMetricText(level) ? null : <RiskIcon id={id} severity={severity} />}
         </div>
         {isFar || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
           <ToggleButton id={id} isCollapsed={false} onToggle={() => requestToggle(session, [id], true)} />

@@ -1,8 +1,8 @@
 import { type JSX, memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
-import { formatCardMetric, tagOf } from "#src/core/appearance/card-appearance.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { formatCardMetric, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import {
   enteringRate,
   type GroupAppearance,
@@ -10,7 +10,6 @@ import {
   groupStep,
 } from "#src/core/appearance/group-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
@@ -33,6 +32,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas, useCanvasTools } from "../canvas-context.ts";
+import { textLevelOf } from "../detail-levels.ts";
 import { Badge, badgeTextOf } from "../journey/step-badge.tsx";
 import cardStyles from "../nodes/card.module.css";
 import { CardHeader } from "../nodes/card-header.tsx";
@@ -74,9 +74,10 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
   );
   const isTarget = useCanvas(({ connection, dropTarget }) => connection?.hoveredNodeId === id || dropTarget === id);
   const isRenaming = useCanvas(({ renaming }) => renaming === id);
-  const size = useCanvas((state) => (state.size === "far" && isRenaming ? "least" : state.size));
+  const size = useCanvas((state) => (isRenaming ? textLevelOf(state.size) : state.size));
   const { card } = appearance;
-  const tag = tagOf(card);
+  const level = textLevelOf(size);
+  const tag = tagAppearance(card, level);
   return (
     <div
       className={classNames(
@@ -90,15 +91,14 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
         (isUnaffected || isUnchanged || isOffSlide) && cardStyles["dimmed"],
       )}
       data-category={card.category}
-      data-sheets={size === "far" || card.state === "down" ? 0 : sheetCount(card.machineCount)}
+      data-sheets={!hasMetricText(level) || card.state === "down" ? 0 : sheetCount(card.machineCount)}
       data-level={size}
+      title={size === "far" ? card.name : undefined}
     >
       <span id={descriptionId(id)} hidden>
         {describeGroup(appearance, severity)}
       </span>
-      {size === "far" ? (
-        <ComponentTile kind={record.kind} size={farTileSize} className={cardStyles["farTile"]} />
-      ) : (
+      {size === "far" ? null : (
         <div className={cardStyles["face"]}>
           <CardHeader
             node={record.name === undefined ? { ...record, name: card.name } : record}
@@ -120,9 +120,7 @@ export const GroupCard = memo(function GroupCard({ record, selected }: GroupCard
         </div>
       )}
       {size === "far" || step === null ? null : <Badge {...step} />}
-      {tag === null || (size === "far" && tag !== "Bottleneck") ? null : (
-        <CardTagLabel tag={tag} isNear={card.state === "near"} isIconOnly={size === "far"} />
-      )}
+      {tag === null ? null : <CardTagLabel {...tag} size={size} />}
     </div>
   );
 });
@@ -142,7 +140,9 @@ function GroupBody({ appearance, level, hasRisk }: GroupBodyProps): JSX.Element 
   return (
     <>
       <div className={classNames(metricStyles["metrics"], styles["body"])}>
-        {isWhole || !hasMetrics ? (
+        {!hasMetricText(level) ? (
+          <span className={styles["caption"]}>{card.caption}</span>
+        ) : isWhole || !hasMetrics ? (
           <span className={styles["contents"]} title={inventory}>
             {contents.map(({ category, kind, count }) => (
               <span key={category}>
@@ -152,7 +152,7 @@ function GroupBody({ appearance, level, hasRisk }: GroupBodyProps): JSX.Element 
             ))}
           </span>
         ) : null}
-        {hasMetrics ? (
+        {hasMetrics && hasMetricText(level) ? (
           <>
             <span className={styles["traffic"]}>{renderMetric(throughput)}</span>
             <span className={styles["worst"]}>

@@ -1,4 +1,5 @@
 import { useShallow } from "zustand/react/shallow";
+import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { describeStep, formatStepLatency, type JourneyStep } from "#src/core/metrics/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -19,7 +20,7 @@ export function badgeTextOf(step: JourneyStep | undefined): BadgeText | null {
   return { label, latency: formatStepLatency(step), description: describeStep(step), isHidden: hiddenMs !== null };
 }
 
-/** Shows a component's step in the highlighted journey. It positions itself on the card's top edge. */
+/** Shows a component's step in the highlighted journey. It positions itself on the card's top left corner. */
 export function StepBadge({ id }: { readonly id: string }) {
   const text = useUi(
     journeyHighlightSlice,
@@ -30,7 +31,7 @@ export function StepBadge({ id }: { readonly id: string }) {
 
 export function Badge({ label, latency, description, isHidden }: BadgeText) {
   const size = useCanvas((state) => state.size);
-  const hasLatency = latency !== "" && size !== "least" && size !== "far";
+  const hasLatency = latency !== "" && size !== "far" && hasMetricText(size);
   return (
     <span
       className={styles["badge"]}

@@ -1,5 +1,5 @@
 import { memo, type ReactElement } from "react";
-import { fitCaption, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { fitCaption, hasMetricText, layoutName, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { tileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isRightToLeft } from "#src/core/design/geometry/wrap-text.ts";
@@ -27,7 +27,8 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
   const name = node.name ?? node.id;
   const options = { level, isSketch, hasRisk: severity !== null };
   const layout = layoutName(name, options);
-  const visibleCaption = hasNote && level !== "least" ? caption : fitCaption(caption, layout, options);
+  const visibleCaption =
+    hasNote && level !== "least" && level !== "tiny" ? caption : fitCaption(caption, layout, options);
   const isShortened = layout.isTruncated || visibleCaption !== caption;
   return (
     <div className={styles["header"]} title={isShortened ? [name, caption].filter(Boolean).join("\n") : undefined}>
@@ -49,10 +50,12 @@ export const CardHeader = memo(function CardHeader(props: CardHeaderProps): Reac
         )}
         {visibleCaption === "" ? null : <span className={styles["caption"]}>{visibleCaption}</span>}
       </span>
-      {severity === null || level === "least" || isRenaming ? null : (
+      {severity === null || !hasMetricText(level) || isRenaming ? null : (
         <RiskIcon id={node.id} severity={severity} className={styles["risk"]} />
       )}
-      {visibleCaption === "" && countBadge !== "" ? <span className={styles["count"]}>{countBadge}</span> : null}
+      {hasMetricText(level) && visibleCaption === "" && countBadge !== "" ? (
+        <span className={styles["count"]}>{countBadge}</span>
+      ) : null}
     </div>
   );
 });

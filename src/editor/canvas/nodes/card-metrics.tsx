@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
-import type { NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./card-metrics.module.css";
@@ -16,9 +16,9 @@ export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactEl
   const { throughput, status, bar, shardBars } = card;
   if (level !== "whole") {
     return (
-      <div className={classNames(styles["compact"], styles[level], hasRisk && styles["besideRisk"])}>
+      <div className={classNames(styles["compact"], hasMetricText(level) && hasRisk && styles["besideRisk"])}>
         {bar === null ? null : renderBar(bar)}
-        {level === "least" ? null : renderMetric(compactMetricOf(card))}
+        {hasMetricText(level) ? renderMetric(compactMetricOf(card)) : null}
       </div>
     );
   }

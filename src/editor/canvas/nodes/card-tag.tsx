@@ -1,33 +1,34 @@
 import { memo, type ReactElement } from "react";
-import type { CardTag } from "#src/core/appearance/card-appearance.ts";
+import type { TagAppearance } from "#src/core/appearance/card-appearance.ts";
 import { tagIcons } from "#src/core/appearance/card-icons.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
+import type { ScreenSize } from "../detail-levels.ts";
 import styles from "./card-tag.module.css";
 
-interface CardTagLabelProps {
-  readonly tag: CardTag;
-  /** Whether the component is above the utilization target. */
-  readonly isNear: boolean;
-  /** For far cards, which have no text. */
-  readonly isIconOnly: boolean;
+interface CardTagLabelProps extends TagAppearance {
+  readonly size: ScreenSize;
 }
 
-export const CardTagLabel = memo(function CardTagLabel({ tag, isNear, isIconOnly }: CardTagLabelProps): ReactElement {
-  const { outline, mark } = tagIcons[tag];
+export const CardTagLabel = memo(function CardTagLabel({
+  icon,
+  text,
+  state,
+  size,
+}: CardTagLabelProps): ReactElement | null {
+  const isFar = size === "far";
+  // A far card shows the other states with its fill and border.
+  if (isFar && icon !== "Bottleneck") return null;
+  const { outline, mark } = tagIcons[icon];
   return (
     <span
-      className={classNames(
-        styles["tag"],
-        isNear && styles["near"],
-        tag !== "Bottleneck" && styles["over"],
-        isIconOnly && styles["iconOnly"],
-      )}
-      title={isIconOnly ? tag : undefined}
+      className={classNames(styles["tag"], styles[state], styles[size])}
+      title={isFar ? text : undefined}
+      data-tag={icon}
     >
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <path d={outline + mark} />
       </svg>
-      {isIconOnly ? null : tag}
+      {isFar ? null : text}
     </span>
   );
 });

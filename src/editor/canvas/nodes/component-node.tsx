@@ -1,12 +1,11 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { tagOf } from "#src/core/appearance/card-appearance.ts";
+import { tagAppearance } from "#src/core/appearance/card-appearance.ts";
+import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
-import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
-import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
 import { useIsDimmed, useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useIsExpanded } from "#src/editor/shared/shard-view.ts";
@@ -16,7 +15,7 @@ import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { useCanvas } from "../canvas-context.ts";
-import type { ScreenSize } from "../detail-levels.ts";
+import { type ScreenSize, textLevelOf } from "../detail-levels.ts";
 import { EdgeAnchor } from "../edge-anchor.tsx";
 import { ConnectionHandles } from "../edges/connection-handles.tsx";
 import { StepBadge } from "../journey/step-badge.tsx";
@@ -31,9 +30,6 @@ import { CardTagLabel } from "./card-tag.tsx";
 import nodeStyles from "./node.module.css";
 import { RiskIcon } from "./risk-icon.tsx";
 import { type CardSources, isSketched, useCard } from "./use-card.ts";
-
-/** In a larger design, far cards omit their tiles, which would be too small to see and would slow down panning. */
-const maxNodesWithFarTiles = 200;
 
 /** Renders a component. Its metrics are read from the session by ID, never through React Flow's node data. */
 export const ComponentNode = memo(function ComponentNode({ data, selected, dragging }: NodeProps<DesignFlowNode>) {
@@ -53,10 +49,10 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
   const size = useCanvas((state) => state.size);
   const isTarget = useCanvas((state) => state.connection?.hoveredNodeId === id);
   const isRenaming = useCanvas((state) => state.renaming === id);
-  const hasFarTile = useCanvas((state) => state.boxes.size <= maxNodesWithFarTiles);
   const kind = catalog.get(node.kind);
   if (kind === undefined) return <div className={styles["card"]}>{node.name ?? id}</div>;
-  const isFar = size === "far" && !isExpanded;
+  // Handles keep their size on screen, so they would cover the neighbors of a tiny card.
+  const hasHandles = !dragging && (isExpanded || textLevelOf(size) !== "tiny");
   return (
     <Card
       sources={{
@@ -68,7 +64,8 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
         impact: impact ?? undefined,
         isUnaffected: impact === null,
       }}
-      size={isExpanded ? "expanded" : isFar && isRenaming ? "least" : size}
+      size={isExpanded || isRenaming ? textLevelOf(size) : size}
+      isExpanded={isExpanded}
       severity={severity}
       note={note}
       isRenaming={isRenaming}
@@ -89,18 +86,16 @@ export const ComponentNode = memo(function ComponentNode({ data, selected, dragg
           nameEditor={isRenaming ? <NameEditor id={id} name={node.name ?? id} className={styles["editor"]} /> : null}
         />
       ) : null}
-      {isFar && hasFarTile && !isRenaming ? (
-        <ComponentTile kind={kind.id} node={node} size={farTileSize} className={styles["farTile"]} />
-      ) : null}
-      {isFar || journeyRole !== "on-path" ? null : <StepBadge id={id} />}
-      {isFar || dragging ? null : <ConnectionHandles id={id} selected={selected} />}
+      {size === "far" || journeyRole !== "on-path" ? null : <StepBadge id={id} />}
+      {hasHandles ? <ConnectionHandles id={id} selected={selected} /> : null}
     </Card>
   );
 }, areRenderPropsEqual);
 
 interface CardProps {
   readonly sources: CardSources;
-  readonly size: ScreenSize | "expanded";
+  readonly size: ScreenSize;
+  readonly isExpanded: boolean;
   readonly severity: Risk["severity"] | null;
   /** Replaces the caption of a sketch. */
   readonly note: string | undefined;
@@ -113,17 +108,27 @@ interface CardProps {
  * Renders again on every step of the load slider. Store subscriptions cost more than rendering, so it has only one, and
  * it gets its other elements as children.
  */
-function Card({ sources, size, severity, note, isRenaming, className, children }: CardProps): ReactElement {
+function Card({ sources, size, isExpanded, severity, note, isRenaming, className, children }: CardProps): ReactElement {
   const { node, kind } = sources;
   const card = useCard(sources);
   const isSketch = isSketched(sources);
-  const tag = tagOf(card);
-  const hasFace = size !== "far" && size !== "expanded";
+  const level = textLevelOf(size);
+  const tag = tagAppearance(card, level);
+  const hasFace = size !== "far" && !isExpanded;
+  const isNameOnly = isSketch || (!hasMetricText(level) && card.bar === null);
   return (
     <div
-      className={classNames(styles["card"], styles[size], styles[card.state], isSketch && styles["sketch"], className)}
+      className={classNames(
+        styles["card"],
+        styles[size],
+        styles[card.state],
+        isExpanded && styles["expanded"],
+        isNameOnly && styles["nameOnly"],
+        className,
+      )}
+      title={size === "far" ? card.name : undefined}
       data-category={card.category}
-      data-sheets={hasFace && card.state !== "down" ? sheetCount(card.machineCount) : 0}
+      data-sheets={hasFace && hasMetricText(level) && card.state !== "down" ? sheetCount(card.machineCount) : 0}
     >
       <span id={descriptionId(node.id)} hidden>
         {describeNodeForScreenReader(card, kind, severity)}
@@ -140,13 +145,11 @@ function Card({ sources, size, severity, note, isRenaming, className, children }
             severity={severity}
             isRenaming={isRenaming}
           />
-          {isSketch ? null : <CardMetrics card={card} level={size} hasRisk={severity !== null} />}
+          {isNameOnly ? null : <CardMetrics card={card} level={size} hasRisk={severity !== null} />}
         </div>
       )}
       {children}
-      {tag === null || (size === "far" && tag !== "Bottleneck") ? null : (
-        <CardTagLabel tag={tag} isNear={card.state === "near"} isIconOnly={size === "far"} />
-      )}
+      {tag === null ? null : <CardTagLabel {...tag} size={size} />}
     </div>
   );
 }

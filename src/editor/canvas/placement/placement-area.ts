@@ -1,8 +1,8 @@
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { CanvasTools } from "../canvas-context.ts";
-import { minZoomOf } from "../detail-levels.ts";
 import { type Direction, findFreePositionNextTo } from "../directional-navigation.ts";
 import type { FlowView } from "../react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "../reveal-items.ts";
@@ -33,7 +33,7 @@ const directions = ["right", "down", "left"] as const;
  * left if fitting the wider diagram would zoom out far enough to hide node icons.
  */
 export function chooseNextDirection(tools: CanvasTools, from: string): Direction {
-  const screen = portraitSizeAt(minZoomOf("medium"), tools.view);
+  const screen = portraitSizeAt(cardScales.medium.minZoom, tools.view);
   const caller = tools.canvas.getState().boxes.get(from);
   const diagramBounds = boundsOfItems(tools, allItemIds(tools));
   if (caller === undefined || diagramBounds === null) return "right";

@@ -3,6 +3,7 @@ import { isGroup } from "#src/core/appearance/is-group.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { titleBox, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
+import { textLevelOf } from "../detail-levels.ts";
 
 const settleMs = 200;
 
@@ -10,7 +11,7 @@ const settleMs = 200;
 export function computeTitleBoxes(canvas: CanvasStore): ReadonlyMap<string, Box> {
   const { routes, boxes, size, groups } = canvas.getState();
   const polylines = [...routes.values()].map(({ points }) => points);
-  const fontSize = titleSizes[size === "far" ? "least" : size];
+  const fontSize = titleSizes[textLevelOf(size)];
   const titles = new Map<string, Box>();
   for (const node of groups.design.nodes.values()) {
     const box = boxes.get(node.id);
