@@ -14,6 +14,7 @@ import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import type { ImportPreview } from "#src/io/import/import-preview.ts";
 import styles from "./import-dialog.module.css";
@@ -55,6 +56,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
   const items = useMemo(() => (built === null ? [] : listItems(built.preview)), [built]);
   if (built === null) return null;
   const { preview } = built;
+  const { collapseOffer } = preview;
   const { engine } = draft;
   const { paths, pages } = summary;
   const selected = items.find(({ id }) => id === selectedId) ?? null;
@@ -141,6 +143,16 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
               />
             )}
             <p>{describeTarget(offer, isUpdate)}</p>
+          </div>
+        )}
+        {collapseOffer !== undefined && (
+          <div className={styles["target"]}>
+            <SwitchField
+              label={collapseOffer.title}
+              hint={collapseOffer.reason}
+              checked={choices.answers?.[collapseOffer.id] === true}
+              onChange={(isOn) => draft.answer(collapseOffer.id, isOn)}
+            />
           </div>
         )}
         <PreviewLists

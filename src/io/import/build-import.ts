@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
+import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
 import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
@@ -8,6 +10,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { titleFromFileName } from "../text-syntax/open-text.ts";
 import { withLayout } from "../with-layout.ts";
@@ -29,6 +32,9 @@ export interface BuiltImport {
   readonly design: Design;
   readonly preview: ImportPreview;
 }
+
+/** A smaller diagram is easy to read as it is. */
+const minCrowdedNodes = 12;
 
 /** Builds a design from a source and the user's choices, or updates `current` from them. */
 export function buildImport(
@@ -83,9 +89,26 @@ export function buildImport(
     design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0, rows);
   }
   const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
-  const collapse = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));
+  const collapseGroups = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));
+  const sets = current || design.nodes.size < minCrowdedNodes ? [] : findSiblings(collapseGroups(design));
+  const collapseOffer =
+    sets.length === 0
+      ? undefined
+      : rows.offer({
+          id: "collapse-similar",
+          title: `Collapse ${formatCount(sets.flat().length)} similar components into ${formatQuantity(sets.length, "group")}`,
+          reason: "They have the same type and neighbors. Metrics don't change.",
+        });
+  const collapse = (open: Design): Design => {
+    const collapsed = collapseSiblings(collapseGroups(open), {
+      sets: collapseOffer?.isOn ? sets : [],
+      kinds: kindDirectory,
+    });
+    return collapsed.ok ? collapsed.value : collapseGroups(open);
+  };
   design = sourceBoxes.size > 0 ? collapse(withLayout(design, { sourceBoxes })) : withLayout(collapse(design));
-  return succeed({ design, preview: { ...describeImport(design, current, components, links, rows), isMeasured } });
+  const preview = describeImport(design, current, components, links, rows);
+  return succeed({ design, preview: { ...preview, isMeasured, ...(collapseOffer && { collapseOffer }) } });
 }
 
 /** Returns the measurements to apply, by node ID. The user can decline those of an existing component. */

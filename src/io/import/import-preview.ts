@@ -70,6 +70,8 @@ export interface ImportPreview {
   readonly skipped: readonly ToggleRow[];
   /** Set if the import updates an existing design. */
   readonly changes?: readonly ChangeRow[];
+  /** Set if components with the same neighbors can share a card. It's off by default. */
+  readonly collapseOffer?: ToggleRow;
   readonly warnings: readonly ImportWarning[];
   /** True if the source measures its request rates, so the import needs a sampling rate instead of request rates. */
   readonly isMeasured: boolean;

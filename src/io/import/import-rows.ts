@@ -24,6 +24,11 @@ export class ImportRows {
     return answered.isOn;
   }
 
+  /** Returns an option that's in no list, and is off until the user accepts it. */
+  offer(row: Omit<ToggleRow, "type" | "isOn">): ToggleRow {
+    return this.#answer(row, false);
+  }
+
   /** Adds a change to an existing design, and returns whether to make it. */
   change(row: Omit<ChangeRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
     const answered = { ...this.#answer(row, isOnByDefault), change: row.change };

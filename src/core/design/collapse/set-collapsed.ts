@@ -6,6 +6,7 @@ import type { Box, Size } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 import { ancestorsOf, needsLayout } from "../queries.ts";
+import { minCardMembers } from "./find-siblings.ts";
 import { type Arrangement, isResized, type LevelItem, noteAfterResize, rearrangeLevel } from "./rearrange-level.ts";
 
 type IsContainer = (kind: string) => boolean;
@@ -151,8 +152,6 @@ function recall(
 
 /** With more components than this, names are unreadable when the whole diagram fits on a laptop screen. */
 const maxOpenComponents = 40;
-/** A card for fewer components saves little space. */
-const minMembers = 3;
 /** A group with more than this fraction of the components is the design itself, so a card would hide everything. */
 const maxMemberFraction = 2 / 3;
 
@@ -164,7 +163,7 @@ export function collapseLargeDesign(design: Design, isContainer: (kind: string) 
   for (const group of components.flatMap(({ id }) => ancestorsOf(design, id))) addTo(counts, group, 1);
   const isCandidate = (id: string): boolean => {
     const count = counts.get(id) ?? 0;
-    return count >= minMembers && count <= maxMemberFraction * components.length;
+    return count >= minCardMembers && count <= maxMemberFraction * components.length;
   };
   const ids = [...counts.keys()].filter((id) => isCandidate(id) && !ancestorsOf(design, id).some(isCandidate));
   return setCollapsed(design, { ids, isCollapsed: true, isContainer });
