@@ -1,11 +1,27 @@
 import { catalog } from "#library/catalog.ts";
+import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
-import { renderSvg } from "#src/io/svg/render-svg.ts";
+import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
+import { withLayout } from "#src/io/with-layout.ts";
 import { throwInvalidValue } from "./design-error.ts";
+import { findFocus } from "./find-focus.ts";
 import { analysisOf } from "./results.ts";
 import type { DrawOptions } from "./types.ts";
+
+function focusOptions(design: Design, report: RoutingReport, focus: Focus): Pick<RenderOptions, "focus" | "journey"> {
+  const view = focusViewOf(design, catalog, focus, report);
+  if (view === null) throwInvalidValue("focus", "has no components", "a component, a journey, or a group with members");
+  const journey = "journeyId" in focus ? design.journeys.get(focus.journeyId) : undefined;
+  const flow = report.journeys.find(({ id }) => id === journey?.id)?.flow;
+  return {
+    focus: { ...view, design: withLayout(view.design) },
+    journey: flow ? { name: view.subject, isWrite: journey?.operation === "write", path: journeySteps(flow) } : null,
+  };
+}
 
 /** Analyzes a design and renders it as SVG. `withSource` embeds the design file. */
 export function drawDesign(design: Design, options: DrawOptions, withSource: boolean): string {
@@ -16,7 +32,10 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
   if (typeof title !== "string" && typeof title !== "boolean")
     throwInvalidValue("title", `is ${title}`, "a string or a boolean");
   if (typeof legend !== "boolean") throwInvalidValue("legend", `is ${legend}`, "a boolean");
-  return renderSvg(design, catalog, analysisOf(design, options), {
+  const focus = options.focus === undefined ? null : findFocus(design, options.focus);
+  const report = analysisOf(design, options);
+  return renderSvg(design, catalog, report, {
+    ...(focus && focusOptions(design, report, focus)),
     theme,
     background,
     title: title === true ? design.name : title || "",

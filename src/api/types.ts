@@ -97,6 +97,8 @@ export interface DrawOptions extends Circumstances {
   readonly title?: string | boolean;
   /** Adds a legend of the styles that the diagram uses. */
   readonly legend?: boolean;
+  /** The name or ID of a component to draw with only its neighbors, or of a journey to draw alone. */
+  readonly focus?: string;
 }
 
 export interface SimulateOptions extends Circumstances {

@@ -33,6 +33,7 @@ export function addExportCommands(root: Command): void {
     .addOption(new Option("--theme <theme>", "color theme").choices(imageThemes).default("light"))
     .addOption(new Option("--background <color>", "background color").choices(imageBackgrounds).default("canvas"))
     .option("--title [text]", "add a title (default text: the design's name)")
+    .option("--focus <name>", "draw only a component and its neighbors, or one journey (name or ID)")
     .option("--legend", "add a legend of the styles that the diagram uses")
     .addOption(new Option("--scale <factor>", "scale factor for PNG output").choices(["1", "2", "3"]).default("2"))
     .addOption(fontOption())

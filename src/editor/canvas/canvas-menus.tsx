@@ -21,8 +21,10 @@ const nodeActions = [
   "paste",
   "duplicate",
   "-",
+  "focus-selection",
   "fit-selection",
   "expand-shards",
+  "collapse-similar",
   "collapse-group",
   "expand-group",
   "show-findings",
@@ -58,6 +60,7 @@ const canvasActions = [
   "paste",
   "select-all",
   "-",
+  "exit-focus",
   "fit",
   "zoom-natural",
   "wheel",
@@ -68,12 +71,13 @@ const canvasActions = [
   "suppose-nothing",
   "-",
   "arrange",
+  "collapse-similar",
   "collapse-groups",
   "expand-groups",
 ];
 /** Menu actions that are hidden, instead of disabled, when they're unavailable. */
 const hiddenIfUnavailable =
-  /^break-|^toggle-journey-connection$|^expand-|^collapse-|^unwrap$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
+  /^break-|^toggle-journey-connection$|^expand-|^collapse-|^unwrap$|^exit-focus$|^suppose-nothing$|^show-findings$|^free-route$|^join-call$|^part-call$/;
 
 export function CanvasMenus() {
   return (

@@ -13,7 +13,8 @@ import { layoutShardDiagram } from "#src/core/metrics/shard-diagram-layout.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { displayedDesign, unsavedGroupsSlice, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { fixedLayoutMessage, hasFocusView } from "#src/editor/shared/active-focus.ts";
+import { displayedDesign, onDisplayChange, withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { expandedNodeSlice, topologyIn } from "#src/editor/shared/shard-view.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { type CanvasState, emptyCanvas } from "./canvas-state.ts";
@@ -123,7 +124,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
     stored = indexById(storedNodes);
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
-    const topology = topologyIn(design, expandedId);
+    const topology = topologyIn(session.store.getState().design, expandedId);
     const expansion =
       topology && planExpansion(storedNodes, expandedId, layoutShardDiagram(topology), getState().expansion);
     const latestNodes = withArrowBoxes(expansion ? expandNodes(storedNodes, expansion, derived) : storedNodes, derived);
@@ -258,7 +259,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     subscribeToSession() {
       sync();
       const stopExpanding = uiStore(session).subscribe(expandedNodeSlice, sync);
-      const stopToggling = uiStore(session).subscribe(unsavedGroupsSlice, sync);
+      const stopToggling = onDisplayChange(session, sync);
       const stopSyncing = session.store.subscribe((state, before) => {
         if (
           state.design !== before.design ||
@@ -282,11 +283,12 @@ export function createCanvasStore(session: Session): CanvasStore {
       session.select(selectedNodes, applySelectionChanges(selectedEdges, all));
     },
     startDrag(nodes, offset, isAlone) {
+      isCanceled = hasFocusView(session);
+      if (isCanceled) return session.notify("info", fixedLayoutMessage);
       const ids = nodes.map(({ id }) => id);
       frameContents = isAlone ? [] : findDraggedFrameContents(session.store.getState().design, getState().boxes, ids);
       frameDescendants = withDescendants(session.store.getState().design, frameContents);
       initialOffset = offset;
-      isCanceled = false;
       moveDragged(nodes.map(({ id, position }) => ({ type: "position", id, position, dragging: true })));
     },
     isDragging: () => dragged.size > 0,

@@ -8,6 +8,7 @@ import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Announcer } from "./announcer.tsx";
 import { ArrangeMenu } from "./arrange/arrange-menu.tsx";
 import styles from "./canvas.module.css";
+import { CanvasBars } from "./canvas-bars.tsx";
 import { CanvasContext, type CanvasTools } from "./canvas-context.ts";
 import { CanvasControls } from "./canvas-controls.tsx";
 import { CanvasMenus } from "./canvas-menus.tsx";
@@ -15,12 +16,12 @@ import { createCanvasStore } from "./canvas-store.ts";
 import { syncCardDecorations } from "./edges/sync-card-decorations.ts";
 import { syncEdgeLabels } from "./edges/sync-edge-labels.ts";
 import { focusDuplicates } from "./focus.ts";
+import { useFocusActions } from "./focus-mode/use-focus-actions.ts";
 import { useImageDrop } from "./images/insert-images.ts";
 import { InkHost } from "./ink/ink-host.tsx";
 import { useClipboardKeys } from "./insert/clipboard.ts";
 import { EmptyHint } from "./insert/empty-hint.tsx";
 import { PlacementPreview } from "./insert/placement-preview.tsx";
-import { JourneyBar } from "./journey/journey-bar.tsx";
 import { useJourneyActions } from "./journey/use-journey-actions.ts";
 import { useCanvasActions } from "./keyboard/canvas-actions.ts";
 import { useCanvasKeys, useSpaceHeld } from "./keyboard/canvas-keys.ts";
@@ -78,6 +79,8 @@ function CanvasContent({ Overlay }: CanvasProps) {
     placementAreaSlice,
     useCallback(() => getPlacementArea(view), [view]),
   );
+  // On unmount, a focus must restore the viewport before `useAutoFit` saves it.
+  useFocusActions(tools);
   useAutoFit(tools, frame);
   useCanvasActions(tools);
   useJourneyActions(session);
@@ -100,7 +103,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
         <InkHost frame={frame} />
         <Overlay frame={frame} />
         <PresentHost />
-        <JourneyBar />
+        <CanvasBars />
         <CanvasControls />
         <SelectionBar />
         <PlacementPreview />

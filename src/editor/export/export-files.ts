@@ -1,8 +1,10 @@
 import { catalog } from "#library/catalog.ts";
+import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { type ImagePreferences, preferences } from "#src/editor/ui-store/preferences.ts";
@@ -106,8 +108,13 @@ export async function copySvg(session: Session): Promise<ExportMessage> {
   return "Copied the diagram as SVG.";
 }
 
-/** Renders the diagram as SVG, with the metrics and the journey that the canvas shows. */
-export function renderDiagramSvg(state: State, highlight: JourneyHighlight | null, image: ImagePreferences): string {
+/** Renders the diagram as SVG, with the metrics, journey, and focus that the canvas shows. */
+export function renderDiagramSvg(
+  state: State,
+  highlight: JourneyHighlight | null,
+  image: ImagePreferences,
+  focus: FocusView | null,
+): string {
   const { design, report } = state;
   const { theme, background, hasTitle, hasLegend, hasJourney } = image;
   const path = hasJourney ? (highlight?.path ?? null) : null;
@@ -116,6 +123,7 @@ export function renderDiagramSvg(state: State, highlight: JourneyHighlight | nul
     background,
     title: hasTitle ? design.name : "",
     hasLegend,
+    focus,
     journey:
       highlight === null || path === null
         ? null
@@ -128,7 +136,12 @@ export function renderDiagramSvg(state: State, highlight: JourneyHighlight | nul
 
 function renderSession(session: Session): string {
   const highlight = uiStore(session).get(journeyHighlightSlice);
-  return renderDiagramSvg(session.store.getState(), highlight, preferences.getState().image);
+  return renderDiagramSvg(
+    session.store.getState(),
+    highlight,
+    preferences.getState().image,
+    uiStore(session).get(focusSlice),
+  );
 }
 
 function describeDownscale({ scale, width, height }: RasterImage, requestedScale: number): ExportMessage {

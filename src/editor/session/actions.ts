@@ -132,6 +132,7 @@ export function sessionActions(session: Session): readonly Action[] {
       name: "Deselect all",
       group: "edit",
       shortcuts: ["Escape"],
+      isLowPriority: true,
       disabledReason: alwaysEnabled,
       run: () => {
         session.select([], []);

@@ -214,6 +214,7 @@ export function createSession(options: SessionOptions): Session {
     store,
     run,
     runOrNotify,
+    guardEdits: edits.guardEdits,
     undo: edits.undo,
     redo() {
       edits.redo();

@@ -25,7 +25,7 @@ export interface EditControllerOptions {
   readonly onInvalidate: (scope: Exclude<ChangeScope, "drawing">) => void;
 }
 
-export interface EditController extends Pick<Session, "run" | "runOrNotify"> {
+export interface EditController extends Pick<Session, "run" | "runOrNotify" | "guardEdits"> {
   /** Like `runOrNotify`, but never merges into the active field's undo step. Use it for asynchronous changes. */
   runAsSeparateStep<Args>(label: string, command: Command<Args>, args: Args): boolean;
   /**
@@ -49,6 +49,7 @@ export function createEditController(options: EditControllerOptions): EditContro
   const { getState, setState } = store;
   const history = createUndoHistory(options.steps);
   let collaborativeUndo: CollaborativeUndo | null = null;
+  let rejectionOf: ((change: Change) => string | null) | null = null;
   let fieldEditCount = 0;
   /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
   let fieldEdit: { readonly field: string; readonly number: number; hasTextChanges: boolean } | null = null;
@@ -110,12 +111,14 @@ export function createEditController(options: EditControllerOptions): EditContro
     command: Command<Args>,
     args: Args,
     mergeKey: MergeKey | null,
-  ): Problem | null {
+  ): (Pick<Problem, "message"> & Partial<Problem>) | null {
     const before = getState().design;
     const outcome = command(before, args);
     if (!outcome.ok) return outcome.problem;
     const edit = diffDesigns(before, outcome.value);
     if (isEmpty(edit)) return null;
+    const rejection = rejectionOf?.(edit) ?? null;
+    if (rejection !== null) return { message: rejection };
     const inferred = affectsTraffic(edit) ? inferTraffic(outcome.value) : outcome.value;
     const difference = inferred === outcome.value ? edit : diffDesigns(before, inferred);
     if (isEmpty(difference)) return null;
@@ -186,7 +189,8 @@ export function createEditController(options: EditControllerOptions): EditContro
       if (saveState.state === "read-only") return saveState.message;
       if (!checkEditable()) return "The design couldn't be changed.";
       const problem = applyCommand(label, command, args, mergeKeyOf(label, gesture));
-      return problem === null ? null : `${problem.message} Expected ${problem.expected}.`;
+      if (problem?.expected === undefined) return problem?.message ?? null;
+      return `${problem.message} Expected ${problem.expected}.`;
     },
     runOrNotify: (label, command, args, gesture = null) =>
       runWithMergeKey(label, command, args, mergeKeyOf(label, gesture)),
@@ -201,6 +205,12 @@ export function createEditController(options: EditControllerOptions): EditContro
       if (!getState().canRedo || !checkEditable()) return;
       const step = history.redo();
       if (step !== null) applyStep(step, (change) => change, step.selectionAfter);
+    },
+    guardEdits(guard) {
+      rejectionOf = guard;
+      return () => {
+        rejectionOf = null;
+      };
     },
     steps: history.steps,
     enableCollaboration(undoHandler, idSuffix) {

@@ -192,6 +192,11 @@ export interface Session {
   leaveField(field: string): void;
   /** Passing null deletes the draft. */
   setDraft(key: string, draft: FieldDraft | null): void;
+  /**
+   * Rejects each command for which `rejectionOf` returns a message, until the returned function is called. Undo and
+   * remote changes still apply.
+   */
+  guardEdits(rejectionOf: (change: Change) => string | null): () => void;
   undo(): void;
   redo(): void;
   /** Applies a remote change. If the session mirrors a design stored elsewhere, `message` becomes its status. */

@@ -2,6 +2,7 @@ import { icons } from "#library/icons.ts";
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
@@ -72,6 +73,8 @@ export interface RenderOptions extends AppearanceOptions {
   readonly background?: ImageBackground;
   /** Text above the diagram. */
   readonly title?: string;
+  /** Draws only this part of the design, and names it in the title. */
+  readonly focus?: FocusView | null;
   /** Adds a legend of the styles that the diagram uses. */
   readonly hasLegend?: boolean;
   /** Embeds the design file in the SVG metadata, so that the image can be reopened. */
@@ -129,7 +132,7 @@ export function renderDiagram(
     return { x: center.x - width / 2, y: center.y - height / 2, width, height };
   });
   const content = boundingBoxOf([drawn.bounds, ...labelCores]);
-  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, options.title ?? "", legend, backdrop);
+  const { svg: titleAndLegend, bounds } = drawTitleAndLegend(content, titleOf(options), legend, backdrop);
   const view = {
     x: bounds.x - margin,
     y: bounds.y - margin,
@@ -170,7 +173,8 @@ export function drawDiagram(
   const titleType = { size: titleSizes[detailLevelAt(zoom)] };
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
-  const arranged = options.isExpanded === true ? withAllExpanded(design, isContainer) : design;
+  const arranged =
+    options.focus?.design ?? (options.isExpanded === true ? withAllExpanded(design, isContainer) : design);
   const scene = sceneOf(isOverview ? { ...arranged, annotations: new Map() } : arranged, isContainer);
   const groups = collapsedViewOf(scene.design);
   const visibleEdges = groups.design.edges;
@@ -203,8 +207,7 @@ export function drawDiagram(
       const hasWrites = journey?.isWrite === true && journey.path.edgeIds.has(id);
       const text =
         merged === undefined
-          ? (options.edgeTexts?.get(id) ??
-            edgeTextOf(scene.design, edge, index.edges.get(id), { ...textOptions, hasWrites }))
+          ? (options.edgeTexts?.get(id) ?? edgeTextOf(design, edge, index.edges.get(id), { ...textOptions, hasWrites }))
           : { chip: "", label: mergedEdgeLabel(design, catalog, merged, rateOf) };
       return [id, { ...appearance.edgeStyle(edge), text }] as const;
     }),
@@ -299,6 +302,11 @@ export function drawDiagram(
       labelShapes.has(id) && !labels.has(id) ? { source, target, label: edges.get(id)?.text.label ?? "" } : [],
     ),
   };
+}
+
+/** A focus always has a title, so that nobody takes the image for the whole design. */
+function titleOf({ title = "", focus }: RenderOptions): string {
+  return focus ? `${title}\nFocus: ${focus.subject}, ${focus.extent}` : title;
 }
 
 interface DrawnContainer {

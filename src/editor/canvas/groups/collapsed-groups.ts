@@ -1,14 +1,13 @@
-import { displayedDesign, displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { displayedDesign, displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { boundsOfItems } from "../reveal-items.ts";
 import { GroupCard } from "./group-card.tsx";
 import { findHiddenItems, groupsHiding, visibleSelection } from "./hidden-selection.ts";
 import { MergedEdge } from "./merged-edge.tsx";
-import { setGroupsCollapsed, toggleGroups } from "./toggle-groups.ts";
+import { collapseSets, setGroupsCollapsed, toggleGroups } from "./toggle-groups.ts";
 
 /** Everything that only designs with collapsed groups need. It loads on demand, through `lazy-groups.tsx`. */
-export const collapsedGroups = { GroupCard, MergedEdge, keepSelectionVisible, toggleGroups } as const;
+export const collapsedGroups = { GroupCard, MergedEdge, collapseSets, keepSelectionVisible, toggleGroups } as const;
 
 /**
  * Selecting a hidden item, such as from a risk or a search, expands its groups. Hiding a selected item, such as by undo
@@ -38,7 +37,7 @@ function keepSelectionVisible(tools: CanvasTools): () => void {
     selectCards();
   };
   selectCards();
-  const stopUnsaved = uiStore(session).subscribe(unsavedGroupsSlice, selectCards);
+  const stopUnsaved = onDisplayChange(session, selectCards);
   // A listener that edits the store makes the later listeners run twice with the same previous state.
   let seen = session.store.getState();
   const stopSession = session.store.subscribe((state) => {

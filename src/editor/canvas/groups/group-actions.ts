@@ -1,5 +1,7 @@
+import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
 import type { Action } from "#src/editor/session/actions.ts";
-import type { Session } from "#src/editor/session/session.ts";
+import type { Session, SessionState } from "#src/editor/session/session.ts";
+import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { displayedDesign } from "#src/editor/shared/displayed-groups.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { loadGroups } from "./lazy-groups.tsx";
@@ -9,6 +11,35 @@ export function requestToggle(session: Session, ids: readonly string[], isCollap
 }
 
 export function groupActions(session: Session): readonly Action[] {
+  return [...toggleActions(session), collapseSimilarAction(session)].map((action) => ({
+    ...action,
+    disabledReason: (state) => (hasFocusView(session) ? "Exit focus first." : action.disabledReason(state)),
+  }));
+}
+
+/** Collapses the siblings of the selected components, or all siblings if nothing is selected. */
+function collapseSimilarAction(session: Session): Action {
+  const setsIn = ({ design, selectedNodes }: SessionState) =>
+    findSiblings(design).filter((set) => selectedNodes.size === 0 || set.some(({ id }) => selectedNodes.has(id)));
+  return {
+    id: "collapse-similar",
+    name: "Collapse similar components",
+    group: "view",
+    shortcuts: [],
+    keywords: ["siblings", "same neighbors", "simplify"],
+    disabledReason(state) {
+      if (state.saveState.state === "read-only") return "This design is read-only.";
+      if (setsIn(state).length > 0) return null;
+      return state.selectedNodes.size === 0
+        ? "No three components have the same type and neighbors."
+        : "No two other components have the same type and neighbors as the selection.";
+    },
+    run: () =>
+      void loadGroups(session).then(({ collapseSets }) => collapseSets(session, setsIn(session.store.getState()))),
+  };
+}
+
+function toggleActions(session: Session): readonly Action[] {
   return [true, false].flatMap((isCollapsed): readonly Action[] => {
     const [verb, state] = isCollapsed ? ["Collapse", "expanded"] : ["Expand", "collapsed"];
     const toggleable = (ids?: Iterable<string>): readonly string[] => {

@@ -1,4 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
+import type { SiblingSet } from "#src/core/design/collapse/find-siblings.ts";
 import { type ArrangementMemory, setCollapsed } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -29,6 +31,12 @@ const choicesSlice = defineSlice<Map<string, boolean>>((session) => {
 export function toggleGroups(session: Session, ids: readonly string[], isCollapsed: boolean): void {
   setGroupsCollapsed(session, ids, isCollapsed);
   refitDiagram(session);
+}
+
+/** Replaces each set of siblings with one card, as one undo step. */
+export function collapseSets(session: Session, sets: readonly SiblingSet[]): void {
+  const label = `Collapse ${formatCount(sets.flat().length)} similar components`;
+  if (session.runOrNotify(label, collapseSiblings, { sets, kinds: kindDirectory })) refitDiagram(session);
 }
 
 /** Collapses or expands groups as one undo step. In a read-only design, it changes only this view. */

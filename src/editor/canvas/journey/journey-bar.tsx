@@ -2,60 +2,53 @@ import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import styles from "../canvas-bars.module.css";
 import { getSelectedEdge } from "../canvas-context.ts";
-import styles from "./journey-bar.module.css";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
 /** Names the highlighted journey above the canvas, with its total latency and a menu of the other journeys. */
-export function JourneyBar() {
-  const highlight = useUi(journeyHighlightSlice);
-  const isPresenting = useUi(presentationSlice, (presentation) => presentation !== null);
-  return highlight === null || isPresenting ? null : <Bar {...highlight} />;
-}
-
-function Bar({ journeyId, path }: JourneyHighlight) {
+export function JourneyBar({ journeyId, path }: JourneyHighlight) {
   const session = useSessionCommands();
   const name = useSession(({ design }) => journeyName(design, journeyId));
   return (
-    <div className={styles["strip"]} data-over-drawing="">
-      <section className={styles["bar"]} aria-label="Selected journey">
-        <Menu
-          align="start"
-          items={<JourneyMenu selectedId={journeyId} />}
-          trigger={
-            <button type="button" className={styles["switcher"]}>
-              <Route size={15} />
-              <span className={styles["caption"]}>Journey</span> <b translate="no">{name}</b>
-              <ChevronDown size={14} />
-            </button>
-          }
-        />
-        {path === null ? null : (
-          <p className={styles["total"]}>
-            <Total journeyId={journeyId} path={path} />
-          </p>
-        )}
-        <ToggleButton />
-        <Tooltip content="Deselect journey">
-          <button
-            type="button"
-            className={styles["close"]}
-            aria-label="Deselect journey"
-            onClick={() => selectJourney(session, null)}
-          >
-            <X size={14} />
+    <section className={styles["bar"]} aria-label="Selected journey">
+      <Menu
+        align="start"
+        items={<JourneyMenu selectedId={journeyId} />}
+        trigger={
+          <button type="button" className={styles["switcher"]}>
+            <Route size={15} />
+            <span className={styles["caption"]}>Journey</span> <b translate="no">{name}</b>
+            <ChevronDown size={14} />
           </button>
-        </Tooltip>
-      </section>
-    </div>
+        }
+      />
+      {path === null ? null : (
+        <p className={styles["total"]}>
+          <Total journeyId={journeyId} path={path} />
+        </p>
+      )}
+      <ToggleButton />
+      <FocusButton />
+      <Tooltip content="Deselect journey">
+        <button
+          type="button"
+          className={styles["close"]}
+          aria-label="Deselect journey"
+          onClick={() => selectJourney(session, null)}
+        >
+          <X size={14} />
+        </button>
+      </Tooltip>
+    </section>
   );
 }
 
@@ -95,6 +88,18 @@ function JourneyMenu({ selectedId }: { readonly selectedId: string }) {
     { id: "settings", label: "Journey settings", onSelect: () => showSettings(session, "journeys", selectedId) },
   ];
   return <MenuEntries entries={entries} />;
+}
+
+function FocusButton() {
+  const action = useAction("focus-journey")?.action;
+  const isActive = useUi(focusSlice, (focus) => focus?.isJourney === true);
+  return action === undefined || isActive ? null : (
+    <Tooltip content="Show only this journey">
+      <button type="button" className={styles["toggle"]} aria-label={action.name} onClick={action.run}>
+        Focus
+      </button>
+    </Tooltip>
+  );
 }
 
 /** Toggles the selected connection. It's the way to edit a path by touch, where a tap only selects. */

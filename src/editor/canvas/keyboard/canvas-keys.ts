@@ -1,4 +1,5 @@
 import { useLayoutEffect } from "react";
+import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { pendingComponent } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
@@ -94,6 +95,8 @@ function handleEscape({ canvas, session }: CanvasTools): boolean {
     canvas.setState({ connection: null });
     return true;
   }
+  // The "Exit focus" action takes the key and leaves the selection.
+  if (hasFocusView(session)) return false;
   const { selectedNodes, selectedEdges, tool } = session.store.getState();
   if (selectedNodes.size + selectedEdges.size === 0 && tool === "select") return false;
   session.select([], []);

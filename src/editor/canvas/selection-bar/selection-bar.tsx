@@ -8,6 +8,7 @@ import {
   AlignStartVertical,
   AlignVerticalDistributeCenter,
   BringToFront,
+  Focus,
   Group,
   Lock,
   SendToBack,
@@ -15,6 +16,7 @@ import {
 } from "lucide-react";
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from "react";
 import type { Box } from "#src/core/design/geometry/box.ts";
+import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery, usePaneLayout } from "#src/editor/shared/pane-layout.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
@@ -37,6 +39,8 @@ import { findToolbarPosition } from "./toolbar-position.ts";
 /** The toolbar appears after this much idle time, so that it doesn't interrupt dragging or clicking. */
 const settleMs = 300;
 
+const focusButton = <ActionButton id="focus-selection" icon={<Focus />} />;
+
 /** Returns true if a connection drag, editor, prompt, menu, or picker is active. */
 const isBusy = (state: CanvasState) =>
   [state.connection, state.renaming, state.ratePromptId, state.menu, state.next, state.picker].some(
@@ -56,13 +60,15 @@ export function SelectionBar() {
     return others.length + selectedEdges.size > 0 ? undefined : design.nodes.get(only ?? "");
   });
   const expandedId = useUi(expandedNodeSlice);
+  const isFocusView = useHasFocusView();
   const busy = useCanvas(isBusy);
   const isDocked = useMedia(smallTouchScreenQuery);
   const selected = useSession((state) => state.selectedNodes);
   if (selected.size > 1 && !isReadOnly && !busy) {
     return (
       <FloatingToolbar ids={selected} label={`Arrange ${selected.size} items`}>
-        <MultiSelectionToolbarContents />
+        {isFocusView ? null : <MultiSelectionToolbarContents />}
+        {focusButton}
       </FloatingToolbar>
     );
   }
@@ -79,6 +85,7 @@ export function SelectionBar() {
       >
         Settings
       </Button>
+      {focusButton}
       {isReadOnly ? null : <NodeToolbarContents node={node} />}
     </FloatingToolbar>
   );

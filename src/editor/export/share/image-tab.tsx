@@ -1,6 +1,7 @@
 import { useStore } from "zustand";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { preferences, setImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -21,10 +22,11 @@ export function ImageTab() {
   const design = useSession((state) => state.design);
   const image = useStore(preferences, (state) => state.image);
   const highlight = useUi(journeyHighlightSlice);
+  const focus = useUi(focusSlice);
   const hasMetrics = useSession(shouldShowMetrics);
   return (
     <>
-      <DiagramPreview design={design} image={image} highlight={highlight} />
+      <DiagramPreview design={design} image={image} highlight={highlight} focus={focus} />
       <div className={styles["imageOptions"]}>
         <div>
           <span aria-hidden="true">Theme</span>
@@ -65,7 +67,7 @@ export function ImageTab() {
         </div>
       </div>
       <ShareButtons
-        note="Downloaded images embed the design, so you can import them. Copied images don't."
+        note="Downloaded images embed the whole design, so you can import them. Copied images don't."
         handlers={{
           "Download SVG": () => downloadSvg(session),
           "Download PNG": () => downloadPng(session, 2),

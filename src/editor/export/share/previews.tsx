@@ -1,4 +1,5 @@
 import { useMemo } from "react";
+import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -17,14 +18,16 @@ interface DiagramPreviewProps {
   readonly design: Design;
   readonly image?: ImagePreferences;
   readonly highlight?: JourneyHighlight | null;
+  readonly focus?: FocusView | null;
   readonly withVerdict?: boolean;
 }
 
 export function DiagramPreview(props: DiagramPreviewProps) {
-  const { design, image = defaultImagePreferences, highlight = null, withVerdict = false } = props;
+  const { design, image = defaultImagePreferences, highlight = null, focus = null, withVerdict = false } = props;
   const report = useSession((state) => state.report);
   const visibility = useSession((state) => state.metricsVisibility);
-  const canPreview = design.nodes.size <= maxPreviewNodes;
+  const { size } = (focus?.design ?? design).nodes;
+  const canPreview = size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(
       () =>
@@ -32,8 +35,9 @@ export function DiagramPreview(props: DiagramPreviewProps) {
           { design: canPreview ? design : emptyDesign(), report, metricsVisibility: visibility },
           highlight,
           image,
+          canPreview ? focus : null,
         ),
-      [design, canPreview, report, visibility, highlight, image],
+      [design, canPreview, report, visibility, highlight, image, focus],
     ),
   );
   return (
@@ -50,7 +54,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
       {canPreview ? (
         url !== undefined && <img src={url} alt="Diagram preview" />
       ) : (
-        <p>The export includes all {design.nodes.size} components. The diagram is too large to preview.</p>
+        <p>The export includes all {size} components. The diagram is too large to preview.</p>
       )}
     </figure>
   );

@@ -5,6 +5,7 @@ import { useCanvas, useCanvasTools } from "#src/editor/canvas/canvas-context.ts"
 import { createLaserTool } from "#src/editor/canvas/ink/laser-tool.ts";
 import { CanvasPortal } from "#src/editor/canvas/portals.tsx";
 import { useOnZoom } from "#src/editor/canvas/react-flow-viewport.ts";
+import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import type { Presence, RemoteParticipant } from "#src/features/collaboration/state/presence.ts";
 import { participantName, participantStyle } from "./participant-display.ts";
@@ -17,10 +18,13 @@ interface PresenceLayerProps {
 }
 
 /**
- * Renders other participants' pointers, selections, and laser pointers. Inactive if there are no other participants.
+ * Renders other participants' pointers, selections, and laser pointers. Inactive if there are no other participants,
+ * and during a focus, whose coordinates match nobody else's.
  */
 export function PresenceLayer(props: PresenceLayerProps) {
-  return useStore(props.presence.store, ({ others }) => others.length > 0) ? <RemoteParticipants {...props} /> : null;
+  const isFocusView = useHasFocusView();
+  const hasOthers = useStore(props.presence.store, ({ others }) => others.length > 0);
+  return hasOthers && !isFocusView ? <RemoteParticipants {...props} /> : null;
 }
 
 function RemoteParticipants({ presence, frame }: PresenceLayerProps) {
