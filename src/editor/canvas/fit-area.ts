@@ -49,11 +49,16 @@ export function findBestFitArea(
   return { box: best.box, zoom: roundUpToDetailLevel(best, diagram) };
 }
 
-/** How far a card's tags and stacked instances extend beyond its box, in canvas units. */
-const cardOverhang = { top: 18, right: 8 };
+/** How far a card's tags and stacked instances extend beyond its box, in canvas units. A tag below also uses the margin. */
+const cardOverhang = { top: 18, right: 8, bottom: 8 };
 
 export function withCardOverhang({ x, y, width, height }: Box): Box {
-  return { x, y: y - cardOverhang.top, width: width + cardOverhang.right, height: height + cardOverhang.top };
+  return {
+    x,
+    y: y - cardOverhang.top,
+    width: width + cardOverhang.right,
+    height: height + cardOverhang.top + cardOverhang.bottom,
+  };
 }
 
 /** Returns true if a box is inside the canvas and no overlay covers any of it. */

@@ -39,8 +39,8 @@ import { dropOnDatabase } from "./insert/drop-component.ts";
 import { GhostPreview } from "./insert/ghost-preview.tsx";
 import { grid } from "./keyboard/canvas-preferences.ts";
 import { RatePrompt } from "./keyboard/rate-prompt.tsx";
-import { FloatingNames } from "./node-views/floating-names.tsx";
 import { Highlights } from "./node-views/highlights.tsx";
+import { SelectedName } from "./node-views/selected-name.tsx";
 import { AnnotationNode } from "./nodes/annotation-node.tsx";
 import { ComponentNode } from "./nodes/component-node.tsx";
 import { PixelScaleSync } from "./pixel-scale-sync.tsx";
@@ -134,7 +134,7 @@ const layers = (
     <Highlights />
     <ReparentFlash />
     <CallOrder />
-    <FloatingNames />
+    <SelectedName />
     <RatePrompt />
     <GhostPreview />
     <ShardOverlays />
@@ -233,8 +233,11 @@ function useHandlers(setIsAutoPanEnabled: (isAutoPanEnabled: boolean) => void) {
       },
       onNodeDoubleClick: (event: MouseEvent, { id, type, data }: FlowNode) => {
         if (session.store.getState().saveState.state === "read-only") return;
+        // When zoomed out, the whole title is near the border.
+        const isOnTitle = event.target instanceof Element && event.target.closest("[data-group-title]") !== null;
         if (
           type === "container" &&
+          !isOnTitle &&
           isNearBorder(canvas.getState().boxes.get(id), view.toCanvas(clientPoint(event)), 8 / view.zoom())
         ) {
           const name = nodeName(session.store.getState().design, id);

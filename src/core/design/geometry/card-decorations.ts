@@ -32,7 +32,7 @@ export function decorationBoxes(
   const em = compactFontSize ?? 13;
   if (em >= minimalFontSize) {
     const step = { x: x + 5 - 1.6 * em, y: y - 8, width: 1.6 * em, height: 1.16 * em };
-    const status = { x: x + width / 2 - 110, y: y + height - 3, width: 220, height: 29 };
+    const status = { x: x + width / 2 - 110, y: y + height, width: 220, height: 33 };
     return [...(hasStep ? [step] : []), ...(hasTag ? [status] : [])];
   }
   const stack = sheets * sheetOffset;

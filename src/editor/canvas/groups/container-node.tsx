@@ -53,6 +53,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   const fontSize = Math.max(editorSize, fitTitleSize(width ?? 0, name, titleSizes[level]));
   const className = classNames(
     styles["container"],
+    !hasMetricText(level) && styles["thickBorder"],
     hasNoTitle && styles["group"],
     isOpen && styles["openGroup"],
     tints[kind?.wash ?? 3],
@@ -77,7 +78,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
           {isRenaming ? (
             <NameEditor id={id} name={name} className={styles["nameEditor"]} />
           ) : hasNoTitle && !selected ? null : (
-            <span className={styles["titleText"]} title={hasMetricText(level) ? undefined : name}>
+            <span className={styles["titleText"]} data-group-title title={hasMetricText(level) ? undefined : name}>
               {name}
             </span>
           )}

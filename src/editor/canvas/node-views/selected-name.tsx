@@ -13,7 +13,7 @@ import styles from "./selected-name.module.css";
 const label = { fontSize: 13, offset: 26 };
 
 /** Shows the full name of the only selected node if its card doesn't. Screen readers get the name from the node. */
-export function FloatingNames(): ReactElement | null {
+export function SelectedName(): ReactElement | null {
   const size = useCanvas((state) => state.size);
   const [id = ""] = useSession((state) => state.selectedNodes);
   const hasRisk = useWorstSeverity(id) !== null;
