@@ -1,5 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
@@ -47,7 +48,7 @@ export async function downloadAnimation(session: Session): Promise<void> {
       nodeBoxes,
       rateNouns: new Map([...nodeBoxes.keys()].map((id) => [id, designFactsOf(design, catalog, id).rateNoun])),
       edges,
-      routes: routeEdges(obstacles, [...edges.values()]),
+      routes: routeEdges(obstacles, styledEdges(design, catalog)),
       palette: palettes[theme],
       run: { points, eventLog, traces },
       durationMs: availableUntilMs(run),

@@ -2,7 +2,8 @@ import { conditionLabels, formatBatch, formatCalls } from "#src/core/assumptions
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { minScreenSize } from "#src/core/design/geometry/arrow-heads.ts";
+import { arrowSize } from "#src/core/design/geometry/arrow-heads.ts";
+import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { formatConditionOverrides } from "#src/core/metrics/format-condition.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
@@ -18,8 +19,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 export type EdgeState = "normal" | "journey" | "over" | "down";
 
 export interface EdgeAppearance {
-  /** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
-  readonly strokeStyle: "solid" | "dashed" | "double" | "dotted";
+  readonly strokeStyle: StrokeStyle;
   readonly state: EdgeState;
   /** The chip text, such as "on cache miss" or "timeout 200 ms". Empty if there's nothing to show. */
   readonly label: string;
@@ -27,11 +27,14 @@ export interface EdgeAppearance {
 
 /** Stroke widths in canvas units. */
 export const edgeWidths: Readonly<Record<EdgeState, number>> = {
-  normal: minScreenSize.line,
+  normal: arrowSize.line,
   journey: 2.2,
   over: 2.4,
-  down: minScreenSize.line,
+  down: arrowSize.line,
 };
+
+/** The drawing order from back to front, so that a trunk shows its most important connection. */
+export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
 
 /** The fields of a connection's report that affect its appearance. They don't change with the load. */
 export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
@@ -52,7 +55,7 @@ export function edgeAppearance(
   };
 }
 
-export function strokeStyleOf(edge: DesignEdge, report: EdgeRouting | undefined): EdgeAppearance["strokeStyle"] {
+export function strokeStyleOf(edge: DesignEdge, report: Pick<EdgeReport, "mode"> | undefined): StrokeStyle {
   if (edge.drawnOnly === true) return "dotted";
   const mode = report?.mode ?? edgeSettingsOf(edge).mode ?? "synchronous";
   return mode === "replication" ? "double" : mode === "asynchronous" ? "dashed" : "solid";

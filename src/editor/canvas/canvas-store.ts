@@ -1,6 +1,7 @@
 import { applyNodeChanges, type EdgeSelectionChange, type NodeChange, type NodePositionChange } from "@xyflow/react";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { annotationLabels } from "#src/core/design/annotations.ts";
 import { dropItems } from "#src/core/design/commands/group-commands.ts";
 import type { Design, DesignNode, Position } from "#src/core/design/document.ts";
@@ -28,7 +29,7 @@ import {
   formatInsertionLabel,
   secondHalfId,
 } from "./edges/edge-insertion.ts";
-import { type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
+import { hasSameStyles, type Routes, routeAll, routeMoved, sameGeometry } from "./edges/edge-routes.ts";
 import { findDraggedFrameContents, moveFrameContents } from "./frame-contents.ts";
 import { snapping } from "./keyboard/canvas-preferences.ts";
 import { findPinTarget } from "./pin-target.ts";
@@ -88,6 +89,7 @@ export function createCanvasStore(session: Session): CanvasStore {
   let derivedEdges = new Map<string, FlowEdge>();
   let syncedDesign: Design | null = null;
   let { groups } = emptyCanvas;
+  let routedEdges: ReturnType<typeof styledEdges> = [];
   /** IDs of the nodes being dragged. React Flow owns their positions until the drop. */
   let dragged: ReadonlySet<string> = new Set();
   /** IDs of the items inside the frame annotations being dragged. `frameDescendants` adds their descendants. */
@@ -121,6 +123,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const design = displayedDesign(session);
     groups = collapsedViewOf(needsLayout(design) ? sceneOf(design, isContainerKind).design : design);
     const positioned = groups.design;
+    routedEdges = styledEdges(design, catalog);
     const storedNodes = flowNodesOf(positioned, isContainerKind, selectedNodes, stored);
     stored = indexById(storedNodes);
     const expandedId = uiStore(session).get(expandedNodeSlice) ?? "";
@@ -142,6 +145,7 @@ export function createCanvasStore(session: Session): CanvasStore {
       syncedDesign !== null &&
       expansion === getState().expansion &&
       syncedDesign.annotations === positioned.annotations &&
+      hasSameStyles(routedEdges, getState().routes) &&
       sameGeometry(syncedDesign, positioned);
     if (isGeometryUnchanged && dragged.size === 0) {
       setState({ nodes, edges, groups });
@@ -153,7 +157,7 @@ export function createCanvasStore(session: Session): CanvasStore {
         groups,
         boxes,
         expansion,
-        routes: routeAll(positioned.edges.values(), getObstacles(boxes), getState().routes),
+        routes: routeAll(routedEdges, getObstacles(boxes), getState().routes),
       });
     }
     syncedDesign = dragged.size === 0 ? positioned : null;
@@ -173,7 +177,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const boxes = boxesOf(nodes, before.boxes);
     const routes = isCopying
       ? before.routes
-      : routeMoved(groups.design, getObstacles(boxes), before.boxes, before.routes, before.detail === "far");
+      : routeMoved(routedEdges, getObstacles(boxes), before.boxes, before.routes, before.detail === "far");
     const [first = ""] = dragged;
     const box = boxes.get(first);
     setState({
@@ -224,7 +228,7 @@ export function createCanvasStore(session: Session): CanvasStore {
     const realNodes = getState().nodes.filter(({ id }) => !isPlaceholderId(id));
     const nodes = [...originals(), ...realNodes];
     const obstacleBoxes = getObstacles(boxesOf(isDuplicating ? [...derived.values()] : realNodes));
-    setState({ nodes, routes: routeAll(groups.design.edges.values(), obstacleBoxes, getState().routes) });
+    setState({ nodes, routes: routeAll(routedEdges, obstacleBoxes, getState().routes) });
   }
 
   /** Returns the drop targets at a point: the container and, for an unconnected node, the edge to insert it into. */

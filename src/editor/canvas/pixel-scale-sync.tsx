@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useLayoutEffect, useRef } from "react";
 import { useCanvasTools } from "./canvas-context.ts";
+import { scaleVariables } from "./edges/edge-line.tsx";
 import { useOnZoom, useUnitsPerPixel } from "./react-flow-viewport.ts";
 
 /** `--pixel` is set only on the layers that contain edges, because changing it restyles all descendants. */
@@ -7,7 +8,7 @@ const edgeLayerSelector = ".react-flow__edges, .react-flow__edgelabel-renderer, 
 /** Labels are repositioned for their new size after the zoom has been stable for this long. */
 const settleMs = 150;
 
-/** Updates the `--pixel` CSS variable, which keeps edges and arrowheads visible when zoomed out. */
+/** Updates the CSS variables that keep edges and arrowheads visible when zoomed out. */
 export function PixelScaleSync() {
   const anchor = useRef<HTMLSpanElement>(null);
   const { canvas } = useCanvasTools();
@@ -15,7 +16,7 @@ export function PixelScaleSync() {
   useLayoutEffect(() => {
     const flow = anchor.current?.closest(".react-flow");
     for (const layer of flow?.querySelectorAll<HTMLElement>(edgeLayerSelector) ?? [])
-      layer.style.setProperty("--pixel", String(units));
+      for (const [name, value] of Object.entries(scaleVariables(units))) layer.style.setProperty(name, String(value));
   }, [units]);
   const settleTimer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const onZoom = useCallback(

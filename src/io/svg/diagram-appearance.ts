@@ -6,8 +6,9 @@ import {
   sketchAppearance,
 } from "#src/core/appearance/card-appearance.ts";
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
-import { type EdgeState, indexReports, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { type EdgeState, indexReports, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { enteringRate, groupAppearance, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
+import { drawnStyleOf } from "#src/core/appearance/styled-edges.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
@@ -84,7 +85,7 @@ export function diagramAppearance(
     fullReport,
     rateOf,
     edgeStyle: (edge: DesignEdge) => ({
-      strokeStyle: strokeStyleOf(edge, index.edges.get(edge.id)),
+      strokeStyle: drawnStyleOf(design, catalog, edge.id),
       state: worstEdgeState((groups.merged.get(edge.id) ?? [edge]).map(stateOf)),
     }),
     drawnCard(node: DesignNode, kind: ComponentKind): DrawnCard {

@@ -1,6 +1,6 @@
 import type { Annotation, DesignImage } from "#src/core/design/document.ts";
 import { annotationFont, annotationPadding, wrapAnnotationText } from "#src/core/design/geometry/annotation-text.ts";
-import { minScreenSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { arrowSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import type { LineSegment } from "#src/core/design/geometry/free-arrow.ts";
 import type { SceneAnnotation } from "#src/core/design/geometry/scene.ts";
@@ -67,8 +67,8 @@ function drawArrow(
   const label = text.replace(/\s+/g, " ").trim();
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 - 6 };
   return [
-    `<path d="M${num(from.x)} ${num(from.y)}L${num(to.x)} ${num(to.y)}" fill="none" stroke="${palette.muted}" stroke-width="${minScreenSize.line}"${dashes.dotted}/>`,
-    ...tips.map((tip) => (tip === null ? "" : drawArrowhead(tip, "open", minScreenSize.head, palette.muted))),
+    `<path d="M${num(from.x)} ${num(from.y)}L${num(to.x)} ${num(to.y)}" fill="none" stroke="${palette.muted}" stroke-width="${arrowSize.line}"${dashes.dotted}/>`,
+    ...tips.map((tip) => (tip === null ? "" : drawArrowhead(tip, "open", arrowSize.head, palette.muted))),
     label === ""
       ? ""
       : svgText(middle.x, middle.y, label, {

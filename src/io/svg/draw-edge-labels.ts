@@ -46,6 +46,12 @@ export function drawEdgeLabels(
   return (chip === undefined ? "" : withTooltip(guess, text.chip, chip.lines)) + withTooltip(label, text.label, lines);
 }
 
+export function drawLeaderLine({ anchor, center }: LabelPlacement, { fieldLine }: DiagramPalette): string {
+  if (anchor === undefined) return "";
+  const ends = `x1="${num(anchor.x)}" y1="${num(anchor.y)}" x2="${num(center.x)}" y2="${num(center.y)}"`;
+  return `<line ${ends} stroke="${fieldLine}" stroke-dasharray="1 2"/>`;
+}
+
 function drawGuessChip(box: Box, lines: readonly string[], palette: DiagramPalette): string {
   const mark = { x: box.x + 11, y: box.y + box.height / 2 };
   return [

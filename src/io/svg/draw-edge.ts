@@ -2,13 +2,14 @@ import { type EdgeAppearance, edgeWidths } from "#src/core/appearance/edge-appea
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
+  arrowScalesAt,
+  arrowSize,
   type HeadShape,
   headLength,
   headPaths,
-  shortenEnd,
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
-import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type EdgeRoute, linePath, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { num } from "./svg-text.ts";
 
@@ -25,24 +26,36 @@ export const dashes = {
 /** Draws a connection and its arrowhead as on the canvas. No mode or state relies on color alone. */
 export function drawEdge(
   points: readonly Position[],
-  style: Pick<EdgeAppearance, "strokeStyle" | "state">,
+  style: Pick<EdgeAppearance, "strokeStyle" | "state"> & Partial<Pick<EdgeRoute, "sharedEnd" | "branch">>,
   palette: DiagramPalette,
+  unitsPerPixel = 1,
 ): string {
-  const { strokeStyle, state } = style;
-  const width = edgeWidths[state];
+  const { strokeStyle, state, sharedEnd, branch = points } = style;
+  const scales = arrowScalesAt(unitsPerPixel);
+  const width = edgeWidths[state] + arrowSize.line * (scales.line - 1);
+  const pattern = dashes[state === "down" ? "down" : strokeStyle].replace(/\d+/g, (length) =>
+    num(Number(length) * scales.line),
+  );
   const ink = state === "over" ? palette.over : state === "journey" ? palette.brand : palette.connection;
-  const path = roundedPath(shortenEnd(points, headLength(width) - 1));
-  const stroke = (color: string, strokeWidth: number, attributes: string): string =>
-    `<path d="${path}" fill="none" stroke="${color}" stroke-width="${num(strokeWidth)}"${attributes}/>`;
+  const path = linePath(points, sharedEnd);
+  const stroke = (color: string, strokeWidth: number, attributes: string, line = path): string =>
+    `<path d="${line}" fill="none" stroke="${color}" stroke-width="${num(strokeWidth)}"${attributes}/>`;
   const rounded = ' stroke-linecap="round"';
   const tip = tipOf(points);
   return [
-    state === "over" || state === "journey" ? stroke(ink, 9, ' opacity="0.11"') : "",
+    state === "over" || state === "journey" ? stroke(ink, 9, ' opacity="0.11"', roundedPath(branch)) : "",
     strokeStyle === "double" && state !== "down"
-      ? `<g>${stroke(ink, width + 3.25, "")}${stroke(palette.canvas, 2.3, "")}</g>`
-      : stroke(ink, width, rounded + dashes[state === "down" ? "down" : strokeStyle]),
+      ? `<g>${stroke(ink, width + 3.25 * scales.head, "")}${stroke(palette.canvas, 2.3 * scales.head, "")}</g>`
+      : stroke(ink, width, rounded + pattern),
     state === "over" ? stroke(ink, 7, rounded + dashes.beads) : "",
-    tip === null ? "" : drawArrowhead(tip, strokeStyle === "dotted" ? "open" : "filled", headLength(width), ink),
+    tip === null
+      ? ""
+      : drawArrowhead(
+          tip,
+          strokeStyle === "dotted" ? "open" : "filled",
+          headLength(edgeWidths[state], unitsPerPixel),
+          ink,
+        ),
   ].join("");
 }
 

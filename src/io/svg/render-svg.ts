@@ -1,11 +1,13 @@
 import { icons } from "#library/icons.ts";
 import { type CardAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { cardScales, detailLevelAt, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
+import { edgeLayers } from "#src/core/appearance/edge-appearance.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { groupStep, mergedEdgeLabel } from "#src/core/appearance/group-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
 import type { Annotation, Design, Position } from "#src/core/design/document.ts";
@@ -29,13 +31,14 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { formatStepLatency, type JourneyStep } from "#src/core/metrics/journey-steps.ts";
 import type { Severity } from "#src/core/results/finding.ts";
 import { openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { type AppearanceOptions, type DiagramMetrics, diagramAppearance } from "./diagram-appearance.ts";
 import { drawAnnotation, fitAnnotationText } from "./draw-annotation.ts";
 import { drawCard, drawRiskIcon } from "./draw-card.ts";
 import { definePatterns } from "./draw-card-metrics.ts";
 import { drawEdge } from "./draw-edge.ts";
-import { drawEdgeLabels } from "./draw-edge-labels.ts";
+import { drawEdgeLabels, drawLeaderLine } from "./draw-edge-labels.ts";
 import { defineLogos } from "./draw-tile.ts";
 import { drawTitleAndLegend } from "./draw-title-and-legend.ts";
 import { iconStrokes } from "./icon-strokes.ts";
@@ -185,7 +188,7 @@ export function drawDiagram(
   const kindOf = (id: string) => catalog.get(scene.design.nodes.get(id)?.kind ?? "");
   const appearance = diagramAppearance(design, catalog, report, groups, options);
   const { index, isSketch, fullReport, journey, rateOf } = appearance;
-  const routes = routeEdges(scene.obstacles, [...visibleEdges.values()]);
+  const routes = routeEdges(scene.obstacles, styledEdges(scene.design, catalog));
 
   const severityOf = (id: string): Severity | null =>
     level !== "whole" ? null : (openRisksOfCard(fullReport?.risks, groups, id)[0]?.severity ?? null);
@@ -240,8 +243,7 @@ export function drawDiagram(
       annotation.type === "note" || annotation.type === "text" ? [box] : [],
     ),
   ];
-  const paths = new Map([...routes].map(([id, { points }]) => [id, points]));
-  const labels = placeLabels(paths, labelShapes, obstacles, textScale === 1 ? "cover" : "leave-out");
+  const labels = placeLabels(routes, labelShapes, obstacles, textScale === 1 ? "cover" : "leave-out");
   const nodeElements = cards.flatMap((drawn) => {
     const { box, node, card, severity, step } = drawn;
     const journeyRole = journey === null ? null : drawn.isOnPath ? "on-path" : "off-path";
@@ -262,11 +264,14 @@ export function drawDiagram(
     ...scene.annotations.map((annotation) =>
       drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme], textScale),
     ),
-    ...[...routes].map(([id, { points }]) => {
-      const [style, target = ""] = [edges.get(id), visibleEdges.get(id)?.target];
-      const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
-      return style === undefined ? "" : drawEdge(line, style, backdrop);
-    }),
+    ...[...routes]
+      .sort(ascending(([id]) => edgeLayers[edges.get(id)?.state ?? "normal"]))
+      .map(([id, { points, sharedEnd, branch }]) => {
+        const [style, target = ""] = [edges.get(id), visibleEdges.get(id)?.target];
+        const line = endBeforeCard(points, scene.nodeBoxes.get(target), decorationsOf(target));
+        return style === undefined ? "" : drawEdge(line, { ...style, sharedEnd, branch }, backdrop, 1 / zoom);
+      }),
+    ...[...labels.values()].map((placement) => drawLeaderLine(placement, backdrop)),
     ...nodeElements,
     ...[...edges].map(([id, { text, state }]) => {
       const placement = labels.get(id);

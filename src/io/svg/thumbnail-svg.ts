@@ -1,5 +1,6 @@
 import { sketchAppearance } from "#src/core/appearance/card-appearance.ts";
 import { isGroup } from "#src/core/appearance/is-group.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import { farTileSize } from "#src/core/appearance/tile-shapes.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
@@ -35,7 +36,7 @@ export function renderThumbnailSvg(
   const rows = indexById(withReplicaLoads(report?.nodes ?? []));
   const palette = palettes[theme];
   const scene = sceneOf(design, (kind) => catalog.get(kind)?.isContainer === true);
-  const { design: visible, members } = collapsedViewOf(scene.design);
+  const { members } = collapsedViewOf(scene.design);
   const stateOf = ({ id }: { readonly id: string }) => {
     const row = rows.get(id);
     return row === undefined || row.capacityPerSecond === null ? "ok" : loadStateOf(row);
@@ -62,7 +63,7 @@ export function renderThumbnailSvg(
   const elements = [
     logos === "" ? "" : `<defs>${logos}</defs>`,
     ...containers.map(({ box }) => svgRect(box, 4 * unit, containerPaint)),
-    ...[...routeEdges(scene.obstacles, [...visible.edges.values()]).values()].map(({ points }) =>
+    ...[...routeEdges(scene.obstacles, styledEdges(scene.design, catalog)).values()].map(({ points }) =>
       drawConnection(points, unit, palette),
     ),
     ...cards.map((drawn) => drawFarCard(drawn.box, drawn, unit, palette)),

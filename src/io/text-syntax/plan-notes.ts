@@ -1,4 +1,5 @@
-import { kindDirectory } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Annotation, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
@@ -93,7 +94,7 @@ export class NotePlanner {
     );
     const taken: Box[] = [...nodeBoxes.values(), ...annotations.map(({ box }) => box)];
     const boxes = new Map<string, Box>([...nodeBoxes, ...containers.map(({ id, box }) => [id, box] as const)]);
-    const lines = [...routeEdges(obstacles, [...this.#draft.edges.values()]).values()].flatMap(({ points }) =>
+    const lines = [...routeEdges(obstacles, styledEdges(this.#draft.design, catalog)).values()].flatMap(({ points }) =>
       points.slice(1).map((to, index) => boxOfLine([points[index] ?? to, to])),
     );
     let y = Math.max(bounds.y + bounds.height, ...taken.map((box) => box.y + box.height)) + noteGap;

@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { indexReports } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { machineCount, sheetCount } from "#src/core/appearance/node-appearance.ts";
+import { styledEdges } from "#src/core/appearance/styled-edges.ts";
 import type { Design, Position } from "#src/core/design/document.ts";
 import { annotationFont, annotationPadding } from "#src/core/design/geometry/annotation-text.ts";
 import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
@@ -18,6 +19,7 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { sizeAt } from "#src/editor/canvas/detail-levels.ts";
 import { findBestFitArea, withCardOverhang } from "#src/editor/canvas/fit-area.ts";
+import { trunkOf } from "./route-faults.ts";
 
 /** A visible element, with the ID of its component or connection. */
 interface LayoutElement {
@@ -41,7 +43,7 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   // A compact card has the same font size as a container title.
   const fontSize = titleSizes[size];
   const plain = size === "whole" ? noDecorations : { ...noDecorations, compactFontSize: fontSize };
-  const routes = routeEdges(scene.obstacles, [...design.edges.values()]);
+  const routes = routeEdges(scene.obstacles, styledEdges(design, catalog));
   const lines = new Map([...routes].map(([id, { points }]) => [id, points]));
   const elements: LayoutElement[] = [
     ...[...scene.obstacles].map(
@@ -58,7 +60,7 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   ];
   const shapes = shapesOfLabels(design, report, journey, labelScaleAt(Math.ceil(50 / zoom) / 50));
   const obstacles = elements.filter(({ type }) => type !== "frame title").map(({ box }) => box);
-  const placements = placeLabels(lines, shapes, obstacles, "leave-out");
+  const placements = placeLabels(routes, shapes, obstacles, "leave-out");
   const errors = [...shapes.keys()].filter((id) => !placements.has(id)).map((id) => `label ${id} doesn't fit`);
   for (const [id, { center, shape }] of placements) {
     const { width, height } = shape;
@@ -92,7 +94,7 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   }
   const crossings: string[] = [];
   for (const [one, other] of pairsOf(segments)) {
-    if (one.id === other.id) continue;
+    if (trunkOf(one.id, routes) === trunkOf(other.id, routes)) continue;
     if (one.isHorizontal === other.isHorizontal && overlaps(extendSegment(one), other.box))
       errors.push(`lines ${one.id} and ${other.id} look like one line`);
     else if (overlaps(one.box, other.box)) crossings.push(`${one.id} × ${other.id}`);

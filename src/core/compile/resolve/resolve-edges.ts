@@ -71,18 +71,20 @@ function redeliveriesOf(source: ResolvedNode, calls: readonly UnresolvedCall[]):
   return maxReceives === null || !hasDeadLetters ? 0 : maxReceives - 1;
 }
 
+type CallEnd = Pick<ResolvedNode, "kind" | "expectations">;
+
 /**
  * Whether a client or proxy calls only monitoring components. Those calls are then the request itself, such as a
  * dashboard query, rather than async telemetry.
  */
-function endsAtTelemetry({ kind: { role }, expectations }: ResolvedNode, targets: readonly ResolvedNode[]): boolean {
+export function endsAtTelemetry({ kind: { role }, expectations }: CallEnd, targets: readonly CallEnd[]): boolean {
   const forwards = role === "source" || role === "router" || expectations.cacheAside === false;
   return forwards && targets.every((target) => target.expectations.servesQueries === true);
 }
 
-function inferMode(
-  source: ResolvedNode,
-  target: ResolvedNode,
+export function inferMode(
+  source: CallEnd,
+  target: CallEnd,
   settings: EdgeSettings,
   isDestination: boolean,
 ): ResolvedEdge["mode"] {

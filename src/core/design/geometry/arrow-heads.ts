@@ -9,12 +9,21 @@ export const headPaths = {
 
 export type HeadShape = keyof typeof headPaths;
 
-/** Minimum stroke width and arrowhead length at any zoom level, in screen pixels. */
-export const minScreenSize = { line: 1.25, head: 8 } as const;
+/** Stroke width and arrowhead length at full size, in canvas units. */
+export const arrowSize = { line: 1.25, head: 8 } as const;
 
-/** The arrowhead grows by the amount that the stroke exceeds the minimum width. */
-export function headLength(width: number): number {
-  return minScreenSize.head + Math.max(0, width - minScreenSize.line);
+/**
+ * Returns how much lines and arrowheads grow in canvas units when zoomed out. They grow more slowly than the view
+ * shrinks, so they stay visible, and an arrowhead is never much more than a quarter as tall as a card.
+ */
+export function arrowScalesAt(unitsPerPixel: number): { readonly line: number; readonly head: number } {
+  const units = Math.max(1, unitsPerPixel);
+  return { line: Math.min(units, Math.sqrt(2 * units), 6), head: Math.min(Math.sqrt(units), 2.5) };
+}
+
+/** The arrowhead grows by the amount that the stroke exceeds the normal width. */
+export function headLength(width: number, unitsPerPixel = 1): number {
+  return arrowSize.head * arrowScalesAt(unitsPerPixel).head + Math.max(0, width - arrowSize.line);
 }
 
 /** The position of an arrowhead and its direction, in degrees clockwise from the positive x-axis. */

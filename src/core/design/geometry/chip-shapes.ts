@@ -16,6 +16,7 @@ export const markWidth = 15;
 
 /**
  * Returns the possible layouts of a label and its chip, widest first. The two form one box so that they can't overlap.
+ * In the last layout, the chip is only its question mark.
  */
 export function chipShapes(chipText: string, label: string, scale: number): readonly ChipShape[] {
   const labels = label === "" ? [] : labelShapes(label, scale);
@@ -23,19 +24,18 @@ export function chipShapes(chipText: string, label: string, scale: number): read
   const chips = labelShapes(chipText, scale)
     .filter(({ lines }) => lines.length <= 2)
     .map((shape) => ({ ...shape, width: shape.width + markWidth * scale }));
-  return Array.from({ length: Math.max(chips.length, labels.length) }).flatMap((_, index) => {
-    const [chip, below] = [chips[index] ?? chips.at(-1), labels[index] ?? labels.at(-1)];
-    if (chip === undefined) return [];
-    const width = Math.max(chip.width, below?.width ?? 0);
-    const height = chip.height + (below === undefined ? 0 : chipGap * scale + below.height);
-    const isAbbreviated = chip.isAbbreviated === true || below?.isAbbreviated === true;
-    return { chip, lines: below?.lines ?? [], width, height, scale, isAbbreviated };
+  const stack = (chip: LabelShape, below: LabelShape | undefined): ChipShape => ({
+    chip,
+    lines: below?.lines ?? [],
+    width: Math.max(chip.width, below?.width ?? 0),
+    height: chip.height + (below === undefined ? 0 : chipGap * scale + below.height),
+    scale,
+    isAbbreviated: chip.isAbbreviated === true || below?.isAbbreviated === true,
+    isPartial: chip.isPartial === true || below?.isPartial === true,
   });
-}
-
-/** Returns a shape with only the question mark, for a chip that doesn't fit at low zoom. */
-export function collapsedChipShape(scale: number): ChipShape {
-  const size = chipHeight * scale;
-  const mark = { lines: [], width: size, height: size, scale };
-  return { ...mark, chip: mark };
+  const mark = { lines: [], width: chipHeight * scale, height: chipHeight * scale, scale, isPartial: true };
+  const whole = Array.from({ length: Math.max(chips.length, labels.length) }, (_, index) =>
+    stack(chips[index] ?? chips.at(-1) ?? mark, labels[index] ?? labels.at(-1)),
+  );
+  return [...whole, stack(mark, labels.findLast(({ isPartial }) => !isPartial) ?? labels[0])];
 }

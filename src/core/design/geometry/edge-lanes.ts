@@ -1,42 +1,60 @@
 import { appendTo, sumBy } from "#src/core/util/collections.ts";
-import type { Position } from "../document.ts";
 import type { Axis } from "./box-sides.ts";
-import { findMovableSegments, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
+import { clearOverlaps } from "./clear-overlaps.ts";
+import {
+  type DraftRoute,
+  findMovableSegments,
+  isSameRoute,
+  laneWidth,
+  type MovableSegment,
+  moveSegment,
+  overlapTolerance,
+} from "./movable-segments.ts";
 import type { Obstacles } from "./obstacles.ts";
-import type { Lane } from "./pinned-route.ts";
 import { separateTurns } from "./separate-turns.ts";
 
 /** Maximum distance that a segment can shift to get a separate lane, or to move past another edge's turn. */
 const maxShift = { beside: 48, past: 160 } as const;
 /** Number of passes. Spreading out one bundle of overlapping segments can push them onto another bundle. */
-const passes = 3;
+const passes = 2;
+/** A gap between boxes up to this wide has its lines in the middle. */
+const maxChannelWidth = 100;
+/** Moves a turn far enough from its box for an arrowhead, and past the border of a container around the box. */
+const turnOffset = 24;
 /** A bundle with more segments than this is sorted by position only, without minimizing crossings. */
 const maxOptimizedBundleSize = 120;
 
 /**
- * Spreads overlapping edge segments into parallel lanes, ordered to minimize crossings. Endpoints don't move. Only
+ * Spreads overlapping edge segments into parallel lanes, ordered to minimize crossings. Only
  * overlapping edges affect each other, so distant areas of a diagram are independent.
  */
-export function separateLanes(
-  routes: ReadonlyMap<string, readonly Position[]>,
-  pinned: ReadonlyMap<string, readonly Lane[]>,
-  obstacles: Obstacles,
-): ReadonlyMap<string, readonly Position[]> {
-  const moved = new Map([...routes].map(([id, points]) => [id, [...points]]));
-  for (const axis of ["x", "y"] as const) {
-    for (const [{ edge, point }, at] of separateTurns(
-      findMovableSegments(moved, axis, pinned, obstacles, maxShift.past),
-    )) {
-      moveSegment(moved.get(edge), point, axis, at);
+export function separateLanes(routes: readonly DraftRoute[], obstacles: Obstacles): void {
+  const axes = ["x", "y"] as const;
+  for (const axis of axes) {
+    for (const segment of findMovableSegments(routes, axis, obstacles, maxShift.past))
+      moveSegment(segment, axis, positionAwayFromBoxes(segment, axis));
+    for (const [segment, at] of separateTurns(findMovableSegments(routes, axis, obstacles, maxShift.past)))
+      moveSegment(segment, axis, at);
+  }
+  for (let pass = 0; pass < passes; pass++) {
+    for (const axis of axes) {
+      for (const bundle of bundlesOf(findMovableSegments(routes, axis, obstacles, maxShift.beside)))
+        assignLanes(bundle, axis);
     }
   }
   for (let pass = 0; pass < passes; pass++) {
-    for (const axis of ["x", "y"] as const) {
-      for (const bundle of bundlesOf(findMovableSegments(moved, axis, pinned, obstacles, maxShift.beside)))
-        assignLanes(bundle, axis, moved);
-    }
+    const moves = axes.map((axis) =>
+      clearOverlaps(findMovableSegments(routes, axis, obstacles, maxShift.beside, true), axis),
+    );
+    if (!moves.includes(true)) break;
   }
-  return moved;
+}
+
+/** A detour follows the boxes that it avoids, where it would run into their tags and arrowheads. */
+function positionAwayFromBoxes({ at, min, max, isPinned }: MovableSegment, axis: Axis): number {
+  if (isPinned || Math.min(at - min, max - at) > laneWidth) return at;
+  if (max - min <= maxChannelWidth) return (min + max) / 2;
+  return axis === "x" ? at + (at - min < max - at ? turnOffset : -turnOffset) : at;
 }
 
 /** Groups parallel segments that overlap or are too close together. */
@@ -78,7 +96,7 @@ function bundlesOf(segments: readonly MovableSegment[]): readonly (readonly Mova
 }
 
 /** Assigns a bundle's segments to lanes around their mean position. Segments that don't overlap can share a lane. */
-function assignLanes(bundle: readonly MovableSegment[], axis: Axis, routes: ReadonlyMap<string, Position[]>): void {
+function assignLanes(bundle: readonly MovableSegment[], axis: Axis): void {
   const ordered = orderByCrossings(bundle);
   const lanes: number[] = [];
   /** Highest lane (parallel track) assigned up to each segment, so that the backward search can stop early. */
@@ -110,15 +128,7 @@ function assignLanes(bundle: readonly MovableSegment[], axis: Axis, routes: Read
   for (const [index, segment] of ordered.entries()) {
     if (segment.isPinned) continue;
     const position = middle + (lanes[index] ?? 0) * width - half;
-    moveSegment(routes.get(segment.edge), segment.point, axis, clamp(position, segment.min, segment.max));
-  }
-}
-
-function moveSegment(points: Position[] | undefined, point: number, axis: Axis, to: number): void {
-  if (points === undefined) return;
-  for (const index of [point, point + 1]) {
-    const old = points[index];
-    if (old !== undefined) points[index] = { ...old, [axis]: to };
+    moveSegment(segment, axis, clamp(position, segment.min, segment.max));
   }
 }
 
@@ -154,17 +164,19 @@ function orderByCrossings(bundle: readonly MovableSegment[]): readonly MovableSe
 function countCrossings(first: MovableSegment, second: MovableSegment): number {
   const within = (position: number, { low, high }: MovableSegment) =>
     position > low - overlapTolerance && position < high + overlapTolerance;
-  return (
-    first.arms.filter(({ position, direction }) => direction === 1 && within(position, second)).length +
-    second.arms.filter(({ position, direction }) => direction === -1 && within(position, first)).length
+  const rightward = first.arms.filter(({ position, direction }) => direction === 1 && within(position, second));
+  const leftward = second.arms.filter(({ position, direction }) => direction === -1 && within(position, first));
+  const overlaps = rightward.filter((arm) =>
+    leftward.some(({ position }) => Math.abs(position - arm.position) < overlapTolerance),
   );
+  return rightward.length + leftward.length + 2 * overlaps.length;
 }
 
 function segmentsOverlap(first: MovableSegment, second: MovableSegment): boolean {
   return (
     first.low <= second.high + overlapTolerance &&
     second.low <= first.high + overlapTolerance &&
-    first.edge !== second.edge
+    !isSameRoute(first, second)
   );
 }
 

@@ -1,13 +1,20 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import type { PinnedSegment, Position } from "../document.ts";
 import type { Box } from "./box.ts";
+
+/** Distinguishes sync calls, async calls, replication, and display-only connections without relying on color. */
+export type StrokeStyle = "solid" | "dashed" | "double" | "dotted";
 
 export interface EdgeEnds {
   readonly id: string;
   readonly source: string;
   readonly target: string;
-  readonly route?: readonly PinnedSegment[];
+  readonly route?: readonly PinnedSegment[] | undefined;
+  /** Only edges with the same style merge. An edge without one never does. */
+  readonly style?: StrokeStyle;
 }
+
+export type EdgeEnd = "source" | "target";
 
 export type Side = "left" | "right" | "top" | "bottom";
 
@@ -25,18 +32,24 @@ export interface EdgePorts {
   readonly end: Position;
 }
 
-interface Port {
-  readonly position: Position;
-  /** True if no other edge attaches to this side of the box, or none attaches nearby. */
-  readonly isOnlyPort: boolean;
+/** Edges that share a port at one end, and branch toward their other ends. */
+export interface Trunk {
+  readonly id: number;
+  readonly end: EdgeEnd;
+  readonly members: readonly SidedEdge[];
 }
 
-interface PortRequest {
-  readonly key: string;
+interface Port {
   readonly box: Box;
   readonly side: Side;
   /** Offset of the other box's center from this box's center, measured along the side. */
   readonly toward: number;
+  /** All ports on the same side, including this one. */
+  readonly siblings: readonly Port[];
+  /** The canvas coordinate along the side. */
+  at: number;
+  /** True if moving the port would bend an edge that is straight. */
+  isFixed: boolean;
 }
 
 const gapForFacingSides = 28;
@@ -48,7 +61,7 @@ const maxPortSpacing = 18;
 const staggeredSpacing = 26;
 const minPortSpacing = 10;
 /** Minimum distance between an edge's attachment point and a corner of the box. */
-const cornerMargin = 8;
+export const cornerMargin = 8;
 const maxJogToStraighten = 26;
 /** Only the sides of an expanded database are this long. */
 const minLongSide = 240;
@@ -67,16 +80,42 @@ export function assignSides(boxes: ReadonlyMap<string, Box>, edges: readonly Edg
  * Computes where each edge attaches to its boxes (its ports). Ports on a side are sorted by the position of the edge's
  * other end, so adjacent edges don't cross.
  */
-export function edgePorts(edges: readonly SidedEdge[]): ReadonlyMap<string, EdgePorts> {
-  const ports = portsOf(edges);
-  straighten(edges, ports);
-  const found = new Map<string, EdgePorts>();
-  for (const { edge } of edges) {
-    const start = ports.get(`${edge.id}>`);
-    const end = ports.get(`>${edge.id}`);
-    if (start !== undefined && end !== undefined) found.set(edge.id, { start: start.position, end: end.position });
+export function edgePorts(
+  edges: readonly SidedEdge[],
+  trunks: ReadonlyMap<string, Trunk>,
+): ReadonlyMap<string, EdgePorts> {
+  const bySide = new Map<string, Port[]>();
+  const trunkPorts = new Map<Trunk, Port>();
+  const portOf = (sided: SidedEdge, end: EdgeEnd): Port => {
+    const add = (members: readonly SidedEdge[]): Port => {
+      const side = end === "source" ? sided.from : sided.to;
+      const siblings = getOrCreate(bySide, `${sided.edge[end]}|${side}`, (): Port[] => []);
+      const offsets = members.map(offsetOf);
+      const toward = offsets.includes(0) ? 0 : ((end === "source" ? 1 : -1) * sum(offsets)) / offsets.length;
+      const port = { box: sided[end], side, toward, siblings, at: 0, isFixed: false };
+      siblings.push(port);
+      return port;
+    };
+    const trunk = trunks.get(sided.edge.id);
+    return trunk?.end === end ? getOrCreate(trunkPorts, trunk, () => add(trunk.members)) : add([sided]);
+  };
+  const pairs = edges.map((sided) => ({
+    edge: sided.edge,
+    start: portOf(sided, "source"),
+    end: portOf(sided, "target"),
+  }));
+  for (const ports of bySide.values()) spreadPorts(ports);
+  const misalignmentOf = ({ start, end }: (typeof pairs)[number]): number => Math.abs(start.at - end.at);
+  const nearlyStraight = pairs.filter(
+    (pair) => pair.edge.source !== pair.edge.target && misalignmentOf(pair) <= maxJogToStraighten,
+  );
+  for (const { edge, start, end } of nearlyStraight.sort(ascending(misalignmentOf))) {
+    if (trunks.get(edge.id)?.end === "target") straighten(start, end);
+    else straighten(end, start);
   }
-  return found;
+  return new Map(
+    pairs.map(({ edge, start, end }) => [edge.id, { start: portPosition(start), end: portPosition(end) }]),
+  );
 }
 
 /**
@@ -102,37 +141,31 @@ export function facingSides(source: Box, target: Box, isSelfLoop = false): { rea
   return left > Math.max(right, 0) ? { from: "left", to: "right" } : { from: "right", to: "left" };
 }
 
-function portsOf(edges: readonly SidedEdge[]): Map<string, Port> {
-  const bySide = new Map<string, PortRequest[]>();
-  const add = (node: string, side: Side, key: string, box: Box, other: Box): void => {
-    const vertical = side === "left" || side === "right";
-    const toward = vertical
-      ? other.y - box.y + (other.height - box.height) / 2
-      : other.x - box.x + (other.width - box.width) / 2;
-    appendTo(bySide, `${node}|${side}`, { key, box, side, toward });
-  };
-  for (const { edge, source, target, from, to } of edges) {
-    add(edge.source, from, `${edge.id}>`, source, target);
-    add(edge.target, to, `>${edge.id}`, target, source);
+function spreadPorts(ports: Port[]): void {
+  // The sort is stable, so ties keep their file order.
+  ports.sort(ascending(({ toward }) => toward));
+  const straight = ports.findIndex(({ toward }) => toward === 0);
+  const isSpreadOut = canAttachOpposite(ports);
+  for (const [index, port] of ports.entries()) {
+    const { box, side, toward } = port;
+    const isStaggered = (side === "left" || side === "top") && ports[straight + 1]?.toward !== 0;
+    const length = sideLength(box, side) - 2 * cornerMargin;
+    port.at =
+      sideCenter(box, side) + (isSpreadOut ? toward : portOffset(index, ports.length, straight, length, isStaggered));
   }
-  const ports = new Map<string, Port>();
-  for (const list of bySide.values()) {
-    // The sort is stable, so ties keep their file order.
-    list.sort((first, second) => first.toward - second.toward);
-    const straight = list.findIndex(({ toward }) => toward === 0);
-    const isSpreadOut = canAttachOpposite(list);
-    for (const [index, { key, box, side, toward }] of list.entries()) {
-      const length = sideLength(box, side);
-      if (isSpreadOut) {
-        ports.set(key, { position: portPosition(box, side, length / 2 + toward), isOnlyPort: true });
-        continue;
-      }
-      const isStaggered = (side === "left" || side === "top") && list[straight + 1]?.toward !== 0;
-      const offset = length / 2 + portOffset(index, list.length, straight, length - 2 * cornerMargin, isStaggered);
-      ports.set(key, { position: portPosition(box, side, offset), isOnlyPort: list.length === 1 });
-    }
-  }
-  return ports;
+}
+
+/** Returns how far an edge's target is from being directly opposite its source. */
+export function offsetOf({ source, target, from }: SidedEdge): number {
+  return sideCenter(target, from) - sideCenter(source, from);
+}
+
+function sideCenter(box: Box, side: Side): number {
+  return (side === "left" || side === "right" ? box.y : box.x) + sideLength(box, side) / 2;
+}
+
+export function isLongSide(box: Box, side: Side): boolean {
+  return sideLength(box, side) >= minLongSide;
 }
 
 function sideLength(box: Box, side: Side): number {
@@ -140,35 +173,27 @@ function sideLength(box: Box, side: Side): number {
 }
 
 /** Returns true if a side is long enough for each edge to attach directly opposite its other end. */
-function canAttachOpposite(sorted: readonly PortRequest[]): boolean {
+function canAttachOpposite(sorted: readonly Port[]): boolean {
   return sorted.every(({ box, side, toward }, index) => {
     const length = sideLength(box, side);
     const gap = toward - (sorted[index - 1]?.toward ?? Number.NEGATIVE_INFINITY);
-    return length >= minLongSide && Math.abs(toward) <= length / 2 - 2 * cornerMargin && gap > 2 * maxJogToStraighten;
+    return isLongSide(box, side) && Math.abs(toward) <= length / 2 - 2 * cornerMargin && gap > 2 * maxJogToStraighten;
   });
 }
 
-/** Straightens an edge whose ports are almost aligned by moving the port that is alone on its side. */
-function straighten(edges: readonly SidedEdge[], ports: Map<string, Port>): void {
-  for (const { edge, source, target, from } of edges) {
-    const start = ports.get(`${edge.id}>`);
-    const end = ports.get(`>${edge.id}`);
-    if (start === undefined || end === undefined || edge.source === edge.target) continue;
-    const axis = from === "left" || from === "right" ? "y" : "x";
-    const misalignment = Math.abs(start.position[axis] - end.position[axis]);
-    if (misalignment === 0 || misalignment > maxJogToStraighten) continue;
-    if (end.isOnlyPort && isOnSide(target, axis, start.position[axis])) {
-      ports.set(`>${edge.id}`, { ...end, position: { ...end.position, [axis]: start.position[axis] } });
-    } else if (start.isOnlyPort && isOnSide(source, axis, end.position[axis])) {
-      ports.set(`${edge.id}>`, { ...start, position: { ...start.position, [axis]: end.position[axis] } });
-    }
-  }
+/** Aligns two ports by moving one that has space on its side, preferably the first. */
+function straighten(first: Port, second: Port): void {
+  if (canMove(first, second.at)) first.at = second.at;
+  else if (canMove(second, first.at)) second.at = first.at;
+  if (first.at !== second.at) return;
+  first.isFixed = true;
+  second.isFixed = true;
 }
 
-function isOnSide(box: Box, axis: "x" | "y", at: number): boolean {
-  const low = axis === "x" ? box.x : box.y;
-  const length = axis === "x" ? box.width : box.height;
-  return at >= low + 10 && at <= low + length - 10;
+function canMove(port: Port, to: number): boolean {
+  const { box, side, at, siblings, isFixed } = port;
+  if (isFixed || Math.abs(to - sideCenter(box, side)) > sideLength(box, side) / 2 - minPortSpacing) return false;
+  return siblings.every((other) => other === port || Math.sign(at - other.at) * (to - other.at) > minPortSpacing);
 }
 
 /**
@@ -188,15 +213,15 @@ function portOffset(
     : (index - (count - 1) / 2) * Math.min(maxPortSpacing, availableLength / count);
 }
 
-function portPosition(box: Box, side: Side, offset: number): Position {
+function portPosition({ box, side, at }: Port): Position {
   switch (side) {
     case "left":
-      return { x: box.x, y: box.y + offset };
+      return { x: box.x, y: at };
     case "right":
-      return { x: box.x + box.width, y: box.y + offset };
+      return { x: box.x + box.width, y: at };
     case "top":
-      return { x: box.x + offset, y: box.y };
+      return { x: at, y: box.y };
     case "bottom":
-      return { x: box.x + offset, y: box.y + box.height };
+      return { x: at, y: box.y + box.height };
   }
 }

@@ -1,26 +1,44 @@
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
+import { arrowSize, shortenEnd } from "./arrow-heads.ts";
 import type { Box } from "./box.ts";
 import { manhattanDistance, midpointOf } from "./box.ts";
 import { separateLanes } from "./edge-lanes.ts";
-import { assignSides, type EdgeEnds, edgePorts } from "./edge-ports.ts";
+import {
+  assignSides,
+  type EdgeEnd,
+  type EdgeEnds,
+  type EdgePorts,
+  edgePorts,
+  type SidedEdge,
+  type StrokeStyle,
+  type Trunk,
+} from "./edge-ports.ts";
+import { findBranches, findTrunks, fromSharedEnd } from "./edge-trunks.ts";
+import type { DraftRoute } from "./movable-segments.ts";
 import { obstaclesOf } from "./obstacles.ts";
-import { type Lane, lanesOf, routeThroughLanes } from "./pinned-route.ts";
-import { routeBetween } from "./route-search.ts";
+import { lanesOf, routeThroughLanes } from "./pinned-route.ts";
+import { routeBetween, trunkDistance } from "./route-search.ts";
 
 export type { Box } from "./box.ts";
 
 /** An orthogonal route between two boxes. Consecutive points differ in exactly one coordinate. */
 export interface EdgeRoute {
   readonly points: readonly Position[];
-  /** Midpoint of the longest segment, which has the most space for a label. */
+  readonly style: StrokeStyle;
+  /** The end at which the edge merges with others, if it does. */
+  readonly sharedEnd: EdgeEnd | undefined;
+  /** The part of `points` that no other edge shares. */
+  readonly branch: readonly Position[];
+  /** Midpoint of the branch's longest segment, which has the most space for a label. */
   readonly label: Position;
 }
 
 /**
- * Routes each edge between the facing sides of its boxes. Sorts attachment points by destination, picks the turn that
- * crosses the fewest boxes, and spreads overlapping segments apart. Segments that the user pinned don't move. The
- * result is deterministic and takes O(n log n) time in boxes and edges.
- * @param obstacleBoxes The boxes to route around: either all or none.
+ * Routes each edge between the facing sides of its boxes. Merges edges that share an end, sorts attachment points by
+ * destination, picks the turn that crosses the fewest boxes, and spreads overlapping segments apart. Segments that the
+ * user pinned don't move. The result is deterministic.
+ * @param obstacleBoxes The boxes to route around: either all, or none for a quick preview whose lines can overlap.
  */
 export function routeEdges(
   boxes: ReadonlyMap<string, Box>,
@@ -28,25 +46,50 @@ export function routeEdges(
   obstacleBoxes: readonly Box[] = [...boxes.values()],
 ): ReadonlyMap<string, EdgeRoute> {
   const sided = assignSides(boxes, edges);
-  const ports = edgePorts(sided);
+  const trunks = findTrunks(sided);
+  const ports = edgePorts(sided, trunks);
   const obstacles = obstaclesOf(obstacleBoxes);
-  const polylines = new Map<string, readonly Position[]>();
-  const pinned = new Map<string, readonly Lane[]>();
-  for (const { edge, source, target, from } of sided) {
-    const endpoints = ports.get(edge.id);
+  const trunkDistances = new Map<Trunk, number>();
+  const routeOnTrunk = (trunk: Trunk, { source, target, from, to }: SidedEdge, endpoints: EdgePorts) => {
+    const [near, far, side] =
+      trunk.end === "source" ? (["start", "end", from] as const) : (["end", "start", to] as const);
+    const distance = getOrCreate(trunkDistances, trunk, () => {
+      const ends = trunk.members.flatMap(({ edge }) => ports.get(edge.id)?.[far] ?? []);
+      return trunkDistance(endpoints[near], side, ends, obstacles);
+    });
+    return fromSharedEnd(
+      routeBetween(endpoints[near], endpoints[far], side, obstacles, source, target, distance),
+      trunk.end,
+    );
+  };
+  const drafts = new Map<string, DraftRoute & Pick<EdgeRoute, "style">>();
+  for (const sidedEdge of sided) {
+    const { edge, source, target, from } = sidedEdge;
+    const [endpoints, trunk] = [ports.get(edge.id), trunks.get(edge.id)];
     if (endpoints === undefined) continue;
     const isLoop = edge.source === edge.target;
-    const lanes = isLoop ? [] : lanesOf(edge.route ?? [], source);
-    if (lanes.length > 0) pinned.set(edge.id, lanes);
+    const pinned = isLoop ? [] : lanesOf(edge.route ?? [], source);
     const polyline = isLoop
       ? loopAround(source, endpoints.start, endpoints.end)
-      : (routeThroughLanes(lanes, { ...endpoints, from, source, target }, obstacles) ??
+      : ((trunk && routeOnTrunk(trunk, sidedEdge, endpoints)) ??
+        routeThroughLanes(pinned, { ...endpoints, from, source, target }, obstacles) ??
         routeBetween(endpoints.start, endpoints.end, from, obstacles, source, target));
-    polylines.set(edge.id, removeCollinearPoints(polyline));
+    drafts.set(edge.id, {
+      points: removeCollinearPoints(polyline),
+      source,
+      target,
+      pinned,
+      trunk,
+      style: edge.style ?? "solid",
+    });
   }
+  if (obstacleBoxes.length > 0) separateLanes([...drafts.values()], obstacles);
+  const branches = new Map([...trunkDistances.keys()].flatMap((trunk) => [...findBranches(trunk, drafts)]));
   const routes = new Map<string, EdgeRoute>();
-  for (const [id, points] of separateLanes(polylines, pinned, obstacles))
-    routes.set(id, { points, label: longestSegmentMidpoint(points) });
+  for (const [id, { points, trunk, style }] of drafts) {
+    const branch = branches.get(id) ?? points;
+    routes.set(id, { points, style, sharedEnd: trunk?.end, branch, label: longestSegmentMidpoint(branch) });
+  }
   return routes;
 }
 
@@ -61,7 +104,7 @@ function loopAround(box: Box, start: Position, end: Position): readonly Position
  * Removes collinear points. Each point is compared with the last one kept, so a corner that is listed twice is still
  * kept once.
  */
-function removeCollinearPoints(points: readonly Position[]): readonly Position[] {
+function removeCollinearPoints(points: readonly Position[]): Position[] {
   const result: Position[] = [];
   for (const [index, point] of points.entries()) {
     const before = result.at(-1);
@@ -86,6 +129,11 @@ function longestSegmentMidpoint(points: readonly Position[]): Position {
     }
   }
   return middle;
+}
+
+/** SVG path of an edge's line, up to its arrowhead. It starts at the trunk, so that overlapping dashes are in step. */
+export function linePath(points: readonly Position[], sharedEnd: EdgeEnd | undefined): string {
+  return roundedPath(fromSharedEnd(shortenEnd(points, arrowSize.head - 1), sharedEnd));
 }
 
 /** SVG path of a route with corners rounded by at most `radius`. */

@@ -1,83 +1,138 @@
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Position } from "../document.ts";
+import type { Box } from "./box.ts";
 import type { Axis } from "./box-sides.ts";
+import { cornerMargin, type Trunk } from "./edge-ports.ts";
 import type { Obstacles } from "./obstacles.ts";
 import type { Lane } from "./pinned-route.ts";
 
-/** Distance between parallel edge segments. */
-export const laneWidth = 8;
+/** Distance between parallel edge segments, if there is space. */
+export const laneWidth = 12;
 /** Segments whose ends are closer than this count as overlapping and get separate lanes. */
 export const overlapTolerance = 6;
 /** Minimum gap between a segment and a box. */
 const margin = 6;
-/** Minimum distance between a turn and the box side that the edge attaches to. */
-const stub = 10;
+/** Minimum length of a route's segments. The last has the arrowhead. */
+const minLengths = { first: 8, middle: 2, last: 16 } as const;
 
-/** An edge segment between two turns. It has a constant coordinate on one axis and can shift along that axis. */
+/** A route whose points are moved in place. */
+export interface DraftRoute {
+  readonly points: Position[];
+  readonly source: Box;
+  readonly target: Box;
+  readonly pinned: readonly Lane[];
+  readonly trunk: Trunk | undefined;
+}
+
+/**
+ * A straight piece of one edge, or of a trunk. It has a constant coordinate on one axis and can shift along that axis.
+ */
 export interface MovableSegment {
-  readonly edge: string;
-  /** Index of the segment's first point in the route. */
-  readonly point: number;
-  readonly at: number;
-  readonly low: number;
-  readonly high: number;
-  readonly min: number;
-  readonly max: number;
+  /** The routes that share the segment, each with the index of the segment's first point. */
+  readonly members: { readonly route: DraftRoute; readonly point: number }[];
+  at: number;
+  low: number;
+  high: number;
+  min: number;
+  max: number;
   /** True if the user fixed the segment in place. Overlapping segments move around it. */
   readonly isPinned: boolean;
   /**
-   * The adjacent segment at each end: its position along this segment, its direction (−1 toward smaller coordinates),
-   * and its far end.
+   * The adjacent segments: each one's position along this segment, its direction (−1 toward smaller coordinates), and
+   * its far end.
    */
-  readonly arms: readonly { readonly position: number; readonly direction: 1 | -1; readonly far: number }[];
+  readonly arms: { readonly position: number; readonly direction: 1 | -1; far: number }[];
 }
 
 /**
  * Returns the segments that can shift along an axis, each with its allowed range of at most `maxShift` in either
  * direction.
+ * @param withEnds Includes first and last segments, which slide along the side of their box.
  */
 export function findMovableSegments(
-  routes: ReadonlyMap<string, readonly Position[]>,
+  routes: readonly DraftRoute[],
   axis: Axis,
-  pinned: ReadonlyMap<string, readonly Lane[]>,
   { sides }: Obstacles,
   maxShift: number,
+  withEnds = false,
 ): readonly MovableSegment[] {
   const along: Axis = axis === "x" ? "y" : "x";
   const segments: MovableSegment[] = [];
-  for (const [edge, points] of routes) {
-    for (let point = 1; point + 2 < points.length; point++) {
-      const [before, from, to, after] = points.slice(point - 1, point + 3);
-      if (before === undefined || from === undefined || to === undefined || after === undefined) continue;
-      if (from[axis] !== to[axis] || from[along] === to[along]) continue;
+  const shared = new Map<string, MovableSegment>();
+  const skipped = withEnds ? 0 : 1;
+  for (const route of routes) {
+    const { points, trunk, pinned } = route;
+    for (let point = skipped; point + 1 + skipped < points.length; point++) {
+      const from = points[point];
+      const to = points[point + 1];
+      if (from === undefined || to === undefined || from[axis] !== to[axis] || from[along] === to[along]) continue;
       const at = from[axis];
-      const low = Math.min(from[along], to[along]);
-      const high = Math.max(from[along], to[along]);
-      let min = at - maxShift;
-      let max = at + maxShift;
-      for (const [far, isEnd] of [
-        [before, point === 1],
-        [after, point + 3 === points.length],
-      ] as const) {
-        const minLength = isEnd ? stub : 2;
-        if (far[axis] < at) min = Math.max(min, Math.min(at, far[axis] + minLength));
-        else max = clamp(far[axis] - minLength, at, max);
+      const key = trunk && trunkKey(trunk, points, point);
+      let segment = key === undefined ? undefined : shared.get(key);
+      if (segment === undefined) {
+        const isPinned = pinned.some((lane) => lane.axis === axis && lane.at === at);
+        const [min, max] = [at - maxShift, at + maxShift];
+        segment = { members: [], at, low: from[along], high: from[along], min, max, isPinned, arms: [] };
+        segments.push(segment);
+        if (key !== undefined) shared.set(key, segment);
       }
-      const free = sides[axis].freeSpanAround(
-        at,
-        { low: min, high: max },
-        { low: low - margin, high: high + margin },
-        margin,
-      );
-      const armOf = (position: number, far: number): MovableSegment["arms"][number] => ({
-        position,
-        direction: far < at ? -1 : 1,
-        far,
-      });
-      const arms = [armOf(from[along], before[axis]), armOf(to[along], after[axis])];
-      const isPinned = pinned.get(edge)?.some((lane) => lane.axis === axis && lane.at === at) === true;
-      segments.push({ edge, point, at, low, high, min: free.low, max: free.high, isPinned, arms });
+      segment.members.push({ route, point });
+      segment.low = Math.min(segment.low, from[along], to[along]);
+      segment.high = Math.max(segment.high, from[along], to[along]);
+      const before = points[point - 1];
+      const after = points[point + 2];
+      if (before === undefined) limitToSide(segment, route.source, axis);
+      else addArm(segment, from[along], before[axis], point === 1 ? minLengths.first : minLengths.middle);
+      if (after === undefined) limitToSide(segment, route.target, axis);
+      else addArm(segment, to[along], after[axis], point + 3 === points.length ? minLengths.last : minLengths.middle);
     }
   }
+  for (const segment of segments) {
+    const { at, low, high, min, max } = segment;
+    const within = { low: min - margin, high: max + margin };
+    const free = sides[axis].freeSpanAround(at, within, { low: low - margin, high: high + margin }, margin);
+    segment.min = Math.max(min, free.low);
+    segment.max = Math.min(max, free.high);
+  }
   return segments;
+}
+
+/** Members of a trunk share a segment only if they reach it together, so a trunk is always a tree. */
+function trunkKey({ id, end }: Trunk, points: readonly Position[], point: number): string {
+  let key = String(id);
+  const step = end === "source" ? -1 : 1;
+  for (let index = end === "source" ? point : point + 1; index > 0 && index < points.length - 1; index += step)
+    key += ` ${points[index]?.x} ${points[index]?.y}`;
+  return key;
+}
+
+function addArm(segment: MovableSegment, position: number, far: number, minLength: number): void {
+  const { at, min, max, arms } = segment;
+  const direction = far < at ? -1 : 1;
+  if (direction === -1) segment.min = clamp(far + minLength, min, at);
+  else segment.max = clamp(far - minLength, at, max);
+  const same = arms.find((arm) => arm.position === position && arm.direction === direction);
+  if (same === undefined) arms.push({ position, direction, far });
+  else if (direction * far > direction * same.far) same.far = far;
+}
+
+function limitToSide(segment: MovableSegment, box: Box, axis: Axis): void {
+  segment.min = clamp(box[axis] + cornerMargin, segment.min, segment.at);
+  segment.max = clamp(box[axis] + (axis === "x" ? box.width : box.height) - cornerMargin, segment.at, segment.max);
+}
+
+export function moveSegment(segment: MovableSegment, axis: Axis, to: number): void {
+  if (to === segment.at) return;
+  segment.at = to;
+  for (const { route, point } of segment.members) {
+    for (const index of [point, point + 1]) {
+      const old = route.points[index];
+      if (old !== undefined) route.points[index] = axis === "x" ? { x: to, y: old.y } : { x: old.x, y: to };
+    }
+  }
+}
+
+/** Returns true if two segments are pieces of the same line. */
+export function isSameRoute(first: MovableSegment, second: MovableSegment): boolean {
+  return first.members[0]?.route === second.members[0]?.route;
 }

@@ -4,17 +4,22 @@ import type { Box } from "./box.ts";
 import { manhattanDistance, midpointOf } from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
+import type { EdgeRoute } from "./edge-routing.ts";
 
 export interface LabelSize {
   readonly width: number;
   readonly height: number;
   readonly isAbbreviated?: boolean;
+  /** True if the shape leaves out some of the text. */
+  readonly isPartial?: boolean;
 }
 
 /** A label's position and chosen shape. */
 export interface LabelPlacement<Shape extends LabelSize = LabelSize> {
   readonly center: Position;
   readonly shape: Shape;
+  /** The point on the edge that a leader line starts from, if the label is too far away to do without one. */
+  readonly anchor?: Position | undefined;
 }
 
 /** Minimum gap between a label and an obstacle. */
@@ -31,13 +36,17 @@ const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9] as const;
 const shapePenalty = 12;
 /** Penalty for abbreviating the text. It's lower than the penalty for a position next to the edge. */
 const abbreviationPenalty = 50;
+/** Penalty for leaving out text. Any position next to the edge is better. */
+const partialPenalty = 120;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
+/** If a label covers this many edges even at its best position, moving it would cover as many. */
+const hopelessCost = 8 * edgeOverlapPenalty;
 /** Initial gap between an edge and a label placed next to it. */
 const sideGap = 4;
 /** Step sizes for finding a position next to an edge. A wider search runs only if the closer positions are taken. */
 const search = {
-  near: { along: 0.1, away: 0, steps: 1 },
+  near: { along: 1 / 11, away: 0, steps: 1 },
   quick: { along: 0.2, away: 9, steps: 12 },
   thorough: { along: 0.08, away: 4, steps: 160 },
 } as const;
@@ -49,22 +58,27 @@ interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
 /**
  * Places edge labels greedily, in the order of `labels`. Each label lists its ways to wrap, best first.
  *
+ * A label belongs on its edge's own branch, never on a trunk.
+ *
  * Prefers the segment with the most space that avoids boxes, other labels, and other edges. Falls back to a position
  * next to the edge or over its arrowhead. If no position is free, `ifNoSpace` either picks the least overlap or omits
  * the label, for zoomed-out views. Runs in O(labels × nearby items) time.
  */
 export function placeLabels<Shape extends LabelSize>(
-  routes: ReadonlyMap<string, readonly Position[]>,
+  lines: ReadonlyMap<string, Pick<EdgeRoute, "points" | "branch"> | readonly Position[]>,
   labels: ReadonlyMap<string, readonly Shape[]>,
   obstacles: Iterable<Box>,
   ifNoSpace: "cover" | "leave-out" = "cover",
 ): ReadonlyMap<string, LabelPlacement<Shape>> {
+  const routes = new Map(
+    [...lines].map(([id, line]) => [id, "points" in line ? line : { points: line, branch: line }]),
+  );
   const occupied = new BoxIndex(obstacles);
   // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
-  const segmentCounter = createBoxCounter([...routes.values()].flatMap(segmentBoxes));
+  const segmentCounter = createBoxCounter([...routes.values()].flatMap(({ points }) => segmentBoxes(points)));
   const placements = new Map<string, LabelPlacement<Shape>>();
   for (const [id, shapes] of labels) {
-    const points = routes.get(id) ?? [];
+    const points = routes.get(id)?.branch ?? [];
     const ownSegments = segmentBoxes(points);
     const countOtherEdges = (area: Area) =>
       segmentCounter.within(area) - ownSegments.filter((box) => intersectsArea(box, area)).length;
@@ -80,28 +94,27 @@ export function placeLabels<Shape extends LabelSize>(
       }
       return best;
     };
-    const bestOnEdge = findBestFree(candidatesOnEdge(points, shapes));
-    // If the label covers many edges even at its best position, accept it, because moving it beside its edge would
-    // cover as many.
-    const isGoodEnough =
-      bestOnEdge !== null && (bestOnEdge.cost < edgeOverlapPenalty || bestOnEdge.cost > 5 * edgeOverlapPenalty);
-    const best =
-      (isGoodEnough ? bestOnEdge : findBestFree(candidatesNextToEdge(points, shapes, search.near), bestOnEdge)) ??
-      findBestFree(candidatesOverArrowhead(points, shapes)) ??
-      (ifNoSpace === "leave-out"
-        ? null
-        : (findBestFree(candidatesNextToEdge(points, shapes, search.quick)) ??
-          findBestFree(candidatesNextToEdge(points, shapes, search.thorough)) ??
-          findSmallestOverlap(points, shapes, (box) => occupied.findIntersecting(areaOf(box)))));
+    const isSettled = (found: Candidate<Shape> | null, maxCost: number): boolean =>
+      found !== null && (found.cost < maxCost || found.cost > hopelessCost);
+    let best = findBestFree(candidatesOnEdge(points, shapes));
+    if (!isSettled(best, best?.shape.isPartial === true ? 0 : edgeOverlapPenalty))
+      best = findBestFree(candidatesNextToEdge(points, shapes, search.near), best);
+    if (ifNoSpace === "cover" && !isSettled(best, edgeOverlapPenalty))
+      best = findBestFree(candidatesNextToEdge(points, shapes, search.quick), best);
+    if (ifNoSpace === "cover")
+      best ??=
+        findBestFree(candidatesNextToEdge(points, shapes, search.thorough)) ??
+        findSmallestOverlap(points, shapes, (box) => occupied.findIntersecting(areaOf(box)));
+    else best ??= findBestFree(candidatesOverArrowhead(points, shapes));
     if (best === null) continue;
-    placements.set(id, { center: best.center, shape: best.shape });
+    placements.set(id, { center: best.center, shape: best.shape, anchor: best.anchor });
     occupied.add(boxAt(best.center, best.shape));
   }
   return placements;
 }
 
-function shapeCost({ isAbbreviated = false }: LabelSize, index: number): number {
-  return shapePenalty * index + (isAbbreviated ? abbreviationPenalty : 0);
+function shapeCost({ isAbbreviated = false, isPartial = false }: LabelSize, index: number): number {
+  return shapePenalty * index + (isAbbreviated ? abbreviationPenalty : 0) + (isPartial ? partialPenalty : 0);
 }
 
 interface Segment {
@@ -174,13 +187,14 @@ function candidatesNextToEdge<Shape extends LabelSize>(
     const { isHorizontal, length } = segment;
     for (const [index, shape] of shapes.entries()) {
       const half = (isHorizontal ? shape.height : shape.width) / 2 + sideGap;
-      for (let fraction = 0; fraction <= 1; fraction += along) {
+      for (let fraction = along / 2; fraction <= 1; fraction += along) {
         const { x, y } = pointAlong(segment, fraction * length);
         for (let count = 0; count < steps; count++) {
           const away = half + count * step;
-          const cost = 100 + 4 * count * step + 20 * Math.abs(fraction - 0.5) + shapeCost(shape, index);
+          const cost = 100 + 2 * count * step + 20 * Math.abs(fraction - 0.5) + shapeCost(shape, index);
+          const anchor = count === 0 ? undefined : { x, y };
           for (const by of [-away, away]) {
-            found.push({ center: isHorizontal ? { x, y: y + by } : { x: x + by, y }, shape, cost });
+            found.push({ center: isHorizontal ? { x, y: y + by } : { x: x + by, y }, shape, cost, anchor });
           }
         }
       }
@@ -194,8 +208,8 @@ function findSmallestOverlap<Shape extends LabelSize>(
   points: readonly Position[],
   shapes: readonly Shape[],
   covered: (box: Box) => readonly Box[],
-): LabelPlacement<Shape> | null {
-  let best: (LabelPlacement<Shape> & { readonly cost: number }) | null = null;
+): Candidate<Shape> | null {
+  let best: Candidate<Shape> | null = null;
   for (const segment of segmentsOf(points)) {
     for (const fraction of fractions) {
       const center = pointAlong(segment, fraction * segment.length);

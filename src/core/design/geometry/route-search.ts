@@ -9,6 +9,8 @@ import type { Obstacles } from "./obstacles.ts";
 
 /** Distance between a box's side and the first turn. */
 const stub = 14;
+/** A trunk stays near its box, which leaves the rest of a wide gap for the labels on its branches. */
+const maxTrunkDistance = 34;
 /** Gap between an edge and a box that it detours around. */
 const clearance = 12;
 /** The search ignores boxes farther than this from the bounding box of the two endpoints. */
@@ -28,7 +30,28 @@ interface RoutingView {
   readonly adjacentCoordinates: (axis: Axis, area: Area, query: AdjacentQuery) => readonly number[];
 }
 
-/** Routes an edge between two facing sides: straight, with one jog, or around obstacles. */
+/**
+ * Returns how far from its port a trunk turns: halfway to the nearest of its other ends, or to a box before that.
+ */
+export function trunkDistance(port: Position, side: Side, ends: readonly Position[], { sides }: Obstacles): number {
+  const [axis, along] = side === "left" || side === "right" ? (["x", "y"] as const) : (["y", "x"] as const);
+  const direction = side === "right" || side === "bottom" ? 1 : -1;
+  const gap = Math.min(...ends.map((end) => direction * (end[axis] - port[axis])));
+  if (gap <= 2 * stub) return gap > 0 ? gap / 2 : stub;
+  const positions = [port, ...ends].map((point) => point[along]);
+  const free = sides[axis].freeSpanAround(
+    port[axis] + direction * 2 * stub,
+    { low: port[axis] - gap, high: port[axis] + gap },
+    { low: Math.min(...positions), high: Math.max(...positions) },
+    0,
+  );
+  return Math.min(maxTrunkDistance, Math.abs((direction === 1 ? free.high : free.low) - port[axis]) / 2);
+}
+
+/**
+ * Routes an edge between two facing sides: straight, with one jog, or around obstacles.
+ * @param trunkAt The distance from `start` of a trunk that the edge follows if it can.
+ */
 export function routeBetween(
   start: Position,
   end: Position,
@@ -36,9 +59,10 @@ export function routeBetween(
   obstacles: Obstacles,
   source: Box,
   target: Box,
+  trunkAt?: number,
 ): readonly Position[] {
   const view = viewFrom(from, obstacles, source, target);
-  return routeAlong(view.transform(start), view.transform(end), view).map(view.transform);
+  return routeAlong(view.transform(start), view.transform(end), view, trunkAt).map(view.transform);
 }
 
 function viewFrom(from: Side, { count, sides }: Obstacles, source: Box, target: Box): RoutingView {
@@ -81,12 +105,17 @@ function viewFrom(from: Side, { count, sides }: Obstacles, source: Box, target: 
   };
 }
 
-function routeAlong(start: Position, end: Position, view: RoutingView): readonly Position[] {
+function routeAlong(
+  start: Position,
+  end: Position,
+  view: RoutingView,
+  trunkAt: number | undefined,
+): readonly Position[] {
   if (Math.abs(start.y - end.y) < 0.5) {
     const straight = [start, { x: end.x, y: start.y }];
     if (countCrossings(straight, view) === 0) return straight;
   }
-  const middle = start.x + (end.x > start.x ? (end.x - start.x) / 2 : stub);
+  const middle = start.x + (trunkAt ?? (end.x > start.x ? (end.x - start.x) / 2 : stub));
   const direct = routeWithJog(start, end, middle);
   if (countCrossings(direct, view) === 0) return direct;
   const first = start.x + stub;
@@ -106,7 +135,7 @@ function routeAlong(start: Position, end: Position, view: RoutingView): readonly
   if (countCrossings(best, view) === 0) return best;
   // No direct route is clear, so try detours through corridors next to the obstacles.
   const corridors = view.adjacentCoordinates("y", searchArea, {
-    near: (start.y + end.y) / 2,
+    near: trunkAt === undefined ? (start.y + end.y) / 2 : end.y,
     within: { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY },
     maxCount: maxCorridors,
   });

@@ -1,5 +1,5 @@
 import { appendTo } from "#src/core/util/collections.ts";
-import { laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
+import { isSameRoute, laneWidth, type MovableSegment, overlapTolerance } from "./movable-segments.ts";
 
 /** A perpendicular segment attached to one end of a movable segment. */
 interface Arm {
@@ -36,7 +36,7 @@ export function separateTurns(segments: readonly MovableSegment[]): ReadonlyMap<
         // Segments that point the same way already attach to the box at different points.
         if (one.direction === other.direction || Math.abs(one.position - other.position) >= overlapTolerance) continue;
         const [outgoing, incoming] = one.direction === 1 ? [one.segment, other.segment] : [other.segment, one.segment];
-        if (outgoing.edge === incoming.edge || positions.has(outgoing) || positions.has(incoming)) continue;
+        if (isSameRoute(outgoing, incoming) || positions.has(outgoing) || positions.has(incoming)) continue;
         swapTurns(outgoing, incoming, positions);
       }
     }

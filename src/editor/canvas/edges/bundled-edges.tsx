@@ -1,6 +1,6 @@
 import { memo, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { edgeWidths, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { edgeWidths, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { blastRadiusSlice, comparisonSlice, presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -12,7 +12,7 @@ import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { CanvasPortal } from "../portals.tsx";
 import type { FlowEdge } from "../react-flow-nodes.ts";
 import { useUnitsPerPixel } from "../react-flow-viewport.ts";
-import { edgeReport, nodeReport } from "../report-by-id.ts";
+import { nodeReport } from "../report-by-id.ts";
 import {
   blastEdgeState,
   displayedEdgeState,
@@ -43,7 +43,7 @@ export const BundledEdges = memo(function BundledEdges({ edges }: { readonly edg
       liveEdgeState(live, record) ??
       stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined);
     edgeStyles.set(id, {
-      strokeStyle: strokeStyleOf(record, edgeReport(headline, id)),
+      strokeStyle: canvas.getState().routes.get(id)?.style ?? "solid",
       state: displayedEdgeState(record, targetState, journeyEdges?.has(id) === true),
       isDimmed: isUnchangedEdge(comparison, id, target) || isEdgeOffSlide(slide, source, target),
       isSelected: selected,

@@ -1,7 +1,7 @@
 import type { EdgeProps } from "@xyflow/react";
 import { memo, useMemo, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { disturbedHitRatio, stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { disturbedHitRatio, stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
@@ -40,6 +40,7 @@ import { EdgeLabels } from "./edge-labels.tsx";
 import { EdgeLine, stateProps } from "./edge-line.tsx";
 import { SegmentHandles } from "./segment-handles.tsx";
 import { cardDecorationsSlice } from "./sync-card-decorations.ts";
+import { isBundled } from "./use-edge-bundling.ts";
 
 /** Renders a connection. The line style shows the call mode, and the color shows the journey or a failing target. */
 export const ConnectionEdge = memo(function ConnectionEdge({ id, data, selected }: EdgeProps<FlowEdge>) {
@@ -89,10 +90,10 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
   const facts = useSession(useShallow((state: SessionState) => sessionFactsOf(state, record)));
   const { design, headline: analysis } = session.store.getState();
   const report = edgeReport(analysis, id);
-  const isFar = useCanvas((state) => state.detail !== "full");
+  const isFar = useCanvas((state) => state.size === "far" || isBundled(state));
   const isInsertTarget = useCanvas((state) => state.insertInto === id);
   const isEditing = useCanvas((state) => state.renaming === id);
-  const placement = useCanvas((state) => state.labels.get(id));
+  const placement = useCanvas((state) => (state.detail === "full" ? state.labels.get(id) : undefined));
   const liveState = useUi(playbackSlice, ({ live }) => liveEdgeState(live, record));
   const hitRatio = useUi(playbackSlice, ({ live }) => disturbedHitRatio(report, live));
   const isCutLive = useUi(playbackSlice, ({ live }) => live?.cutEdges.has(id) === true);
@@ -140,12 +141,7 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
         {...stateProps(state)}
       >
         {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
-        <EdgeLine
-          points={points}
-          strokeStyle={strokeStyleOf(record, report)}
-          state={state}
-          isLive={liveState !== null}
-        />
+        <EdgeLine points={points} route={route} isSelected={selected} state={state} isLive={liveState !== null} />
         {isFar ? null : isOnJourney !== undefined && !selected && !facts.isReadOnly ? (
           <JourneyHitArea edgeId={id} path={path} className={styles["hit"]} />
         ) : (

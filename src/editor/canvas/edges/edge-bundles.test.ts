@@ -3,6 +3,9 @@ import { type BundleStyle, groupIntoBundles, headsPath, linesPath } from "./edge
 
 const route = (...coordinates: (readonly [number, number])[]) => ({
   points: coordinates.map(([x, y]) => ({ x, y })),
+  style: "solid" as const,
+  sharedEnd: undefined,
+  branch: [],
   label: { x: 0, y: 0 },
 });
 const right = route([0, 0], [200, 0]);
@@ -22,15 +25,15 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
   const routes = new Map(styles.map(([id]) => [id, id === "away" ? route([9000, 0], [9200, 0]) : right]));
   expect(groupIntoBundles(styles, routes).map(({ ids }) => ids.join())).toEqual([
     "plain,same",
-    "over",
     "dashed",
     "aside",
     "selected",
     "away",
+    "over",
   ]);
 });
 
-test("linesPath follows each route, and headsPath adds an 8 px arrowhead at its end", () => {
+test("linesPath follows each route, and headsPath adds an arrowhead in proportion to the cards", () => {
   expect(linesPath([right, down])).toBe("M0 0L200 0M0 50L100 50L100 300");
-  expect(headsPath([right, down], 1.25, 10)).toBe("M120 40L200 0L120 -40M60 220L100 300L140 220");
+  expect(headsPath([right, down], 1.25, 10)).toBe("M180 10L200 0L180 -10M90 280L100 300L110 280");
 });

@@ -1,6 +1,8 @@
-import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
-import { headLength, minScreenSize, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
+import { type EdgeAppearance, edgeLayers } from "#src/core/appearance/edge-appearance.ts";
+import { headLength, tipOf } from "#src/core/design/geometry/arrow-heads.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
+import { fromSharedEnd } from "#src/core/design/geometry/edge-trunks.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { Routes } from "./edge-routes.ts";
 
 /** The parts of an edge's style that are still visible when zoomed out. */
@@ -41,18 +43,25 @@ export function groupIntoBundles(
     bundle.ids.push(id);
     bundles.set(key, bundle);
   }
-  return [...bundles.values()];
+  return [...bundles.values()].sort(ascending(({ edgeStyle }) => edgeLayers[edgeStyle.state]));
 }
 
 const formatPoint = (x: number, y: number) => `${Math.round(x)} ${Math.round(y)}`;
 
 export function linesPath(routes: readonly EdgeRoute[]): string {
-  return routes.map(({ points }) => `M${points.map(({ x, y }) => formatPoint(x, y)).join("L")}`).join("");
+  return routes
+    .map(
+      ({ points, sharedEnd }) =>
+        `M${fromSharedEnd(points, sharedEnd)
+          .map(({ x, y }) => formatPoint(x, y))
+          .join("L")}`,
+    )
+    .join("");
 }
 
 /** Returns one SVG path that draws all the edges' arrowheads. It can be filled or left open. */
 export function headsPath(routes: readonly EdgeRoute[], width: number, unitsPerPixel: number): string {
-  const length = Math.ceil(headLength(width) + minScreenSize.head * (unitsPerPixel - 1));
+  const length = Math.ceil(headLength(width, unitsPerPixel));
   const heads = routes.map(({ points }) => {
     const tip = tipOf(points);
     if (tip === null) return "";

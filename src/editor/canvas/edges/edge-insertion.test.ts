@@ -6,6 +6,9 @@ import { canInsertIntoEdge, findEdgeAt, findFreeCenterInColumn } from "./edge-in
 
 const route = (...points: readonly (readonly [number, number])[]): EdgeRoute => ({
   points: points.map(([x, y]) => ({ x, y })),
+  style: "solid" as const,
+  sharedEnd: undefined,
+  branch: [],
   label: { x: 0, y: 0 },
 });
 const routes = new Map([

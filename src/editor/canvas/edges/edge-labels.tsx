@@ -9,9 +9,10 @@ import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
-import { useCanvasTools } from "../canvas-context.ts";
+import { useCanvas, useCanvasTools } from "../canvas-context.ts";
 import { focusItem } from "../focus.ts";
 import { EdgeLabelPortal } from "../portals.tsx";
+import { unitsPerPixel } from "../react-flow-viewport.ts";
 import { edgeReport } from "../report-by-id.ts";
 import styles from "./edge.module.css";
 
@@ -36,9 +37,13 @@ interface EdgeLabelsProps {
 export function EdgeLabels(props: EdgeLabelsProps) {
   const { id, subject, text, placement, isExpanded, isAlert, isDimmed } = props;
   const center = placement?.center ?? props.midpoint;
-  const { chip, lines = [], scale = 1, height = 0 } = placement?.shape ?? {};
+  const pixel = useCanvas((state) => (props.isChipPinned ? unitsPerPixel(1 / state.unitsPerPixel) : 1));
+  const { chip, lines = [], scale = pixel, height = 0 } = placement?.shape ?? {};
   const hasChip = text.chip !== "" && !isDimmed && (chip !== undefined || props.isChipPinned);
-  const guessHeight = chip?.height ?? chipHeight;
+  const anchor = placement?.anchor;
+  const hiddenGuess = text.chip !== "" && (!hasChip || chip?.lines.length === 0) ? `guessed: ${text.chip}` : "";
+  const fullLabel = [text.label, hiddenGuess].filter((phrase) => phrase !== "").join(", ");
+  const guessHeight = chip?.height ?? chipHeight * pixel;
   const chipY = center.y - Math.max(0, height - guessHeight) / 2;
   const labelHeight = Math.max(height - guessHeight - chipGap * scale, chipHeight * scale);
   const labelY = hasChip ? chipY + (guessHeight + labelHeight) / 2 + chipGap * scale : center.y;
@@ -53,6 +58,9 @@ export function EdgeLabels(props: EdgeLabelsProps) {
   } as const;
   return (
     <>
+      {anchor === undefined || isDimmed ? null : (
+        <line className={styles["leader"]} x1={anchor.x} y1={anchor.y} x2={center.x} y2={center.y} />
+      )}
       {hasChip ? (
         <EdgeChip
           id={id}
@@ -72,7 +80,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
             {!isExpanded ? (
               lines.map((line) => <div key={line}>{line}</div>)
             ) : props.hasRate ? (
-              <LabelWithRate id={id} label={text.label} />
+              <LabelWithRate id={id} label={fullLabel} />
             ) : (
               text.label
             )}

@@ -1,22 +1,27 @@
-import { type CSSProperties, memo } from "react";
-import { type EdgeAppearance, type EdgeState, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
+import { type CSSProperties, memo, useLayoutEffect, useRef } from "react";
+import { type EdgeAppearance, type EdgeState, edgeLayers, edgeWidths } from "#src/core/appearance/edge-appearance.ts";
 import type { Position } from "#src/core/design/document.ts";
 import {
   type ArrowTip,
+  arrowScalesAt,
+  arrowSize,
   type HeadShape,
-  headLength,
   headPaths,
-  minScreenSize,
-  shortenEnd,
   tipOf,
 } from "#src/core/design/geometry/arrow-heads.ts";
-import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type EdgeRoute, linePath, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import styles from "./edge.module.css";
 
 /** Sets the color and `--width`, which `edge.module.css` uses to keep a line and its arrowhead visible at any zoom. */
 export function stateProps(state: EdgeState): { readonly "data-state": EdgeState; readonly style: CSSProperties } {
   return { "data-state": state, style: { "--width": edgeWidths[state] } as CSSProperties };
+}
+
+/** Returns the CSS variables that size lines, arrowheads, and handles at a zoom level. */
+export function scaleVariables(unitsPerPixel: number): Readonly<Record<string, number>> {
+  const { line, head } = arrowScalesAt(unitsPerPixel);
+  return { "--pixel": unitsPerPixel, "--line-scale": line, "--head-scale": head };
 }
 
 export function lineClassName({
@@ -26,8 +31,13 @@ export function lineClassName({
   return classNames(styles["line"], styles[state === "down" ? "down" : strokeStyle]);
 }
 
-interface EdgeLineProps extends Pick<EdgeAppearance, "strokeStyle" | "state"> {
+interface EdgeLineProps {
+  readonly route: EdgeRoute;
+  readonly state: EdgeState;
+  /** The route's points, ending short of the target's tags. */
   readonly points: readonly Position[];
+  /** A selected edge is already above the others. */
+  readonly isSelected: boolean;
   /** During a simulation, moving requests take the place of an overloaded connection's beads. */
   readonly isLive: boolean;
 }
@@ -52,12 +62,22 @@ export function EdgeHeads() {
 }
 
 /** Renders an edge's line and arrowhead. No mode or state relies on color alone. */
-export const EdgeLine = memo(function EdgeLine({ points, strokeStyle, state, isLive }: EdgeLineProps) {
-  const path = roundedPath(shortenEnd(points, headLength(edgeWidths[state]) - 1));
+export const EdgeLine = memo(function EdgeLine({ route, points, state, isSelected, isLive }: EdgeLineProps) {
+  const { style: strokeStyle, sharedEnd, branch } = route;
+  const line = useRef<SVGPathElement>(null);
+  const layer = isSelected ? 0 : edgeLayers[state];
+  // React Flow stacks one SVG element per edge. Changing an edge's `zIndex` prop would rerender the whole flow.
+  useLayoutEffect(() => {
+    const svg = layer === 0 ? null : line.current?.ownerSVGElement;
+    svg?.setAttribute("data-layer", String(layer));
+    return () => svg?.removeAttribute("data-layer");
+  }, [layer]);
+  const path = linePath(points, sharedEnd);
   const tip = tipOf(points);
   return (
     <>
-      <path className={lineClassName({ strokeStyle, state })} d={path} />
+      {layer === 0 ? null : <path className={styles["glow"]} d={roundedPath(branch)} />}
+      <path ref={line} className={lineClassName({ strokeStyle, state })} d={path} />
       {strokeStyle === "double" && state !== "down" ? <path className={styles["core"]} d={path} /> : null}
       {state === "over" && !isLive ? <path className={styles["beads"]} d={path} /> : null}
       {tip === null ? null : (
@@ -86,7 +106,7 @@ export function ArrowHead({ tip: { x, y, degrees }, marker }: ArrowHeadProps) {
   };
   // Make the path as wide as the arrowhead. Otherwise a straight edge has a zero-height bounding box, and visibility
   // checks treat it as hidden.
-  const path = `M${formatPoint(minScreenSize.head, 4)}L${formatPoint(minScreenSize.head, -4)}M${formatPoint(minScreenSize.head, 0)}L${x} ${y}`;
+  const path = `M${formatPoint(arrowSize.head, 4)}L${formatPoint(arrowSize.head, -4)}M${formatPoint(arrowSize.head, 0)}L${x} ${y}`;
   return <path className={styles["head"]} d={path} markerEnd={`url(#${marker})`} />;
 }
 

@@ -31,7 +31,7 @@ describe("routeMoved", () => {
     const before = routeAll(design.edges.values(), boxes, new Map());
     const earlier = new Map(boxes);
     boxes.set("n50", { x: 15_000, y: 200, width: 194, height: 76 });
-    const after = routeMoved(design, boxes, earlier, before);
+    const after = routeMoved([...design.edges.values()], boxes, earlier, before);
     const allRoutes = routeAll(design.edges.values(), boxes, new Map());
     for (const [id, route] of after) {
       if (id === "e50" || id === "e51") expect(route.points).toEqual(allRoutes.get(id)?.points);
@@ -47,7 +47,9 @@ describe("routeMoved", () => {
     const earlier = new Map(boxes);
     boxes.set("n50", { x: 15_620, y: 0, width: 60, height: 76 });
     boxes.set("n52", { x: 15_800, y: 0, width: 60, height: 76 });
-    const [near, far] = [false, true].map((isFar) => routeMoved(design, boxes, earlier, before, isFar).get("e50"));
+    const [near, far] = [false, true].map((isFar) =>
+      routeMoved([...design.edges.values()], boxes, earlier, before, isFar).get("e50"),
+    );
     expect(near?.points.length).toBeGreaterThan(2);
     expect(far?.points).toEqual([near?.points[0], near?.points.at(-1)]);
   });
@@ -55,7 +57,7 @@ describe("routeMoved", () => {
   it("reuses unchanged routes", () => {
     const { design, boxes } = row(10);
     const before = routeAll(design.edges.values(), boxes, new Map());
-    const after = routeMoved(design, boxes, new Map(boxes), before);
+    const after = routeMoved([...design.edges.values()], boxes, new Map(boxes), before);
     for (const [id, route] of after) expect(route).toBe(before.get(id));
   });
 
@@ -65,7 +67,7 @@ describe("routeMoved", () => {
     const earlier = new Map(boxes);
     for (const index of [40, 41, 42, 43])
       boxes.set(`n${index}`, { x: index * 300 + 24, y: 160, width: 194, height: 76 });
-    const after = routeMoved(design, boxes, earlier, before);
+    const after = routeMoved([...design.edges.values()], boxes, earlier, before);
     expect(findRouteTranslation(before.get("e42"), after.get("e42"))).toEqual({ x: 24, y: 160 });
     expect(findRouteTranslation(before.get("e40"), after.get("e40"))).toBeNull();
     const allRoutes = routeAll(design.edges.values(), boxes, new Map());

@@ -1,4 +1,5 @@
-import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
+import type { Design, Position } from "#src/core/design/document.ts";
+import type { EdgeEnds } from "#src/core/design/geometry/edge-ports.ts";
 import { type Box, type EdgeRoute, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 
@@ -10,7 +11,7 @@ export type Routes = ReadonlyMap<string, EdgeRoute>;
 const maxEdgesForFullRouting = 60;
 
 /** Routes all edges around nodes, but not around containers. Unchanged routes keep their object identity. */
-export function routeAll(edges: Iterable<DesignEdge>, nodeBoxes: ReadonlyMap<string, Box>, before: Routes): Routes {
+export function routeAll(edges: Iterable<EdgeEnds>, nodeBoxes: ReadonlyMap<string, Box>, before: Routes): Routes {
   return reuseUnchangedRoutes(routeEdges(nodeBoxes, [...edges]), before);
 }
 
@@ -22,18 +23,17 @@ export function routeAll(edges: Iterable<DesignEdge>, nodeBoxes: ReadonlyMap<str
  * out.
  */
 export function routeMoved(
-  design: Design,
+  edges: readonly EdgeEnds[],
   nodeBoxes: ReadonlyMap<string, Box>,
   before: ReadonlyMap<string, Box>,
   routes: Routes,
   isZoomedOut = false,
 ): Routes {
-  const { edges } = design;
-  if (edges.size <= maxEdgesForFullRouting) return routeAll(edges.values(), nodeBoxes, routes);
+  if (edges.length <= maxEdgesForFullRouting) return routeAll(edges, nodeBoxes, routes);
   const moved = new Map<string, EdgeRoute>();
   const touching = new Set<string>();
   const ends = new Set<string>();
-  for (const edge of edges.values()) {
+  for (const edge of edges) {
     const [start, end] = [movement(edge.source, nodeBoxes, before), movement(edge.target, nodeBoxes, before)];
     if (start === noMovement && end === noMovement) continue;
     const route = routes.get(edge.id);
@@ -46,7 +46,7 @@ export function routeMoved(
   }
   if (touching.size > 0) {
     // Edges on the same side of a node are routed together, because their attachment points depend on each other.
-    const sharing = [...edges.values()].filter((edge) => ends.has(edge.source) || ends.has(edge.target));
+    const sharing = edges.filter((edge) => ends.has(edge.source) || ends.has(edge.target));
     const routed = isZoomedOut
       ? routeEdges(nodeBoxes, sharing, [])
       : routeEdges(findNearbyObstacles(nodeBoxes, sharing), sharing);
@@ -84,9 +84,9 @@ export function findRouteTranslation(before: EdgeRoute | undefined, after: EdgeR
   return isTranslation === true ? offset : null;
 }
 
-function translateRoute({ points, label }: EdgeRoute, offset: Position): EdgeRoute {
+function translateRoute(route: EdgeRoute, offset: Position): EdgeRoute {
   const move = ({ x, y }: Position) => ({ x: x + offset.x, y: y + offset.y });
-  return { points: points.map(move), label: move(label) };
+  return { ...route, points: route.points.map(move), branch: route.branch.map(move), label: move(route.label) };
 }
 
 /**
@@ -98,7 +98,7 @@ const obstacleMargin = 400;
 /** Returns only the nodes that can affect these edges' routes. Indexing all nodes would cost more than the routing. */
 export function findNearbyObstacles(
   nodeBoxes: ReadonlyMap<string, Box>,
-  edges: readonly DesignEdge[],
+  edges: readonly EdgeEnds[],
 ): ReadonlyMap<string, Box> {
   const ends = edges.flatMap(({ source, target }) => [nodeBoxes.get(source) ?? [], nodeBoxes.get(target) ?? []].flat());
   const { x, y, width, height } = boundingBoxOf(ends);
@@ -117,12 +117,19 @@ function reuseUnchangedRoutes(routes: Routes, before: Routes): Routes {
 }
 
 function reuseIfEqual(before: EdgeRoute | undefined, after: EdgeRoute): EdgeRoute {
-  if (before === undefined || before.points.length !== after.points.length) return after;
-  const isSame = before.points.every((point, index) => {
-    const other = after.points[index];
-    return other !== undefined && point.x === other.x && point.y === other.y;
-  });
-  return isSame ? before : after;
+  if (before?.style !== after.style || before.sharedEnd !== after.sharedEnd) return after;
+  return isSameLine(before.points, after.points) && isSameLine(before.branch, after.branch) ? before : after;
+}
+
+function isSameLine(first: readonly Position[], second: readonly Position[]): boolean {
+  return (
+    first.length === second.length && first.every(({ x, y }, index) => x === second[index]?.x && y === second[index].y)
+  );
+}
+
+/** An edge whose style changes must leave its trunk. */
+export function hasSameStyles(edges: readonly EdgeEnds[], routes: Routes): boolean {
+  return edges.every(({ id, style }) => (routes.get(id)?.style ?? style) === style);
 }
 
 /** Returns true if both designs have the same positions, parents, sizes, edge endpoints, and pinned segments. */

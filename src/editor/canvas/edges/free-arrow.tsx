@@ -17,7 +17,7 @@ import { InlineTextEditor } from "../text/inline-text-editor.tsx";
 import { arrowEndAt } from "./arrow-endpoints.ts";
 import { resolveArrowSegment } from "./arrow-nodes.ts";
 import edgeStyles from "./edge.module.css";
-import { ArrowHead, HeadMarker, stateProps } from "./edge-line.tsx";
+import { ArrowHead, HeadMarker, scaleVariables, stateProps } from "./edge-line.tsx";
 import styles from "./free-arrow.module.css";
 
 /**
@@ -48,7 +48,7 @@ export const FreeArrowNode = memo(function FreeArrowNode({ id, data, selected, d
   const midpoint = { left: (from.x + to.x) / 2, top: (from.y + to.y) / 2 };
   const typeLabel = heads === "none" ? "Line" : "Arrow";
   return (
-    <div className={styles["arrow"]} style={{ "--pixel": unitsPerPixel } as CSSProperties} data-colour={color}>
+    <div className={styles["arrow"]} style={scaleVariables(unitsPerPixel) as CSSProperties} data-colour={color}>
       <span id={descriptionId(id)} hidden>
         {text === "" ? typeLabel : `${typeLabel}: ${text}`}
       </span>

@@ -2,7 +2,7 @@ import { disturbedHitRatio } from "#src/core/appearance/edge-appearance.ts";
 import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { decorationBoxes } from "#src/core/design/geometry/card-decorations.ts";
-import { type ChipShape, chipShapes, collapsedChipShape } from "#src/core/design/geometry/chip-shapes.ts";
+import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { withBadge } from "#src/core/design/geometry/container-title.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { labelScaleAt } from "#src/core/design/geometry/label-shapes.ts";
@@ -17,6 +17,7 @@ import { journeyHighlightSlice, writesOver } from "#src/editor/shared/journeys/j
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import type { CanvasState } from "../canvas-state.ts";
 import { type CanvasStore, isCard } from "../canvas-store.ts";
 import { edgeReport } from "../report-by-id.ts";
 import { computeTitleBoxes } from "../text/sync-container-titles.ts";
@@ -27,7 +28,6 @@ import { cardDecorationsSlice } from "./sync-card-decorations.ts";
 const maxEdgesForFullLayout = 60;
 const settleMs = 200;
 
-type Points = Parameters<typeof placeLabels>[0];
 type LabelPlacements = ReadonlyMap<string, LabelPlacement<ChipShape>>;
 
 /**
@@ -40,28 +40,20 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   let shapes: ReadonlyMap<string, readonly ChipShape[]> = new Map();
   let placedRoutes: Routes = new Map();
   let settleTimer: ReturnType<typeof setTimeout> | undefined;
-  // If labels are scaled up, omit those that don't fit instead of covering nodes.
+  // If cards are compact, omit labels that don't fit instead of covering nodes.
   const positionLabels = (
-    points: Points,
+    routes: Routes,
     labelShapesById: typeof shapes,
     boxes: ReadonlyMap<string, Box>,
     extraObstacles: readonly Box[] = [],
   ) => {
     const obstacles = [...obstaclesOf(canvas.getState().groups.design, boxes), ...extraObstacles];
-    const positions = placeLabels(points, labelShapesById, obstacles, scale === 1 ? "cover" : "leave-out");
-    const hidden = [...labelShapesById].filter(([id, [shape]]) => shape?.chip !== undefined && !positions.has(id));
-    if (hidden.length === 0) return positions;
-    const small = new Map(hidden.map(([id]) => [id, [collapsedChipShape(scale)]]));
-    return new Map([
-      ...positions,
-      ...placeLabels(points, small, [...obstacles, ...[...positions.values()].map(boxOf)], "leave-out"),
-    ]);
+    return placeLabels(routes, labelShapesById, obstacles, canvas.getState().size === "whole" ? "cover" : "leave-out");
   };
   const placeAll = () => {
     const { routes, boxes, labels } = canvas.getState();
-    const points = new Map([...routes].map(([id, route]) => [id, route.points]));
     const placements =
-      shapes.size === 0 ? new Map() : positionLabels(points, shapes, boxes, titleAndDecorationBoxes(canvas, session));
+      shapes.size === 0 ? new Map() : positionLabels(routes, shapes, boxes, titleAndDecorationBoxes(canvas, session));
     placedRoutes = routes;
     canvas.setState({ labels: reuseUnchanged(placements, labels) });
   };
@@ -79,13 +71,14 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
     // During a drag in a large diagram, position only the affected labels. Reposition all labels after the drag pauses.
     settleTimer = setTimeout(placeAll, settleMs);
     if (changed.length === 0) return;
-    const points = new Map(moved.map(([id]) => [id, routes.get(id)?.points ?? []]));
-    const placements = moved.length === 0 ? [] : positionLabels(points, new Map(moved), boxes);
+    const movedShapes = new Map(moved);
+    const movedRoutes = new Map([...routes].filter(([id]) => movedShapes.has(id)));
+    const placements = moved.length === 0 ? [] : positionLabels(movedRoutes, movedShapes, boxes);
     placedRoutes = routes;
     canvas.setState({ labels: new Map([...labels, ...translated, ...placements]) });
   };
   const refreshLabelTexts = (): boolean => {
-    const latestTexts = collectLabelTexts(session);
+    const latestTexts = collectLabelTexts(session, isCrowded(canvas.getState()));
     if (isSame(labelTexts, latestTexts)) return false;
     const cachedShapes = new Map([...labelTexts].map(([id, text]) => [text, shapes.get(id)]));
     shapes = new Map([...latestTexts].map(([id, text]) => [id, cachedShapes.get(text) ?? shapesOf(text, scale)]));
@@ -117,7 +110,8 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   });
   const stopDecorations = uiStore(session).subscribe(cardDecorationsSlice, update);
   const stopCanvas = canvas.subscribe((current, before) => {
-    if (current.groups.merged !== before.groups.merged && refreshLabelTexts()) update();
+    const hasNewTexts = current.groups.merged !== before.groups.merged || isCrowded(current) !== isCrowded(before);
+    if (hasNewTexts && refreshLabelTexts()) update();
     if (current.unitsPerPixel !== before.unitsPerPixel) {
       resize(current.unitsPerPixel);
       update();
@@ -149,15 +143,19 @@ function translateLabels(
     const offset = findRouteTranslation(before.get(id), current.get(id));
     if (placement === undefined || offset === null) continue;
     translated.set(id, {
-      ...placement,
+      shape: placement.shape,
       center: { x: placement.center.x + offset.x, y: placement.center.y + offset.y },
     });
   }
   return translated;
 }
 
-function boxOf({ center: { x, y }, shape: { width, height } }: LabelPlacement): Box {
-  return { x: x - width / 2, y: y - height / 2, width, height };
+/** With more edges than this, labels would compete with the names on compact cards. */
+const maxEdgesForCompactLabels = 20;
+
+/** Returns true if edges show only their names. The rest of a label appears on hover and selection. */
+function isCrowded({ size, edges }: CanvasState): boolean {
+  return size !== "whole" && size !== "medium" && edges.length > maxEdgesForCompactLabels;
 }
 
 function shapesOf(text: string, scale: number): readonly ChipShape[] {
@@ -166,10 +164,10 @@ function shapesOf(text: string, scale: number): readonly ChipShape[] {
 }
 
 /** Maps each edge to its inferred values and its label, joined by a newline. A string is cheap to compare and cache. */
-function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
+function collectLabelTexts(session: Session, hasOnlyNames: boolean): ReadonlyMap<string, string> {
   const state = session.store.getState();
   const { design, headline } = state;
-  const hasMetrics = shouldShowMetrics(state);
+  const hasMetrics = !hasOnlyNames && shouldShowMetrics(state);
   const hasChips = uiStore(session).get(presentationSlice) === null;
   const { live } = uiStore(session).get(playbackSlice);
   const highlight = uiStore(session).get(journeyHighlightSlice);
@@ -177,7 +175,7 @@ function collectLabelTexts(session: Session): ReadonlyMap<string, string> {
   const groups = displayedGroups(session);
   for (const edge of groups.design.edges.values()) {
     const merged = groups.merged.get(edge.id) ?? [];
-    const hasRate = hasMetrics && edge.drawnOnly !== true;
+    const hasRate = shouldShowMetrics(state) && edge.drawnOnly !== true;
     if (merged.length > (hasRate ? 0 : 1)) {
       const rate = sumBy(merged, ({ id }) => edgeReport(headline, id)?.callsPerSecond ?? 0);
       // This text only reserves the space for one line, so it has nothing to wrap at.
@@ -234,7 +232,11 @@ function reuseUnchanged(placements: LabelPlacements, before: LabelPlacements): L
     [...placements].map(([id, placement]) => {
       const old = before.get(id);
       const isUnchanged =
-        old?.shape === placement.shape && old.center.x === placement.center.x && old.center.y === placement.center.y;
+        old?.shape === placement.shape &&
+        old.center.x === placement.center.x &&
+        old.center.y === placement.center.y &&
+        old.anchor?.x === placement.anchor?.x &&
+        old.anchor?.y === placement.anchor?.y;
       return [id, isUnchanged ? old : placement];
     }),
   );

@@ -15,7 +15,8 @@ const maxUnbundledEdges = 200;
 /** Above this many selected edges, assume a box selection and keep drawing them as merged SVG paths. */
 const maxUnbundledSelectedEdges = 20;
 
-const isBundled = ({ detail, edges }: CanvasState) => detail === "far" && edges.length > maxUnbundledEdges;
+export const isBundled = ({ detail, edges }: CanvasState): boolean =>
+  detail === "far" && edges.length > maxUnbundledEdges;
 
 export function useEdgeBundling(): { readonly single: FlowEdge[]; readonly bundled: readonly FlowEdge[] } {
   const edges = useCanvas((state) => state.edges);

@@ -1,6 +1,6 @@
 import { type JSX, memo, useEffect, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
-import { stateOfEdgesInto, strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { stateOfEdgesInto } from "#src/core/appearance/edge-appearance.ts";
 import { mergedEdgeLabel, worstEdgeState } from "#src/core/appearance/group-appearance.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
@@ -101,12 +101,7 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
         {...stateProps(state)}
       >
         <path className={styles["halo"]} d={path} />
-        <EdgeLine
-          points={points}
-          strokeStyle={strokeStyleOf(record, edgeReport(headline, id))}
-          state={state}
-          isLive={live !== null}
-        />
+        <EdgeLine points={points} route={route} isSelected={selected} state={state} isLive={live !== null} />
         <path
           className={styles["hit"]}
           d={path}

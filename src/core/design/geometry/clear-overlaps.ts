@@ -1,0 +1,58 @@
+import { appendTo, ascending } from "#src/core/util/collections.ts";
+import type { Axis } from "./box-sides.ts";
+import { isSameRoute, laneWidth, type MovableSegment, moveSegment, overlapTolerance } from "./movable-segments.ts";
+
+/** Distances from the nearest parallel line to try, from clearly apart to barely apart. */
+const gaps = [laneWidth, overlapTolerance, 3, 1.5] as const;
+/** Among more parallel lines than this, there is no free lane to search for. */
+const maxNeighbors = 40;
+const stripWidth = 32;
+
+/**
+ * Moves each segment that still runs along another to the nearest free position. Unlike lanes, this also moves ports:
+ * two edges that swap rows overlap wherever they turn. Returns true if a segment moved.
+ */
+export function clearOverlaps(segments: readonly MovableSegment[], axis: Axis): boolean {
+  const stripOf = (at: number): number => Math.floor(at / stripWidth);
+  const strips = new Map<number, MovableSegment[]>();
+  for (const segment of segments) appendTo(strips, stripOf(segment.at), segment);
+  const findNeighbors = (segment: MovableSegment, from: number, to: number): readonly number[] => {
+    const [low, high] = [segment.low - overlapTolerance, segment.high + overlapTolerance];
+    const found: number[] = [];
+    for (let strip = stripOf(from); strip <= stripOf(to); strip++) {
+      for (const other of strips.get(strip) ?? []) {
+        if (other.low >= high || other.high <= low || other.at <= from || other.at >= to) continue;
+        if (!isSameRoute(segment, other) && found.push(other.at) > maxNeighbors) return found;
+      }
+    }
+    return found;
+  };
+  let hasMoved = false;
+  // Single edges give way first, so that trunks stay centered.
+  for (const segment of segments.toSorted(ascending(({ members }) => members.length))) {
+    const { at, min, max, isPinned } = segment;
+    if (isPinned || findNeighbors(segment, at - overlapTolerance, at + overlapTolerance).length === 0) continue;
+    const neighbors = findNeighbors(segment, min - laneWidth, max + laneWidth);
+    const free = neighbors.length > maxNeighbors ? at : nearestFreePosition(segment, neighbors);
+    if (free === at) continue;
+    if (stripOf(free) !== stripOf(at)) appendTo(strips, stripOf(free), segment);
+    moveSegment(segment, axis, free);
+    hasMoved = true;
+  }
+  return hasMoved;
+}
+
+function nearestFreePosition({ at, min, max }: MovableSegment, neighbors: readonly number[]): number {
+  const bounds = [Number.NEGATIVE_INFINITY, ...Float64Array.from(neighbors).sort(), Number.POSITIVE_INFINITY];
+  for (const gap of gaps) {
+    let best = Number.POSITIVE_INFINITY;
+    for (let index = 1; index < bounds.length; index++) {
+      const low = Math.max(min, (bounds[index - 1] ?? 0) + gap);
+      const high = Math.min(max, (bounds[index] ?? 0) - gap);
+      const position = Math.min(high, Math.max(low, at));
+      if (low <= high && Math.abs(position - at) < Math.abs(best - at)) best = position;
+    }
+    if (Number.isFinite(best)) return best;
+  }
+  return at;
+}
