@@ -1,17 +1,13 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
-import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { annotationTextHeight, defaultAnnotationSize } from "#src/core/design/geometry/annotation-text.ts";
 import type { Size } from "#src/core/design/geometry/box.ts";
-import { chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
-import type { LabelShape } from "#src/core/design/geometry/label-shapes.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { type GridOptions, gridLayout } from "#src/core/design/layout/grid-layout.ts";
+import { type GridOptions, gridLayout, type Placement } from "#src/core/design/layout/grid-layout.ts";
 import { rowGap } from "#src/core/design/node-sizes.ts";
 import { placeNewNodes } from "#src/core/design/place-new-nodes.ts";
-import type { Placement } from "#src/core/design/quick-layout.ts";
 
 const { isContainer } = kindDirectory;
 const noteGap = 24;
@@ -33,12 +29,7 @@ function placeNodes(design: Design, options: LayoutOptions): Placement {
     const isAsync = (edge: DesignEdge): boolean => strokeStyleOf(edge, undefined) === "dashed";
     return placeNewNodes(design, missing, { isContainer, isAsync });
   }
-  const labelShapesOf = (edge: DesignEdge): readonly LabelShape[] => {
-    const shown = { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false };
-    const { chip, label } = edgeTextOf(design, edge, undefined, shown);
-    return chipShapes(chip, label, 1);
-  };
-  return gridLayout(design, { ...options, isContainer, labelShapesOf });
+  return gridLayout(design, { ...options, isContainer });
 }
 
 /** Places free notes in rows below the diagram. */

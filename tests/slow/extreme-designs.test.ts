@@ -5,8 +5,8 @@ import { type PreparedAnalysis, prepareAnalysis, reportAt } from "#src/core/comp
 import { ReportBudget } from "#src/core/compile/results/report-budget.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { quickLayout } from "#src/core/design/quick-layout.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { TooManyVisits } from "#src/core/engine/simulation/results/visit-limit.ts";
 import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
@@ -147,7 +147,7 @@ describe("past the work budget", () => {
 });
 
 test("lays out 4,998 nested boundaries", () => {
-  expect(quickLayout(designOf(nesting(4998))).sizes.size).toBe(4998);
+  expect(gridLayout(designOf(nesting(4998)), { isContainer: () => false }).sizes.size).toBe(4998);
 });
 
 test("stops a simulation whose calls in progress would exhaust the memory", () => {

@@ -3,12 +3,12 @@ import type { Annotation, Design, DesignEdge, DesignNode, Position } from "./doc
 import { annotationSize } from "./geometry/annotation-text.ts";
 import type { Box, Size } from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
-import { noteOverhangs } from "./layout/note-overhangs.ts";
-import { type IsContainer, shownSize } from "./layout/shown-size.ts";
+import { gridLayout, type Placement } from "./layout/grid-layout.ts";
+import { type IsContainer, shownSize, sizeAround } from "./layout/shown-size.ts";
 import { containerPadding, emptyContainerSize } from "./node-sizes.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
 import { defaultViewport } from "./placement-cost.ts";
-import { type Placement, quickLayout, sizeAround, subtreesOf } from "./quick-layout.ts";
+import { subtreesOf } from "./quick-layout.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
 export interface PlacementArea {
@@ -207,8 +207,7 @@ class NodePlacer {
     corner: Position | null,
   ): ReadonlyMap<string, Box> {
     const { isContainer } = this.options;
-    const overhangs = noteOverhangs(this.design, isContainer);
-    const { positions, sizes } = quickLayout(subtreesOf(this.design, newNodes), { isContainer, overhangs });
+    const { positions, sizes } = gridLayout(subtreesOf(this.design, newNodes), { isContainer });
     for (const [id, position] of positions) this.positions.set(id, position);
     for (const [id, size] of sizes) this.sizes.set(id, size);
     const before = boundingBoxOf([...boxes.values()]);

@@ -4,7 +4,7 @@ import type { Design, DesignNode } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import { containerPadding, nodeSize } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
-import { placeMissing, quickLayout } from "./quick-layout.ts";
+import { placeMissing } from "./quick-layout.ts";
 
 function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [string, string])[]): Design {
   return {
@@ -22,7 +22,7 @@ const service = (id: string, parent?: string): DesignNode => ({
   ...(parent === undefined ? {} : { parent }),
 });
 
-describe("quickLayout", () => {
+describe("a design without positions", () => {
   test("places each node to the right of all its callers", () => {
     const design = designOf(
       ["db", "api", "client", "cache"].map((id) => service(id)),
@@ -33,7 +33,7 @@ describe("quickLayout", () => {
         ["api", "db"],
       ],
     );
-    const { positions } = quickLayout(design);
+    const { positions } = placeMissing(design);
     const x = (id: string) => positions.get(id)?.x ?? Number.NaN;
     expect(x("client")).toBeLessThan(x("api"));
     expect(x("api")).toBeLessThan(x("cache"));
@@ -43,7 +43,7 @@ describe("quickLayout", () => {
   test("gives every node a distinct position in a cycle of 3,000 nodes", () => {
     const ids = Array.from({ length: 3000 }, (_, index) => `n${index}`);
     const edges = ids.map((id, index): [string, string] => [id, ids[(index + 1) % ids.length] ?? id]);
-    const { positions } = quickLayout(
+    const { positions } = placeMissing(
       designOf(
         ids.map((id) => service(id)),
         edges,
@@ -62,7 +62,7 @@ describe("quickLayout", () => {
         ["b", "out"],
       ],
     );
-    const { positions, sizes } = quickLayout(design);
+    const { positions, sizes } = placeMissing(design);
     for (const [child, parent] of [
       ["a", "zone"],
       ["b", "zone"],
@@ -83,18 +83,18 @@ describe("quickLayout", () => {
 
   test("is deterministic", () => {
     const design = designOf([service("a"), service("b"), service("c")], [["a", "c"]]);
-    expect(quickLayout(design)).toEqual(quickLayout(design));
+    expect(placeMissing(design)).toEqual(placeMissing(design));
   });
 });
 
-test("quickLayout treats a diagram-only connection as pointing back to the caller", () => {
+test("treats a diagram-only connection as pointing back to the caller", () => {
   const design = designOf([service("gateway"), service("phones")], []);
   const push = { id: "push", source: "gateway", target: "phones", drawnOnly: true };
-  const { positions } = quickLayout({ ...design, edges: new Map([[push.id, push]]) });
+  const { positions } = placeMissing({ ...design, edges: new Map([[push.id, push]]) });
   expect(positions.get("gateway")?.x).toBeGreaterThan(positions.get("phones")?.x ?? Number.NaN);
 });
 
-describe("placeMissing", () => {
+describe("a design with some positions", () => {
   test("leaves positioned nodes in place and places the rest clear of them", () => {
     const placed: DesignNode = { ...service("placed"), position: { x: 500, y: 40 } };
     const design = designOf([placed, service("new-1"), service("new-2")], []);

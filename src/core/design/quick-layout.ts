@@ -1,69 +1,13 @@
 import { groupBy } from "#src/core/util/collections.ts";
 import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box, Size } from "./geometry/box.ts";
-import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./layout/grid-boxes.ts";
-import { connectedSets, type GridGraph, gridGraphsOf, isCard } from "./layout/grid-graph.ts";
-import { assignLayeredCells } from "./layout/layered-cells.ts";
-import { packBlocks } from "./layout/pack-blocks.ts";
-import { type IsContainer, minContainerWidth, shownSize } from "./layout/shown-size.ts";
-import { containerPadding, emptyContainerSize, rowGap } from "./node-sizes.ts";
+import { gridLayout, type Placement } from "./layout/grid-layout.ts";
+import { type IsContainer, originIn, shownSize, sizeAround } from "./layout/shown-size.ts";
+import { emptyContainerSize, rowGap } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
-/** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
-export interface Placement {
-  readonly positions: ReadonlyMap<string, Position>;
-  readonly sizes: ReadonlyMap<string, Size>;
-}
-
-interface QuickLayoutOptions extends GridSizing {
-  /** Lays out one graph as unconnected blocks. Defaults to left-to-right layers. */
-  readonly arrange?: (graph: GridGraph) => readonly Block[];
-}
-
-/**
- * Lays out a design on a grid, without a layout engine, and ignores its current positions. A collapsed container takes
- * one cell, and its members get their own grid. The result is deterministic.
- */
-export function quickLayout(design: Design, options: QuickLayoutOptions = { isContainer: () => false }): Placement {
-  const { isContainer, arrange = (graph) => connectedSets(graph).map((subgraph) => layeredBlock(subgraph, options)) } =
-    options;
-  const positions = new Map<string, Position>();
-  const sizes = new Map<string, Size>();
-  for (const [owner, graph] of gridGraphsOf(design)) {
-    const { corners, size } = packBlocks(arrange(graph));
-    const origin = originIn(owner);
-    for (const [{ boxes }, corner] of corners) {
-      for (const [item, { x, y, width, height }] of boxes) {
-        const { node, parent } = item;
-        const from = (parent && boxes.get(parent)) ?? { x: -origin.x - corner.x, y: -origin.y - corner.y };
-        positions.set(node.id, { x: x - from.x, y: y - from.y });
-        if (!isCard(item) || isContainer(node.kind) || node.size !== undefined) sizes.set(node.id, { width, height });
-      }
-    }
-    if (owner !== null) sizes.set(owner.id, sizeAround(owner, [{ ...origin, ...size }], emptyContainerSize));
-  }
-  return { positions, sizes };
-}
-
-function layeredBlock(graph: GridGraph, sizing: GridSizing): Block {
-  assignLayeredCells(graph);
-  removeEmptyTracks(graph);
-  return gridBoxes(graph, sizing);
-}
-
-function originIn(container: DesignNode | null): Position {
-  return container === null ? { x: 0, y: 0 } : { x: containerPadding.side, y: containerPadding.top };
-}
-
-/** Returns the size at which a container fits its title and the boxes inside it. It's never below `minSize`. */
-export function sizeAround(container: DesignNode, boxes: readonly Box[], minSize: Size): Size {
-  const { side, bottom } = containerPadding;
-  return {
-    width: Math.max(minSize.width, minContainerWidth(container), ...boxes.map(({ x, width }) => x + width + side)),
-    height: Math.max(minSize.height, ...boxes.map(({ y, height }) => y + height + bottom)),
-  };
-}
+export type { Placement };
 
 /** Returns a design with only the given nodes, which move to the top level, and their descendants. */
 export function subtreesOf(design: Design, roots: readonly DesignNode[]): Design {
@@ -115,7 +59,7 @@ export function placeMissing(design: Design, isContainer: IsContainer = () => fa
     const roots = missing.filter(({ id }) => !anchored.has(id));
     if (roots.length > 0) {
       const corner = cornerBelow([...boxes.values()], level);
-      const block = quickLayout(subtreesOf(design, roots), { isContainer });
+      const block = gridLayout(subtreesOf(design, roots), { isContainer });
       for (const [id, position] of block.positions) positions.set(id, position);
       for (const [id, size] of block.sizes) sizes.set(id, size);
       for (const root of roots) {

@@ -4,7 +4,7 @@ import { edgeAppearance, indexReports } from "#src/core/appearance/edge-appearan
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { quickLayout } from "#src/core/design/quick-layout.ts";
+import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";
 import { readXml } from "#tests/support/io/xml.ts";
@@ -69,7 +69,7 @@ test.each(sampleOf(templates, 3).map(({ id }) => id))(
     // Repeats the check with every connection named, in the template's layout and after auto layout.
     const all = withEdgeNames(design, "REST / JSON");
     expectNoOverlaps(all, report);
-    const moved = moveNodes(all, quickLayout(all));
+    const moved = moveNodes(all, gridLayout(all, { isContainer: () => false }));
     expect(moved.ok).toBe(true);
     if (moved.ok) expectNoOverlaps(moved.value, report);
   },

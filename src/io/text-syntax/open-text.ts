@@ -25,9 +25,8 @@ export function openDetectedText(name: string, source: string): DesignReadResult
 /** Reads every line as text syntax. The file name becomes the design's name. */
 export function openText(name: string, text: string): DesignReadResult {
   const design = emptyDesign(titleFromFileName(name));
-  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes });
-  const drawn = { ...plan.drawn, nodes: prepareForAutoLayout(plan.drawn.nodes) };
-  const outcome = upsertRecords(design, { records: drawn, kinds: kindDirectory });
+  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes, isWholeDesign: true });
+  const outcome = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
   if (!outcome.ok) return fail([outcome.problem]);
   return {
     ...outcome,

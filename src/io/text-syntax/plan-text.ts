@@ -22,6 +22,8 @@ export interface PlanContext extends PlacementArea {
   readonly selected?: ReadonlySet<string>;
   /** The maximum number of components to add. A file can add more than the quick add field can. */
   readonly maxNodes?: number;
+  /** True if the text is a whole design. Its components get no positions, so the first view gives it the grid layout. */
+  readonly isWholeDesign?: boolean;
 }
 
 /** The range where the text names a component, and the node that it resolves to. */
@@ -85,7 +87,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   for (const { at, text } of parsed.notes)
     if (text.length > limits.textFieldLength)
       warn({ at, text: `The note is shortened to ${formatCount(limits.textFieldLength)} characters.` });
-  positionNewNodes(draft, moveIntoGroups(draft, added), context);
+  if (context.isWholeDesign !== true) positionNewNodes(draft, moveIntoGroups(draft, added), context);
   notes.placeOthers();
   const mentions = ids.map(
     (node, index): Mention => ({

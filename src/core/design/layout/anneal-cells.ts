@@ -1,67 +1,78 @@
-import type { Random } from "#src/core/util/random.ts";
+import { postOrder } from "#src/core/util/graph.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+import { type Random, seededRandom } from "#src/core/util/random.ts";
 import { CellGrid } from "./cell-grid.ts";
 import { removeEmptyTracks } from "./grid-boxes.ts";
 import { GridCost } from "./grid-cost.ts";
 import { type Cell, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
 import type { GridPreferences } from "./grid-preferences.ts";
 
-export interface Schedule {
-  readonly moves: number;
-  /** A move that adds this much cost is accepted 37% of the time at the start. */
-  readonly temperature: number;
-}
-
-export interface Arrangement {
-  readonly cost: number;
-  /** The cells of the cards, in the order of the graph's items. */
-  readonly cells: readonly Readonly<Cell>[];
-}
-
+/**
+ * The work for a whole design, in moves times the size of the graph that each move evaluates. A count instead of a time
+ * limit makes the result the same on every machine.
+ */
+const totalWork = 8_000_000;
+const maxRuns = 3;
 const finalTemperature = 14;
 
+/** A large graph retains its layers, because the search couldn't try enough moves per card. */
+export function isSearchable({ items, links }: GridGraph): boolean {
+  return items.length > 1 && items.length + links.length <= 700;
+}
+
 /**
- * Improves the cells by simulated annealing (Kirkpatrick, Gelatt, and Vecchi, 1983), and returns the cheapest
- * arrangement without overlaps. Returns null if the start has overlaps and the search can't resolve them.
+ * Improves the cells by simulated annealing (Kirkpatrick, Gelatt, and Vecchi, 1983). Returns false if the start has
+ * overlaps and the search can't resolve them.
+ * @param effort the graph's fraction of the work for the design
  */
-export function annealCells(
-  graph: GridGraph,
-  preferences: GridPreferences,
-  { moves, temperature }: Schedule,
-  random: Random,
-): Arrangement | null {
+export function annealCells(graph: GridGraph, preferences: GridPreferences, frame: Cell, effort: number): boolean {
   removeEmptyTracks(graph);
-  const cards = graph.items.filter(isCard).map(({ low }) => low);
-  const grid = new CellGrid(cards, 3 + Math.ceil(Math.sqrt(cards.length)));
-  const tracker = new GridCost(graph, preferences, grid.isTaken);
-  const tryMove = createMover(graph, grid, random);
-  let cost = tracker.evaluate(grid.low, grid.high, Number.POSITIVE_INFINITY);
-  const snapshot = (): Arrangement => ({ cost, cells: cards.map(({ x, y }) => ({ x, y })) });
-  let best = tracker.isValid ? snapshot() : null;
-  const cooling = (finalTemperature / temperature) ** (1 / moves);
-  for (let move = 0, heat = temperature; move < moves; move++, heat *= cooling) {
-    if (!tryMove()) continue;
-    const limit = cost - heat * Math.log(1 - random.next());
-    const next = tracker.evaluate(grid.low, grid.high, limit);
-    if (next > limit) {
-      grid.undo();
-      tracker.revert();
-      continue;
+  const { items, links } = graph;
+  const cards = items.filter(isCard).map(({ low }) => low);
+  const snapshot = (): readonly Cell[] => cards.map(({ x, y }) => ({ x, y }));
+  const restore = (cells: readonly Cell[]): void => {
+    for (const [index, card] of cards.entries()) Object.assign(card, cells[index]);
+  };
+  // A move checks each preference, and compares each group and link with some of the others.
+  const comparisons = preferences.pairs.length + (items.length - cards.length + links.length / 4) * links.length;
+  const affordable = (effort * totalWork) / (items.length + links.length + comparisons / 8);
+  const needed = Math.min(60 * cards.length, 900) * cards.length;
+  const runs = clamp(Math.round(affordable / needed), 1, maxRuns);
+  const moves = Math.min(affordable / runs, needed);
+  const random = seededRandom(1);
+  const start = snapshot();
+  let best = { cost: Number.POSITIVE_INFINITY, cells: start };
+  for (let run = 0; run < runs; run++) {
+    restore(start);
+    const grid = new CellGrid(cards, 3 + Math.ceil(Math.sqrt(cards.length)));
+    const model = new GridCost(graph, preferences, grid, frame);
+    const tryMove = createMover(graph, grid, random);
+    // A short run can't recover from a hot start.
+    let heat = moves < needed / 5 ? 50 : preferences.temperature;
+    const cooling = (finalTemperature / heat) ** (1 / moves);
+    let cost = Number.POSITIVE_INFINITY;
+    for (let move = 0; move < moves; move++, heat *= cooling) {
+      if (move > 0 && !tryMove()) continue;
+      const limit = cost - heat * Math.log(1 - random.next());
+      const next = model.evaluate(limit);
+      if (next > limit) grid.undo();
+      else cost = next;
+      if (next <= limit && next < best.cost && model.isValid) best = { cost, cells: snapshot() };
     }
-    cost = next;
-    if (tracker.isValid && (best === null || cost < best.cost)) best = snapshot();
   }
-  return best;
+  restore(best.cells);
+  return Number.isFinite(best.cost);
 }
 
 /** Returns a function that makes one random move, or returns false if it picked an impossible one. */
 function createMover(graph: GridGraph, grid: CellGrid, random: Random): () => boolean {
   const items = graph.items.filter(isCard);
   const cards = items.map(({ low }) => low);
-  const neighbors = new Map(cards.map((card): [Cell, Cell[]] => [card, []]));
-  for (const { source, target } of graph.links) {
-    neighbors.get(source.low)?.push(target.low);
-    neighbors.get(target.low)?.push(source.low);
-  }
+  const neighbors = new Map(items.map((item) => [item.low, [...item.callers, ...item.callees].map(({ low }) => low)]));
+  const closureOf = (next: (item: GridItem) => readonly GridItem[]): ReadonlyMap<Cell, readonly Cell[]> =>
+    new Map(items.map((item) => [item.low, postOrder([item], next).map(({ low }) => low)]));
+  const branches = closureOf(({ callees }) => callees.filter(({ callers }) => callers.length === 1));
+  const [downstream, upstream] = [closureOf(({ callees }) => callees), closureOf(({ callers }) => callers)];
   const membersOf = (item: GridItem): readonly Cell[] => (isCard(item) ? [item.low] : item.children.flatMap(membersOf));
   const groups = groupsOf(graph).map(membersOf);
   const pick = <Item>(list: readonly Item[]): Item | undefined => list[random.below(list.length)];
@@ -71,17 +82,19 @@ function createMover(graph: GridGraph, grid: CellGrid, random: Random): () => bo
   function jump(moving: readonly Cell[], lead: Cell): boolean {
     const anchor = random.next() < 0.6 ? (pick(neighbors.get(lead) ?? []) ?? pick(cards) ?? lead) : lead;
     const dx = anchor.x - lead.x + within(1);
-    const dy = anchor.y - lead.y + within(anchor === lead ? 1 : 2);
+    const dy = anchor.y - lead.y + within(random.next() < 0.7 ? 1 : 5);
     return (dx !== 0 || dy !== 0) && grid.move(moving, dx, dy);
   }
 
   return () => {
     const roll = random.next();
-    const group = roll < 0.18 ? pick(groups) : undefined;
+    const group = roll < 0.1 ? pick(groups) : undefined;
     const card = pick(group ?? cards);
     if (card === undefined) return false;
     if (group !== undefined) return jump(group, card);
-    if (roll < 0.68) return jump([card], card);
+    if (roll < 0.5) return jump([card], card);
+    if (roll < 0.66) return jump(branches.get(card) ?? [], card);
+    if (roll < 0.76) return jump((roll < 0.72 ? downstream : upstream).get(card) ?? [], card);
     if (roll < 0.86) {
       // A card takes along the neighbors that have few other connections.
       const maxDegree = 1 + random.below(3);

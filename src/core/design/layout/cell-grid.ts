@@ -1,11 +1,8 @@
-import { Cell } from "./grid-graph.ts";
+import type { Cell } from "./grid-graph.ts";
 
 /** A bounded grid of cards that can move several at once, and undo the last move. */
 export class CellGrid {
-  /** The corners of the area that the last move changed. */
-  readonly low: Cell = new Cell();
-  readonly high: Cell = new Cell();
-  private readonly side: number;
+  readonly side: number;
   private readonly slots: (Cell | null)[];
   private readonly moved: Cell[] = [];
   /** The cells that `moved` came from, as slot indexes. */
@@ -18,23 +15,17 @@ export class CellGrid {
     for (const card of cards) this.put(card, card.x + margin, card.y + margin);
   }
 
-  readonly isTaken = (x: number, y: number): boolean => this.slots[y * this.side + x] !== null;
+  isTaken(x: number, y: number): boolean {
+    return this.slots[y * this.side + x] !== null;
+  }
 
   /**
    * Moves cards by an offset. The cards in their way take the cells that become free. Returns false, and moves nothing,
    * if a card would leave the grid.
    */
   move(cards: readonly Cell[], dx: number, dy: number): boolean {
-    const { side, slots, moved, origins, low, high } = this;
-    low.x = low.y = side;
-    high.x = high.y = -1;
-    for (const { x, y } of cards) {
-      low.x = Math.min(low.x, x, x + dx);
-      low.y = Math.min(low.y, y, y + dy);
-      high.x = Math.max(high.x, x, x + dx);
-      high.y = Math.max(high.y, y, y + dy);
-    }
-    if (low.x < 0 || low.y < 0 || high.x >= side || high.y >= side) return false;
+    const { side, slots, moved, origins } = this;
+    for (const { x, y } of cards) if (Math.min(x + dx, y + dy) < 0 || Math.max(x + dx, y + dy) >= side) return false;
     moved.length = origins.length = 0;
     for (const card of cards) this.lift(card);
     for (const card of cards) {

@@ -3,7 +3,7 @@ import type { Box } from "../geometry/box.ts";
 import { manhattanDistance } from "../geometry/box.ts";
 import type { Axis } from "../geometry/box-sides.ts";
 import { type GridGraph, type GridItem, isCard } from "./grid-graph.ts";
-import { flowPreferences, type GridPreferences, type PairPreference } from "./grid-preferences.ts";
+import { directionCosts, flowPreferences, type GridPreferences, type PairPreference } from "./grid-preferences.ts";
 
 /** Each card tries to stay on the same side of this many of its nearest neighbors. */
 const neighborCount = 6;
@@ -37,11 +37,13 @@ export function assignDrawnCells(graph: GridGraph, sourceBoxes: ReadonlyMap<stri
       .slice(0, neighborCount)
       .flatMap((other) => (["x", "y"] as const).map((axis) => preserveOrder(one, other, axis, tolerance[axis]))),
   );
-  const { entries, directionWeightOf } = flowPreferences(graph);
+  const { entries, directionCostsOf } = flowPreferences(graph);
   return {
+    temperature: 90,
     pairs,
     entries: entries.filter((cell) => !drawn.some(({ card }) => card.low === cell)),
-    directionWeightOf: (link) => (isDrawn.has(link.source) && isDrawn.has(link.target) ? 0 : directionWeightOf(link)),
+    directionCostsOf: (link) =>
+      isDrawn.has(link.source) && isDrawn.has(link.target) ? directionCosts.free : directionCostsOf(link),
   };
 }
 

@@ -2,8 +2,9 @@ import { unique } from "#src/core/util/collections.ts";
 import type { Box, Size } from "../geometry/box.ts";
 import type { Axis, Span } from "../geometry/box-sides.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
-import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap } from "../node-sizes.ts";
-import { fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
+import { labelShapes } from "../geometry/label-shapes.ts";
+import { columnGap, containerPadding, emptyContainerSize, nodeSize, rowGap, tightGaps } from "../node-sizes.ts";
+import { Cell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
 import { type IsContainer, minContainerWidth } from "./shown-size.ts";
 
 /** A distance before and after an item on one axis. */
@@ -15,16 +16,14 @@ interface Margin {
 /** How far a node's pinned notes extend beyond it. */
 export type Overhang = Readonly<Record<Axis, Margin>>;
 
-export interface GridSizing {
+interface GridSizing {
   readonly isContainer: IsContainer;
-  readonly overhangs?: ReadonlyMap<string, Overhang>;
+  readonly target: Size;
+  readonly overhangs: ReadonlyMap<string, Overhang>;
 }
 
-/** Extra space after each column and row, by index. */
-export type ExtraGaps = Readonly<Record<Axis, readonly number[]>>;
-
 /** The absolute boxes of a graph's items. Together with their notes, they fill `size`, starting at the origin. */
-export interface Block {
+interface Block {
   readonly boxes: ReadonlyMap<GridItem, Box>;
   readonly size: Size;
 }
@@ -33,11 +32,33 @@ const { top, side, bottom } = containerPadding;
 /** Keeps the Bottleneck tag of a card in the top row clear of the container's title. */
 const tagClearance = 6;
 const axes = {
-  x: { cell: nodeSize.width, gap: columnGap, padding: { before: side, after: side }, borderGap: 52 },
-  y: { cell: nodeSize.height, gap: rowGap, padding: { before: top + tagClearance, after: bottom }, borderGap: 44 },
+  x: { cell: nodeSize.width, roomy: columnGap, tight: tightGaps.column, padding: { before: side, after: side } },
+  y: {
+    cell: nodeSize.height,
+    roomy: rowGap,
+    tight: tightGaps.row,
+    padding: { before: top + tagClearance, after: bottom },
+  },
 } as const;
-const turnSpace = 76;
+/** The cells should fit the target at `frame`. Gaps tighten only as far as needed to reach `gaps`. */
+const zooms = { frame: 0.49, gaps: 0.52 } as const;
+/** Connections need free cells to pass through. */
+const maxDensity = 0.52;
+/** The length of line that shows around a label, with the arrowhead. */
+const labelMargin = 36;
 const noMargin: Margin = { before: 0, after: 0 };
+
+/** Returns the number of columns and rows that are legible in the target, or more if the cards need them. */
+export function frameFor({ items }: GridGraph, target: Size): Cell {
+  const count = ({ cell, tight }: (typeof axes)[Axis], length: number): number =>
+    (length / zooms.frame + tight) / (cell + tight);
+  const [columns, rows] = [count(axes.x, target.width), count(axes.y, target.height)];
+  const scale = Math.max(1, Math.sqrt(items.filter(isCard).length / (maxDensity * columns * rows)));
+  const frame = new Cell();
+  frame.x = Math.max(1, scale * columns) | 0;
+  frame.y = Math.max(1, scale * rows) | 0;
+  return frame;
+}
 
 /** Renumbers the cells so that they start at 0 and no column or row is empty. */
 export function removeEmptyTracks(graph: GridGraph): void {
@@ -54,9 +75,21 @@ export function removeEmptyTracks(graph: GridGraph): void {
  * Converts cells to boxes. Each gap widens to fit the container borders, long titles, and notes that extend into it, so
  * items in different cells can't overlap.
  */
-export function gridBoxes(graph: GridGraph, sizing: GridSizing, extraGaps: ExtraGaps = { x: [], y: [] }): Block {
-  const across = spansOn("x", graph, sizing, extraGaps.x);
-  const down = spansOn("y", graph, sizing, extraGaps.y);
+export function gridBoxes(graph: GridGraph, sizing: GridSizing): Block {
+  removeEmptyTracks(graph);
+  const { width, height } = sizing.target;
+  const labels = labelGaps(graph);
+  const spansWith = (axis: Axis, gap: number): Spans => spansOn(axis, graph, sizing, gap, labels[axis]);
+  const tightest = { x: spansWith("x", axes.x.tight), y: spansWith("y", axes.y.tight) };
+  const zoom = Math.min(zooms.gaps, width / tightest.x.length, height / tightest.y.length);
+  const roomiest = (axis: Axis, length: number): Spans => {
+    for (let gap: number = axes[axis].roomy; gap > axes[axis].tight; gap -= 4) {
+      const spans = spansWith(axis, gap);
+      if (spans.length * zoom <= length) return spans;
+    }
+    return tightest[axis];
+  };
+  const [across, down] = [roomiest("x", width), roomiest("y", height)];
   const boxes = new Map<GridItem, Box>();
   for (const item of graph.items) {
     const [x, y] = [across.spanOf(item), down.spanOf(item)];
@@ -65,13 +98,39 @@ export function gridBoxes(graph: GridGraph, sizing: GridSizing, extraGaps: Extra
   return { boxes, size: { width: across.length, height: down.length } };
 }
 
+/** Returns the space that the names of connections need after each column and row. */
+function labelGaps({ links }: GridGraph): Readonly<Record<Axis, readonly number[]>> {
+  const gaps: Record<Axis, number[]> = { x: [], y: [] };
+  for (const { source, target, edges } of links) {
+    const [from, to] = [source.low, target.low];
+    const axis = from.x === to.x ? "y" : "x";
+    if (Math.abs(to[axis] - from[axis]) > 1) continue;
+    for (const { name = "" } of edges) {
+      const shapes = name === "" ? [] : labelShapes(name);
+      const narrowest = shapes.findLast(
+        ({ lines }) => lines.join(" ").length === name.length && !lines.at(-1)?.endsWith("…"),
+      );
+      const length = axis === "x" ? (narrowest ?? shapes[0])?.width : shapes[0]?.height;
+      const index = Math.min(from[axis], to[axis]);
+      if (length !== undefined) gaps[axis][index] = Math.max(gaps[axis][index] ?? 0, Math.ceil(length) + labelMargin);
+    }
+  }
+  return gaps;
+}
+
+interface Spans {
+  readonly spanOf: (item: GridItem) => Span;
+  readonly length: number;
+}
+
 function spansOn(
   axis: Axis,
   { items }: GridGraph,
   { isContainer, overhangs }: GridSizing,
-  extraGaps: readonly number[],
-): { readonly spanOf: (item: GridItem) => Span; readonly length: number } {
-  const { cell, gap, padding, borderGap } = axes[axis];
+  gap: number,
+  minGaps: readonly number[],
+): Spans {
+  const { cell, padding } = axes[axis];
   // How far each item extends beyond its cells: first its border, and then its notes too.
   const [borders, margins] = [new Map<GridItem, Margin>(), new Map<GridItem, Margin>()];
   const trackCount = items.reduce((count, { high }) => Math.max(count, high[axis] + 1), 0);
@@ -93,7 +152,7 @@ function spansOn(
       after += missing;
     }
     borders.set(item, { before, after });
-    const overhang = overhangs?.get(node.id)?.[axis] ?? noMargin;
+    const overhang = overhangs.get(node.id)?.[axis] ?? noMargin;
     const margin = { before: before + overhang.before, after: after + overhang.after };
     margins.set(item, margin);
     const [first, last] = [tracks[low[axis]], tracks[high[axis]]];
@@ -107,8 +166,8 @@ function spansOn(
     else {
       // Edges turn halfway between two columns, which must be clear of the container borders.
       const border = axis === "x" ? Math.min(3 * side, Math.max(previous.after, track.before)) : 0;
-      const space = Math.max(gap, previous.after + borderGap + track.before, border > 0 ? 2 * border + turnSpace : 0);
-      track.start = previous.start + cell + space + (extraGaps[index - 1] ?? 0);
+      const clearance = Math.max(previous.after + track.before, 2 * border) + Math.round(0.6 * gap);
+      track.start = previous.start + cell + Math.max(gap, clearance, minGaps[index - 1] ?? 0);
     }
     length = track.start + cell + track.after;
   }

@@ -1,159 +1,168 @@
 import { groupBy } from "#src/core/util/collections.ts";
-import { columnGap, nodeSize, rowGap } from "../node-sizes.ts";
+import type { CellGrid } from "./cell-grid.ts";
 import { type Cell, farCell, fitGroups, type GridGraph, type GridItem, groupsOf, isCard } from "./grid-graph.ts";
-import type { GridPreferences } from "./grid-preferences.ts";
-import { GridRoute } from "./grid-route.ts";
-import { screenRatio } from "./pack-blocks.ts";
+import type { DirectionCosts, GridPreferences } from "./grid-preferences.ts";
 
-/** Costs of features that hurt legibility. A connection that's one column long costs 100. */
+/** Costs of features that hurt legibility. A connection that's one column long costs 70. */
 const costs = {
-  column: 100,
+  column: 70,
   row: 45,
   turn: 40,
-  detour: 380,
+  detour: { horizontal: 380, vertical: 700 },
   crossing: 240,
-  /** Requests should flow to the right. */
-  direction: { down: 150, up: 240, left: 340 },
+  /** Two connections that can't merge run side by side. */
+  lane: 40,
   /** A connection passes through a container that holds neither of its ends. */
-  trespass: 200,
-  /** A connection enters a container from above, and the title has no space to move aside. */
-  title: 140,
+  trespass: 300,
   groupCell: 25,
   /** A container covers one cell of a sibling. The search can pass through such states, but never returns one. */
-  conflict: 700,
-  /** A client is one cell farther from the top or left edge. */
-  entry: 110,
-  /** The diagram grows by one screen, in total and per card. */
-  screen: { base: 350, perCard: 35 },
-  outline: { column: 20, row: 12 },
+  conflict: 1200,
+  /** A client is one column farther from the left edge. */
+  entry: 200,
+  /** A card is one column or row outside the frame. */
+  overflow: { column: 500, row: 160 },
+  /** The diagram grows by the size of the frame, once it's too large to show whole cards. */
+  frame: 900,
 } as const;
 
-/** With more lines, comparing them leaves time for too few moves. Short lines without detours also cross less. */
-export const maxLinesForCrossings = 44;
+/** A diagram that takes at most this fraction of the frame gains nothing from being smaller. */
+const freeFraction = 0.58;
 
 interface Line {
   readonly from: Cell;
   readonly to: Cell;
-  readonly directionWeight: number;
+  readonly direction: DirectionCosts;
+  /** Connections that merge into a trunk share the cost of its length. */
+  readonly rowCost: number;
+  /** True if the trunk is next to the source, and false if it's next to the target. */
+  readonly turnsEarly: boolean;
   /** The outermost groups that hold neither end. */
   readonly foreign: readonly GridItem[];
-  /** The groups that hold only the source, and only the target. */
-  readonly exited: readonly GridItem[];
-  readonly entered: readonly GridItem[];
-  route: GridRoute;
-  /** The route before the last change, or a spare buffer. */
-  previous: GridRoute;
-  isChanged: boolean;
 }
 
-/** Tracks the cost of a graph's cells while a search changes them. */
+/** The rows in which a line enters and leaves the gap after a column. */
+interface Passage {
+  line: Line;
+  left: number;
+  right: number;
+}
+
+/** Computes the cost of a graph's current cells, with a model of the routes that `routeEdges` gives its links. */
 export class GridCost {
   /** False if a container covers a sibling, as of the last `evaluate`. */
   isValid = true;
   private readonly cards: readonly Cell[];
   private readonly groups: readonly GridItem[];
-  private readonly siblings: readonly (readonly GridItem[])[];
+  private readonly levels: ReadonlyMap<GridItem | null, readonly GridItem[]>;
   private readonly lines: readonly Line[];
   private readonly preferences: GridPreferences;
-  private readonly isTaken: (x: number, y: number) => boolean;
-  private readonly changed: Line[] = [];
-  private crossings = 0;
-  private crossingsBefore = 0;
+  private readonly grid: CellGrid;
+  private readonly frame: Cell;
+  /** Each evaluation overwrites the passages, so that it allocates nothing. */
+  private readonly gaps: readonly { count: number; readonly passages: Passage[] }[];
 
-  constructor(graph: GridGraph, preferences: GridPreferences, isTaken: (x: number, y: number) => boolean) {
-    const levels = groupBy(graph.items, ({ parent }) => parent);
+  /** @param frame the number of columns and rows that the cards should fit in */
+  constructor(graph: GridGraph, preferences: GridPreferences, grid: CellGrid, frame: Cell) {
+    this.levels = groupBy(graph.items, ({ parent }) => parent);
     this.cards = graph.items.filter(isCard).map(({ low }) => low);
     this.groups = groupsOf(graph);
-    this.siblings = this.groups.map(({ parent }) => levels.get(parent) ?? []);
     this.preferences = preferences;
-    this.isTaken = isTaken;
+    this.grid = grid;
+    this.frame = frame;
+    this.gaps = Array.from({ length: grid.side }, () => ({ count: 0, passages: [] }));
     this.lines = graph.links.map((link): Line => {
-      // A link's ends are in layout order, but its route depends on the direction of the edge.
-      const isReversed = link.edges[0]?.drawnOnly === true;
-      const [source, target] = isReversed ? [link.target, link.source] : [link.source, link.target];
-      const [aroundSource, aroundTarget] = [groupsAround(source), groupsAround(target)];
-      const isOwn = (group: GridItem | null): boolean =>
-        group === null || aroundSource.includes(group) || aroundTarget.includes(group);
-      const route = new GridRoute();
-      route.predict(source.low, target.low, isTaken);
+      const { source, target } = link;
+      const isOwn = (group: GridItem | null): boolean => isInside(source, group) || isInside(target, group);
       return {
         from: source.low,
         to: target.low,
-        directionWeight: preferences.directionWeightOf(link),
+        direction: preferences.directionCostsOf(link),
+        rowCost: Math.round(costs.row / Math.sqrt(Math.max(source.callees.length, target.callers.length))),
+        turnsEarly: source.callees.length >= target.callers.length,
         foreign: this.groups.filter((group) => !isOwn(group) && isOwn(group.parent)),
-        exited: aroundSource.filter((group) => !aroundTarget.includes(group)),
-        entered: aroundTarget.filter((group) => !aroundSource.includes(group)),
-        route,
-        previous: new GridRoute(),
-        isChanged: false,
       };
     });
-    if (this.lines.length > maxLinesForCrossings) return;
-    for (const { route } of this.lines)
-      for (const other of this.lines) if (route !== other.route && route.crosses(other.route)) this.crossings += 0.5;
   }
 
-  /**
-   * Returns the cost after the cells from `low` to `high` have changed. Returns infinity as soon as the cost is known to
-   * exceed `limit`.
-   */
-  evaluate(low: Cell, high: Cell, limit: number): number {
-    const { changed, lines } = this;
-    for (const line of changed) line.isChanged = false;
-    changed.length = 0;
-    this.crossingsBefore = this.crossings;
+  /** Returns the cost, or stops early and returns a part of it that exceeds `limit`. */
+  evaluate(limit: number): number {
     let cost = 0;
-    for (const line of lines) cost += distanceCost(line);
-    if (cost > limit) return Number.POSITIVE_INFINITY;
+    for (const line of this.lines) cost += distanceCost(line);
+    if (cost > limit) return cost;
     cost += this.groupCost() + this.shapeCost();
-    if (cost > limit) return Number.POSITIVE_INFINITY;
-    for (const line of lines) {
-      if (line.route.isNear(low, high)) {
-        line.previous.predict(line.from, line.to, this.isTaken);
-        if (!line.previous.isSameAs(line.route)) {
-          swapRoutes(line);
-          line.isChanged = true;
-          changed.push(line);
-        }
-      }
-      cost += routeCost(line);
-    }
-    if (cost > limit) return Number.POSITIVE_INFINITY;
-    if (lines.length > maxLinesForCrossings) return cost;
-    if (this.crossings > 0) this.crossings -= this.countChangedCrossings("previous", Number.POSITIVE_INFINITY);
-    this.crossings += this.countChangedCrossings("route", (limit - cost) / costs.crossing - this.crossings);
-    return cost + costs.crossing * this.crossings;
+    if (cost > limit) return cost;
+    for (const gap of this.gaps) gap.count = 0;
+    for (const line of this.lines) if (cost <= limit && line.from.x !== line.to.x) cost += this.horizontalCost(line);
+    for (const line of this.lines) if (cost <= limit && line.from.x === line.to.x) cost += this.verticalCost(line);
+    return cost;
   }
 
-  /** Restores the state before the last `evaluate`. The caller restores the cells. */
-  revert(): void {
-    for (const line of this.changed) swapRoutes(line);
-    this.crossings = this.crossingsBefore;
+  /** The line turns in one gap. If cards block every such route, it detours between two rows. */
+  private horizontalCost(line: Line): number {
+    const start = line.from.x < line.to.x ? line.from : line.to;
+    const end = start === line.from ? line.to : line.from;
+    let latest = start.x;
+    let earliest = end.x - 1;
+    while (latest < end.x - 1 && !this.grid.isTaken(latest + 1, start.y)) latest += 1;
+    while (earliest > start.x && !this.grid.isTaken(earliest, end.y)) earliest -= 1;
+    const isDetour = earliest > latest;
+    const turn = line.turnsEarly ? earliest : latest;
+    const corridor = line.turnsEarly
+      ? end.y - (end.y < start.y ? -0.5 : 0.5)
+      : start.y + (end.y < start.y ? -0.5 : 0.5);
+    let cost = isDetour ? costs.detour.horizontal : 0;
+    for (let x = start.x, left = start.y; x < end.x; x++) {
+      const right = isDetour && x < end.x - 1 ? corridor : isDetour || x >= turn ? end.y : start.y;
+      cost += this.pass(line, x, left, right);
+      for (const { low, high } of line.foreign)
+        if (x + 1 >= low.x && x < high.x && right >= low.y && right <= high.y) cost += costs.trespass;
+      left = right;
+    }
+    return cost;
   }
 
-  /** Counts the crossings that involve a changed line, and stops once they exceed `max`. */
-  private countChangedCrossings(state: "route" | "previous", max: number): number {
-    let count = 0;
-    for (const line of this.changed) {
-      if (count > max) break;
-      const route = line[state];
-      for (const other of this.lines) {
-        if (!other.isChanged) count += route.crosses(other.route) ? 1 : 0;
-        else if (other !== line && route.crosses(other[state])) count += 0.5;
-      }
+  /** Records a passage, and returns the cost of its conflicts with the earlier ones in the gap. */
+  private pass(line: Line, x: number, left: number, right: number): number {
+    const gap = this.gaps[x];
+    if (gap === undefined) return 0;
+    let cost = 0;
+    for (let index = 0; index < gap.count; index++) {
+      const other = gap.passages[index];
+      if (other === undefined || other.line.from === line.from || other.line.to === line.to) continue;
+      if ((other.left - left) * (other.right - right) <= 0) cost += costs.crossing;
+      else if ((other.left - right) * (other.right - left) <= 0) cost += costs.lane;
     }
-    return count;
+    const passage = gap.passages[gap.count] ?? { line, left, right };
+    passage.line = line;
+    passage.left = left;
+    passage.right = right;
+    gap.passages[gap.count++] = passage;
+    return cost;
+  }
+
+  private verticalCost({ from, to, foreign }: Line): number {
+    const top = Math.min(from.y, to.y);
+    const bottom = Math.max(from.y, to.y);
+    const gap = this.gaps[from.x];
+    let cost = 0;
+    for (let y = top + 1; y < bottom; y++) if (this.grid.isTaken(from.x, y)) cost += costs.detour.vertical;
+    for (let index = 0; gap !== undefined && index < gap.count; index++) {
+      const row = gap.passages[index]?.left ?? top;
+      if (row > top && row < bottom) cost += costs.crossing;
+    }
+    for (const { low, high } of foreign)
+      if (low.x <= from.x && from.x <= high.x && top < low.y && high.y < bottom) cost += costs.trespass;
+    return cost;
   }
 
   private groupCost(): number {
     fitGroups(this.groups);
     let cells = 0;
     let conflicts = 0;
-    let index = 0;
     for (const group of this.groups) {
       const { low, high } = group;
       cells += (high.x - low.x + 1) * (high.y - low.y + 1);
-      for (const other of this.siblings[index++] ?? []) {
+      for (const other of this.levels.get(group.parent) ?? []) {
         const columns = Math.min(high.x, other.high.x) - Math.max(low.x, other.low.x) + 1;
         const rows = Math.min(high.y, other.high.y) - Math.max(low.y, other.low.y) + 1;
         if (other !== group && columns > 0 && rows > 0) conflicts += columns * rows;
@@ -164,22 +173,25 @@ export class GridCost {
   }
 
   private shapeCost(): number {
+    const { frame, cards, preferences } = this;
     let left = farCell;
-    let top = left;
-    let right = -farCell;
-    let bottom = right;
-    for (const { x, y } of this.cards) {
+    let top = farCell;
+    let right = 0;
+    let bottom = 0;
+    for (const { x, y } of cards) {
       left = Math.min(left, x);
       top = Math.min(top, y);
       right = Math.max(right, x);
       bottom = Math.max(bottom, y);
     }
-    const width = nodeSize.width + (right - left) * (nodeSize.width + columnGap);
-    const height = nodeSize.height + (bottom - top) * (nodeSize.height + rowGap);
-    let cost = (costs.screen.base + costs.screen.perCard * this.cards.length) * screenRatio(width, height);
-    cost += costs.outline.column * (right - left) + costs.outline.row * (bottom - top);
-    for (const { x, y } of this.preferences.entries) cost += costs.entry * Math.min(x - left, y - top + 1);
-    for (const { first, second, axis, before, level, after } of this.preferences.pairs) {
+    let cost = costs.frame * Math.max(freeFraction, (right - left + 1) / frame.x, (bottom - top + 1) / frame.y);
+    // Each card counts, so that the search gains from a move that doesn't empty a whole column or row yet.
+    for (const { x, y } of cards) {
+      cost += costs.overflow.column * Math.max(0, x - left + 1 - frame.x);
+      cost += costs.overflow.row * Math.max(0, Math.max(y - top, bottom - y) + 1 - frame.y);
+    }
+    for (const { x } of preferences.entries) cost += costs.entry * (x - left);
+    for (const { first, second, axis, before, level, after } of preferences.pairs) {
       const offset = axis === "x" ? second.x - first.x : second.y - first.y;
       cost += offset > 0 ? after : offset < 0 ? before : level;
     }
@@ -187,30 +199,14 @@ export class GridCost {
   }
 }
 
-function distanceCost({ from, to, directionWeight }: Line): number {
+function distanceCost({ from, to, direction, rowCost }: Line): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
-  const { down, up, left } = costs.direction;
-  const length = costs.column * Math.abs(dx) + costs.row * Math.abs(dy) + (dx !== 0 && dy !== 0 ? costs.turn : 0);
-  return dx > 0 ? length : length + directionWeight * (dx < 0 ? left : dy > 0 ? down : up);
+  if (dx === 0) return costs.row * Math.abs(dy) + (dy > 0 ? direction.down : direction.up);
+  const length = costs.column * Math.abs(dx) + rowCost * Math.abs(dy) + (dy === 0 ? 0 : costs.turn);
+  return dx > 0 ? length : length + direction.left;
 }
 
-function routeCost({ from, to, route, foreign, exited, entered }: Line): number {
-  let cost = route.isDetour ? costs.detour : 0;
-  for (const { low, high } of foreign) if (route.enters(low, high)) cost += costs.trespass;
-  if (route.isVertical)
-    for (const { low, high } of to.y > from.y ? entered : exited) if (low.x === high.x) cost += costs.title;
-  return cost;
-}
-
-function swapRoutes(line: Line): void {
-  const { route } = line;
-  line.route = line.previous;
-  line.previous = route;
-}
-
-function groupsAround(item: GridItem): readonly GridItem[] {
-  const groups: GridItem[] = [];
-  for (let group = item.parent; group !== null; group = group.parent) groups.push(group);
-  return groups;
+function isInside({ parent }: GridItem, group: GridItem | null): boolean {
+  return parent === group || (parent !== null && isInside(parent, group));
 }

@@ -17,6 +17,9 @@ export interface GridItem {
   readonly parent: GridItem | null;
   /** Empty for a card. A collapsed or empty container counts as a card. */
   readonly children: GridItem[];
+  /** The cards that link to this card, and the ones that it links to. */
+  readonly callers: GridItem[];
+  readonly callees: GridItem[];
   readonly depth: number;
   /** The top left and bottom right cells. For a card, they're the same object. */
   readonly low: Cell;
@@ -41,9 +44,14 @@ export const farCell = 1_000_000;
 
 export const isCard = ({ children }: GridItem): boolean => children.length === 0;
 
+/** Returns a card's only callee if it has no other links, such as a service's own database. The two stay together. */
+export function leafOf({ callees: [leaf, other], parent }: GridItem): GridItem | undefined {
+  return !other && leaf?.parent === parent && leaf.callers.length === 1 && leaf.callees.length === 0 ? leaf : undefined;
+}
+
 /** Returns one graph for the top level, whose key is null, and one for the inside of each collapsed container. */
 export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, GridGraph> {
-  const childrenById = groupBy(design.nodes.values(), (node) => node.parent);
+  const childrenById = groupBy(inOrderOfUse(design), (node) => node.parent);
   const graphs = new Map<DesignNode | null, { items: GridItem[]; links: GridLink[] }>();
   const itemsById = new Map<string, GridItem>();
   const ownerOf = new Map<GridItem, GridItem | null>();
@@ -55,7 +63,8 @@ export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, Gri
       for (const node of childrenById.get(id) ?? []) {
         const low = new Cell();
         const high = node.collapsed !== true && childrenById.has(node.id) ? new Cell() : low;
-        const item = { node, parent, children: [], depth: (parent?.depth ?? -1) + 1, low, high };
+        const depth = (parent?.depth ?? -1) + 1;
+        const item = { node, parent, children: [], callers: [], callees: [], depth, low, high };
         parent?.children.push(item);
         items.push(item);
         itemsById.set(node.id, item);
@@ -90,9 +99,19 @@ export function gridGraphsOf(design: Design): ReadonlyMap<DesignNode | null, Gri
     const link = linksByEnds.get(key) ?? { source, target, edges: [] };
     if (link.edges.push(edge) > 1) continue;
     linksByEnds.set(key, link);
+    source.callees.push(target);
+    target.callers.push(source);
     graphs.get(owner?.node ?? null)?.links.push(link);
   }
   return graphs;
+}
+
+/** Orders the nodes by their first connection, because formats differ in the order in which they declare nodes. */
+function inOrderOfUse({ nodes, edges }: Design): ReadonlySet<DesignNode> {
+  const ordered = new Set<DesignNode>();
+  for (const id of [...[...edges.values()].flatMap(({ source, target }) => [source, target]), ...nodes.keys()])
+    for (let node = nodes.get(id); node && !ordered.has(node); node = nodes.get(node.parent ?? "")) ordered.add(node);
+  return ordered;
 }
 
 /** Splits a graph into parts that share no link or group, in file order. */

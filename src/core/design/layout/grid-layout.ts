@@ -1,107 +1,83 @@
-import { seededRandom } from "#src/core/util/random.ts";
-import type { Design } from "../document.ts";
+import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import type { Design, Position } from "../document.ts";
 import type { Box, Size } from "../geometry/box.ts";
-import { type Placement, quickLayout } from "../quick-layout.ts";
-import { type Arrangement, annealCells } from "./anneal-cells.ts";
+import { defaultLayoutTarget, emptyContainerSize } from "../node-sizes.ts";
+import { annealCells, isSearchable } from "./anneal-cells.ts";
 import { assignDrawnCells } from "./drawn-cells.ts";
-import { type Block, type GridSizing, gridBoxes, removeEmptyTracks } from "./grid-boxes.ts";
-import { maxLinesForCrossings } from "./grid-cost.ts";
-import { connectedSets, type GridGraph, isCard } from "./grid-graph.ts";
-import { flowPreferences, type GridPreferences, interchangeableCards } from "./grid-preferences.ts";
+import { frameFor, gridBoxes } from "./grid-boxes.ts";
+import { Cell, connectedSets, type GridGraph, gridGraphsOf, isCard } from "./grid-graph.ts";
+import { flowPreferences, sortInterchangeableCards } from "./grid-preferences.ts";
 import { assignLayeredCells } from "./layered-cells.ts";
 import { noteOverhangs } from "./note-overhangs.ts";
-import { type LabelShapesOf, widenCrowdedGaps } from "./widen-crowded-gaps.ts";
+import { packBlocks } from "./pack-blocks.ts";
+import { type IsContainer, originIn, sizeAround } from "./shown-size.ts";
 
-export interface GridOptions extends Pick<GridSizing, "isContainer"> {
+/** A layout result: parent-relative positions and container sizes. `moveNodes` applies it. */
+export interface Placement {
+  readonly positions: ReadonlyMap<string, Position>;
+  readonly sizes: ReadonlyMap<string, Size>;
+}
+
+export interface GridOptions {
+  readonly isContainer: IsContainer;
   /** The available space, in px. */
   readonly target?: Size | undefined;
-  readonly labelShapesOf?: LabelShapesOf;
-  /** The boxes of the nodes in the diagram that they were imported from, by ID. */
+  /** The boxes of the nodes in the drawing that they were imported from, by ID. Their arrangement is preserved. */
   readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
 }
 
-/**
- * The work for a whole design, in moves times the size of the graph that each move evaluates. A count instead of a time
- * limit makes the result the same on every machine.
- */
-const totalWork = 2_400_000;
-/** A larger graph retains its layers, because the search couldn't try enough moves per card. */
-const maxSearchSize = 700;
-const maxRuns = 3;
-const temperatures = { fresh: 260, drawn: 90, refining: 50 } as const;
+/** Large enough that the size of a drawing is no reason to rearrange it. */
+const drawingFrame: Cell = Object.assign(new Cell(), { x: 20, y: 40 });
 
 /**
- * Improves the quick layout with a search for few crossings, short connections, and the shape of a screen. Then widens
- * the gaps until the labels fit. The result is deterministic, and the search takes bounded time.
+ * Lays out a design on a grid that fits the target, and ignores its current positions. A collapsed container takes one
+ * cell, and its members get their own grid. The result is deterministic, and takes bounded time.
  */
-export function gridLayout(
-  design: Design,
-  { isContainer, labelShapesOf = () => [], sourceBoxes }: GridOptions,
-): Placement {
-  const sizing = { isContainer, overhangs: noteOverhangs(design, isContainer) };
-  const workFor = ({ items }: GridGraph): number => (totalWork * items.length) / design.nodes.size;
-  const toBlock = (graph: GridGraph): Block => {
-    removeEmptyTracks(graph);
-    return sizeOf(graph) > maxSearchSize ? gridBoxes(graph, sizing) : widenCrowdedGaps(graph, sizing, labelShapesOf);
-  };
-
-  function followDrawing(graph: GridGraph): boolean {
-    if (sourceBoxes === undefined || sizeOf(graph) > maxSearchSize) return false;
-    const restart = (): GridPreferences | null => assignDrawnCells(graph, sourceBoxes);
-    return search(graph, restart, temperatures.drawn, workFor(graph));
+export function gridLayout(design: Design, options: GridOptions): Placement {
+  const { isContainer, target = defaultLayoutTarget, sourceBoxes } = options;
+  const sizing = { isContainer, target, overhangs: noteOverhangs(design, isContainer) };
+  const effortFor = ({ items }: GridGraph): number => items.length / design.nodes.size;
+  const positions = new Map<string, Position>();
+  const sizes = new Map<string, Size>();
+  for (const [owner, graph] of gridGraphsOf(design)) {
+    const drawn = sourceBoxes !== undefined && isSearchable(graph) ? assignDrawnCells(graph, sourceBoxes) : null;
+    const isDrawn = drawn !== null && annealCells(graph, drawn, drawingFrame, effortFor(graph));
+    const sets = isDrawn ? [graph] : connectedSets(graph);
+    if (!isDrawn) for (const set of sets) assignFlowCells(set, frameFor(set, target), effortFor(set));
+    const blocks = sets.map((set) => gridBoxes(set, sizing));
+    const { corners, size } = packBlocks(blocks, target);
+    const origin = originIn(owner);
+    for (const [{ boxes }, corner] of corners) {
+      for (const [item, { x, y, width, height }] of boxes) {
+        const { node, parent } = item;
+        const from = (parent && boxes.get(parent)) ?? { x: -origin.x - corner.x, y: -origin.y - corner.y };
+        positions.set(node.id, { x: x - from.x, y: y - from.y });
+        if (!isCard(item) || isContainer(node.kind) || node.size !== undefined) sizes.set(node.id, { width, height });
+      }
+    }
+    if (owner !== null) sizes.set(owner.id, sizeAround(owner, [{ ...origin, ...size }], emptyContainerSize));
   }
-
-  function layOutSet(subgraph: GridGraph): Block {
-    const restart = (): GridPreferences => {
-      assignLayeredCells(subgraph);
-      return flowPreferences(subgraph);
-    };
-    if (subgraph.items.length === 1 || sizeOf(subgraph) > maxSearchSize) assignLayeredCells(subgraph);
-    else search(subgraph, restart, temperatures.fresh, workFor(subgraph));
-    sortInterchangeableCards(subgraph);
-    return toBlock(subgraph);
-  }
-
-  const arrange = (graph: GridGraph): readonly Block[] =>
-    followDrawing(graph) ? [toBlock(graph)] : connectedSets(graph).map(layOutSet);
-  return quickLayout(design, { ...sizing, arrange });
+  return { positions, sizes };
 }
 
-function sizeOf({ items, links }: GridGraph): number {
-  return items.length + links.length;
-}
+/** Each view of an unpositioned design, and most keystrokes in a long quick add, repeat the last search. */
+const searchedCells = new GenerationalCache<readonly Cell[]>(32);
 
-/** Leaves the cards in the best cells of several runs. Returns false if no run finds cells without overlaps. */
-function search(graph: GridGraph, restart: () => GridPreferences | null, temperature: number, work: number): boolean {
-  const cards = graph.items.filter(isCard);
-  const preferences = restart();
-  if (preferences === null) return false;
-  // A move also checks each preference, and compares each group with its siblings and the links.
-  const comparisons = preferences.pairs.length + (graph.items.length - cards.length) * sizeOf(graph);
-  // It tests each link of the moved card for crossings with all the others.
-  const crossingTests = graph.links.length > maxLinesForCrossings ? 0 : graph.links.length ** 2 / cards.length;
-  const affordable = Math.floor(work / (20 + sizeOf(graph) + comparisons / 8 + 3 * crossingTests));
-  const needed = Math.min(80 * cards.length, 900) * cards.length;
-  const runs = Math.max(1, Math.min(maxRuns, Math.round(affordable / needed)));
-  const moves = Math.min(Math.floor(affordable / runs), needed);
-  // A short run can't recover from a hot start.
-  const hottest = moves < needed / 5 ? temperatures.refining : temperature;
-  const random = seededRandom(1);
-  let best: Arrangement | null = null;
-  for (let run = 0; run < runs; run++) {
-    if (run > 0) restart();
-    // The second run is cooler, so that it retains the overall flow of the start.
-    const found = annealCells(graph, preferences, { moves, temperature: run === 1 ? hottest / 2 : hottest }, random);
-    if (found !== null && (best === null || found.cost < best.cost)) best = found;
-  }
-  for (const [index, { low }] of cards.entries()) Object.assign(low, best?.cells[index]);
-  return best !== null;
-}
-
-/** Puts cards such as web1, web2, and web3 in file order. */
-function sortInterchangeableCards(graph: GridGraph): void {
-  for (const cards of interchangeableCards(graph)) {
-    const cells = cards.map(({ low }) => ({ ...low })).sort((one, other) => one.x - other.x || one.y - other.y);
-    for (const [index, { low }] of cards.entries()) Object.assign(low, cells[index]);
-  }
+function assignFlowCells(graph: GridGraph, frame: Cell, effort: number): void {
+  assignLayeredCells(graph, frame);
+  if (!isSearchable(graph)) return;
+  const { items, links } = graph;
+  const preferences = flowPreferences(graph);
+  const key = JSON.stringify([
+    [frame, effort],
+    items.map(({ node, parent }) => [node.kind, parent && items.indexOf(parent)]),
+    links.map((link) => [link.source.low, link.target.low, preferences.directionCostsOf(link)]),
+    items.map(({ low }) => low),
+  ]);
+  const cells = searchedCells.getOrCreate(key, () => {
+    annealCells(graph, preferences, frame, effort);
+    sortInterchangeableCards(graph);
+    return items.map(({ low }) => ({ ...low }));
+  });
+  for (const [index, { low }] of items.entries()) Object.assign(low, cells[index]);
 }

@@ -1,6 +1,7 @@
 import { groupBy } from "#src/core/util/collections.ts";
 import type { Axis } from "../geometry/box-sides.ts";
-import { type Cell, type GridGraph, type GridItem, type GridLink, isCard } from "./grid-graph.ts";
+import { assignLayers } from "./assign-layers.ts";
+import { type Cell, type GridGraph, type GridItem, type GridLink, isCard, leafOf } from "./grid-graph.ts";
 
 /** The cost if `second` is before, level with, or after `first` on an axis, in the units of `GridCost`. */
 export interface PairPreference {
@@ -12,12 +13,28 @@ export interface PairPreference {
   readonly after: number;
 }
 
+/** The extra cost of a link that doesn't point right. */
+export type DirectionCosts = Readonly<Record<"down" | "up" | "left", number>>;
+
+export const directionCosts = {
+  call: { down: 190, up: 300, left: 1500 },
+  /** One of many calls, which read best as branches of one trunk. */
+  fanOut: { down: 420, up: 520, left: 1500 },
+  /** A step of a pass-through chain stacks first if space is short. */
+  chain: { down: 80, up: 240, left: 1500 },
+  replication: { down: 0, up: 160, left: 700 },
+  /** A reply, a push, or the link that closes a cycle. */
+  reply: { down: 40, up: 60, left: 90 },
+  free: { down: 0, up: 0, left: 0 },
+} as const;
+
 export interface GridPreferences {
+  /** A move that adds this much cost is accepted 37% of the time at the start of the search. */
+  readonly temperature: number;
   readonly pairs: readonly PairPreference[];
-  /** The cards that belong at the left or top edge. */
+  /** The cards that belong at the left edge. */
   readonly entries: readonly Cell[];
-  /** How much it matters that a link points right, from 0 to 1. */
-  readonly directionWeightOf: (link: GridLink) => number;
+  readonly directionCostsOf: (link: GridLink) => DirectionCosts;
 }
 
 /** Prefers clients on the left, requests that flow right, and similar items in one column in file order. */
@@ -25,9 +42,8 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
   const { items, links } = graph;
   const stacks = [
     ...interchangeableCards(graph).map((stack) => ({ stack, weight: 120 })),
-    ...[...groupBy(links, ({ source }) => source).values()].flatMap((calls) =>
-      similarSiblings(calls.map(({ target }) => target)).map((stack) => ({ stack, weight: 40 })),
-    ),
+    ...items.flatMap(({ callees }) => similarSiblings(callees).map((stack) => ({ stack, weight: 40 }))),
+    ...items.map(({ callees }) => ({ stack: callees, weight: 0 })),
     ...similarSiblings(items.filter((item) => !isCard(item))).map((stack) => ({ stack, weight: 30 })),
   ];
   const pairs = stacks.flatMap(({ stack, weight }) =>
@@ -36,31 +52,39 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
       if (first === undefined) return [];
       return [
         { first, second, axis: "x", before: weight, level: 0, after: weight },
-        { first, second, axis: "y", before: 25, level: 0, after: 0 },
+        { first, second, axis: "y", before: 15, level: 0, after: 0 },
       ];
     }),
   );
-  const callers = new Set(links.map(({ source }) => source));
-  const called = new Set(links.map(({ target }) => target));
-  const entries = items.filter((item) => item.node.kind === "client" && callers.has(item) && !called.has(item));
-  return {
-    pairs,
-    entries: entries.map(({ low }) => low),
-    // A connection that's only drawn can be a reply or a push, which point left.
-    directionWeightOf: ({ edges: [edge], source }) =>
-      edge?.drawnOnly !== true ? 1 : source.node.kind === "client" ? 0 : 0.25,
+  const entries = items.filter(({ node, callers, callees }) => node.kind === "client" && callees[0] && !callers[0]);
+  const arcs = links.map(({ source, target }) => [source, target] as const);
+  const order = assignLayers(items, arcs).flat();
+  const directionCostsOf = ({ edges: [edge], source, target }: GridLink): DirectionCosts => {
+    if (edge?.drawnOnly === true) return source.node.kind === "client" ? directionCosts.free : directionCosts.reply;
+    if (order.indexOf(target) < order.indexOf(source)) return directionCosts.reply;
+    if (edge?.settings?.["mode"] === "replication") return directionCosts.replication;
+    if (source.callees.length > 4) return directionCosts.fanOut;
+    return source.callees.length === 1 && target.callers.length === 1 ? directionCosts.chain : directionCosts.call;
   };
+  return { temperature: 300, pairs, entries: entries.map(({ low }) => low), directionCostsOf };
 }
 
-/** Returns the sets of connected cards that can swap cells without changing the diagram, each in file order. */
-export function interchangeableCards({ items, links }: GridGraph): readonly (readonly GridItem[])[] {
-  const [from, to] = [groupBy(links, ({ source }) => source), groupBy(links, ({ target }) => target)];
-  const idsAt = (end: "source" | "target", found: readonly GridLink[] = []): readonly string[] =>
-    found.map((link) => link[end].node.id).sort();
-  const keyOf = (item: GridItem): string =>
-    JSON.stringify([item.node.parent, item.node.kind, idsAt("target", from.get(item)), idsAt("source", to.get(item))]);
-  const connected = items.filter((item) => from.has(item) || to.has(item));
-  return [...groupBy(connected, keyOf).values()];
+/** Puts cards such as web1, web2, and web3 in file order. */
+export function sortInterchangeableCards(graph: GridGraph): void {
+  for (const cards of interchangeableCards(graph)) {
+    const cellsOf = (card: GridItem): readonly Cell[] => [card.low, (leafOf(card) ?? card).low];
+    const sorted = cards.toSorted(({ low: one }, { low: other }) => one.x - other.x || one.y - other.y);
+    const cells = sorted.flatMap(cellsOf).map((cell) => ({ ...cell }));
+    for (const [index, cell] of cards.flatMap(cellsOf).entries()) Object.assign(cell, cells[index]);
+  }
+}
+
+/** Returns the sets of cards that can swap cells, with their leaves, without changing the diagram. */
+function interchangeableCards({ items }: GridGraph): readonly (readonly GridItem[])[] {
+  const idsOf = (cards: readonly GridItem[]): readonly string[] => cards.map(({ node }) => node.id).sort();
+  const keyOf = (card: GridItem): string =>
+    JSON.stringify([card.node.parent, card.node.kind, idsOf(card.callers), leafOf(card) ? 0 : idsOf(card.callees)]);
+  return [...groupBy(items.filter(isCard), keyOf).values()];
 }
 
 function similarSiblings(items: readonly GridItem[]): readonly (readonly GridItem[])[] {

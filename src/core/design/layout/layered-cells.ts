@@ -1,23 +1,20 @@
-import { groupBy } from "#src/core/util/collections.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { assignLayers } from "./assign-layers.ts";
-import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf } from "./grid-graph.ts";
+import { type Cell, fitGroups, type GridGraph, type GridItem, type GridLink, groupsOf, leafOf } from "./grid-graph.ts";
 
 type Arc = readonly [GridItem, GridItem];
-
-/** A layer wraps into several columns only if it's taller than this, and a level into bands only if it's wider. */
-const minWrapSize: Cell = { x: 8, y: 8 };
 
 /**
  * Assigns cells in left-to-right layers, innermost groups first. The result has no overlaps, and takes O(n log n)
  * time.
  */
-export function assignLayeredCells(graph: GridGraph): void {
+export function assignLayeredCells(graph: GridGraph, frame: Cell): void {
   const arcsByLevel = groupBy(graph.links.map(siblingsOf), ([source]) => source.parent);
   const sizes = new Map<GridItem, Cell>();
   const groups = groupsOf(graph);
-  for (const group of groups) sizes.set(group, placeLevel(group.children, arcsByLevel.get(group) ?? [], sizes));
+  for (const group of groups) sizes.set(group, placeLevel(group.children, arcsByLevel.get(group) ?? [], sizes, frame));
   const roots = graph.items.filter(({ parent }) => parent === null);
-  placeLevel(roots, arcsByLevel.get(null) ?? [], sizes);
+  placeLevel(roots, arcsByLevel.get(null) ?? [], sizes, frame);
   for (const { low, parent } of graph.items) {
     low.x += parent?.low.x ?? 0;
     low.y += parent?.low.y ?? 0;
@@ -36,11 +33,18 @@ function siblingsOf({ source, target }: GridLink): Arc {
 }
 
 /** Sets the cells of siblings relative to their parent, and returns the number of columns and rows that they take. */
-function placeLevel(items: readonly GridItem[], arcs: readonly Arc[], sizes: ReadonlyMap<GridItem, Cell>): Cell {
-  const sizeOf = (item: GridItem): Cell => sizes.get(item) ?? { x: 1, y: 1 };
-  const side = Math.sqrt(items.reduce((area, item) => area + sizeOf(item).x * sizeOf(item).y, 0));
-  const maxRows = arcs.length === 0 ? Math.max(3, Math.ceil(1.2 * side)) : Math.max(minWrapSize.y, 2 * side);
-  const maxColumns = Math.max(minWrapSize.x, 1.5 * side);
+function placeLevel(
+  items: readonly GridItem[],
+  arcs: readonly Arc[],
+  sizes: ReadonlyMap<GridItem, Cell>,
+  frame: Cell,
+): Cell {
+  const leaves = new Set(items.map(leafOf));
+  const sizeOf = (item: GridItem): Cell => sizes.get(item) ?? { x: leafOf(item) ? 2 : 1, y: 1 };
+  const side = Math.sqrt(sumBy(items, (item) => sizeOf(item).x * sizeOf(item).y));
+  const maxRows = arcs.length === 0 ? Math.max(3, Math.ceil(1.2 * side)) : frame.y;
+  // A wrapped level has arrows that point left, so leave it to the search unless it's far too wide.
+  const maxColumns = Math.max(2 * frame.x, 1.5 * side);
   const arcsInto = groupBy(arcs, ([, target]) => target);
   const total = { x: 0, y: 0 };
   const band = new Set<GridItem>();
@@ -51,6 +55,7 @@ function placeLevel(items: readonly GridItem[], arcs: readonly Arc[], sizes: Rea
     const shift = total.y - top;
     for (const item of band) {
       item.low.y += shift;
+      Object.assign(leafOf(item)?.low ?? {}, { x: item.low.x + 1, y: item.low.y });
       total.x = Math.max(total.x, item.low.x + sizeOf(item).x);
       total.y = Math.max(total.y, item.low.y + sizeOf(item).y);
     }
@@ -67,7 +72,10 @@ function placeLevel(items: readonly GridItem[], arcs: readonly Arc[], sizes: Rea
 
   for (const layer of assignLayers(items, arcs)) {
     if (x >= maxColumns) closeBand();
-    const waiting = layer.map((item) => ({ item, row: idealRow(item) })).sort((one, other) => one.row - other.row);
+    const waiting = layer
+      .filter((item) => !leaves.has(item))
+      .map((item) => ({ item, row: idealRow(item) }))
+      .sort((one, other) => one.row - other.row);
     for (const column of splitByHeight(waiting, ({ item }) => sizeOf(item).y, maxRows)) {
       let [freeRow, excess] = [Number.NEGATIVE_INFINITY, 0];
       for (const { item, row } of column) {
@@ -88,11 +96,13 @@ function placeLevel(items: readonly GridItem[], arcs: readonly Arc[], sizes: Rea
 }
 
 function splitByHeight<Entry>(entries: readonly Entry[], heightOf: (entry: Entry) => number, max: number): Entry[][] {
+  const total = sumBy(entries, heightOf);
+  const even = Math.ceil(total / Math.ceil(total / max));
   const columns: Entry[][] = [];
   let height = Number.POSITIVE_INFINITY;
   for (const entry of entries) {
     height += heightOf(entry);
-    if (height > max) {
+    if (height > even) {
       columns.push([]);
       height = heightOf(entry);
     }

@@ -1,22 +1,17 @@
 import type { Position } from "../document.ts";
 import type { Size } from "../geometry/box.ts";
-import { columnGap, nodeSize, rowGap } from "../node-sizes.ts";
-
-/** A diagram of this size, in canvas units, is readable as a whole on a laptop. */
-const screen: Size = { width: 1400, height: 800 };
-
-/** Returns a diagram's size as a multiple of the screen size, or 1 if it fits. */
-export function screenRatio(width: number, height: number): number {
-  return Math.max(1, width / screen.width, height / screen.height);
-}
+import { columnGap, defaultLayoutTarget, nodeSize, rowGap } from "../node-sizes.ts";
 
 export interface Packing<Block> {
   readonly corners: ReadonlyMap<Block, Position>;
   readonly size: Size;
 }
 
-/** Packs unconnected blocks so that the result fits the screen best. Larger blocks come first. */
-export function packBlocks<Block extends { readonly size: Size }>(blocks: readonly Block[]): Packing<Block> {
+/** Packs unconnected blocks so that the result fits the target best. Larger blocks come first. */
+export function packBlocks<Block extends { readonly size: Size }>(
+  blocks: readonly Block[],
+  target: Size = defaultLayoutTarget,
+): Packing<Block> {
   const sorted = blocks.toSorted(
     ({ size: one }, { size: other }) => other.width * other.height - one.width * one.height,
   );
@@ -24,7 +19,7 @@ export function packBlocks<Block extends { readonly size: Size }>(blocks: readon
   const area = blocks.reduce((sum, { size }) => sum + (size.width + columnGap) * (size.height + rowGap), 0);
   const step = Math.max(nodeSize.width + columnGap, Math.sqrt(area) / 5);
   const costOf = ({ size: { width, height } }: Packing<Block>): number =>
-    screenRatio(width, height) + (width * height) / (20 * area);
+    Math.max(1, width / target.width, height / target.height) + (width * height) / (20 * area);
   return Array.from({ length: 9 }, (_, index) => packShelves(sorted, widest + index * step)).reduce((best, packing) =>
     costOf(packing) < costOf(best) ? packing : best,
   );

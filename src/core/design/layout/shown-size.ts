@@ -1,9 +1,9 @@
-import type { DesignNode } from "../document.ts";
-import type { Size } from "../geometry/box.ts";
+import type { DesignNode, Position } from "../document.ts";
+import type { Box, Size } from "../geometry/box.ts";
 import { collapsedSize } from "../geometry/collapsed-view.ts";
 import { titleIconWidth, titleInset, titleSizes } from "../geometry/container-title.ts";
 import { textWidth } from "../geometry/text-width.ts";
-import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { containerPadding, emptyContainerSize, nodeSize } from "../node-sizes.ts";
 
 export type IsContainer = (kind: string) => boolean;
 
@@ -18,4 +18,17 @@ export function minContainerWidth({ name = "" }: DesignNode): number {
   const size = titleSizes.medium;
   const [icon, badge] = [titleIconWidth(size), size + 11];
   return Math.max(emptyContainerSize.width, Math.ceil(2 * titleInset.x + icon + textWidth(name, size) + badge));
+}
+
+export function originIn(container: DesignNode | null): Position {
+  return container === null ? { x: 0, y: 0 } : { x: containerPadding.side, y: containerPadding.top };
+}
+
+/** Returns the size at which a container fits its title and the boxes inside it. It's never below `minSize`. */
+export function sizeAround(container: DesignNode, boxes: readonly Box[], minSize: Size): Size {
+  const { side, bottom } = containerPadding;
+  return {
+    width: Math.max(minSize.width, minContainerWidth(container), ...boxes.map(({ x, width }) => x + width + side)),
+    height: Math.max(minSize.height, ...boxes.map(({ y, height }) => y + height + bottom)),
+  };
 }
