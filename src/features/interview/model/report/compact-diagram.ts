@@ -1,12 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import type { Design, Position } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { assignLayers } from "#src/core/design/layout/assign-layers.ts";
-import { nodeSize } from "#src/core/design/node-sizes.ts";
-import { endpointsInLayoutOrder } from "#src/core/design/queries.ts";
-import { ascending, sumBy } from "#src/core/util/collections.ts";
+import { gridLayout } from "#src/core/design/layout/grid-layout.ts";
+import { withPlacements } from "#src/core/design/placements.ts";
 import type { Logos } from "#src/io/logos/find-logo.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
 
@@ -25,9 +23,10 @@ export interface CompactDiagram {
   readonly boxes: ReadonlyMap<string, Box>;
 }
 
-/** The largest diagram, in canvas units, whose names are about 11 px in half of a 1280×720 window. */
-const legibleSize = { width: 940, height: 940 } as const;
-const grid = { columns: 4, columnGap: 28, rowGap: { least: 48, most: 88 } } as const;
+/** The space for a diagram, in px, in half of a 1280×720 window. */
+const target = { width: 500, height: 500 } as const;
+/** Names are 11 px high at this zoom. */
+const legibleZoom = 0.5;
 
 const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
 
@@ -44,48 +43,18 @@ export function renderCompactDiagram({ design, theme, logos }: DiagramRequest): 
   };
 }
 
-/**
- * Removes notes, and rearranges a design from top to bottom if it's too large to read. A design with zones or regions
- * retains its layout, because they have meaning.
- */
+/** Removes notes, and rearranges a design if it's too large to read and the grid layout is smaller. */
 function fitDesign(original: Design): Design {
   const design: Design = { ...original, annotations: new Map() };
-  const { bounds, containers } = sceneOf(design, isContainer);
-  if (containers.length > 0 || (bounds.width <= legibleSize.width && bounds.height <= legibleSize.height))
-    return design;
-  const positions = placeInRows(design);
-  return {
-    ...design,
-    nodes: new Map(
-      [...design.nodes].map(([id, node]) => [id, { ...node, position: positions.get(id) ?? { x: 0, y: 0 } }]),
-    ),
+  if (fittedZoomOf(design) >= legibleZoom) return design;
+  const rearranged: Design = {
+    ...withPlacements(design, gridLayout(design, { isContainer, target })),
     edges: new Map([...design.edges].map(([id, { route: _, ...edge }]) => [id, edge])),
   };
+  return fittedZoomOf(rearranged) > fittedZoomOf(design) ? rearranged : design;
 }
 
-function placeInRows(design: Design): ReadonlyMap<string, Position> {
-  /** `y` is the row until the number of rows is known. */
-  const positions = new Map<string, Position>();
-  const callerX = (id: string): number => {
-    const xs = [...design.edges.values()].flatMap((edge) => (edge.target === id && positions.get(edge.source)) || []);
-    return sumBy(xs, ({ x }) => x) / Math.max(1, xs.length);
-  };
-  const setPosition = (id: string, column: number, row: number) =>
-    positions.set(id, { x: column * (nodeSize.width + grid.columnGap), y: row });
-  const center = (grid.columns - 1) / 2;
-  const ordered = [...assignLayers([...design.nodes.keys()], [...design.edges.values()].map(endpointsInLayoutOrder))];
-  // The chain from the client to the first branch shares the top row, which saves most of the height.
-  const branchIndex = ordered.findIndex((layer) => layer.length > 1);
-  const chain = ordered.splice(0, Math.min(grid.columns - 1, branchIndex < 0 ? ordered.length : branchIndex)).flat();
-  for (const [index, id] of chain.entries()) setPosition(id, center + 1.25 * (index - (chain.length - 1) / 2), 0);
-  let row = Math.min(1, chain.length);
-  for (const layer of ordered) {
-    const waiting = layer.toSorted(ascending(callerX));
-    for (; waiting.length > 0; row += 1) {
-      const ids = waiting.splice(0, grid.columns);
-      for (const [index, id] of ids.entries()) setPosition(id, center + index - (ids.length - 1) / 2, row);
-    }
-  }
-  const rowGap = Math.min(grid.rowGap.most, Math.max(grid.rowGap.least, legibleSize.height / row - nodeSize.height));
-  return new Map([...positions].map(([id, { x, y }]) => [id, { x, y: y * Math.round(nodeSize.height + rowGap) }]));
+function fittedZoomOf(design: Design): number {
+  const { width, height } = sceneOf(design, isContainer).bounds;
+  return Math.min(target.width / width, target.height / height);
 }
