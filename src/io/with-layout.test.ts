@@ -112,7 +112,7 @@ test.each([
   ["a fan-out to 20", designOf(...range(20).map((index) => `api s${index}`))],
   ["20 unconnected components", designOf(...range(20).map((index) => `s${index}`))],
 ])("fits %s on a laptop screen at a zoom that shows names", (_, design) => {
-  const { width, height } = sceneOf(withLayout(design), isContainer).bounds;
+  const { width, height } = sceneOf(withLayout(design, { target: { width: 1100, height: 620 } }), isContainer).bounds;
   expect(Math.min(1100 / width, 620 / height)).toBeGreaterThan(0.44);
 });
 

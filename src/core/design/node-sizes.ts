@@ -13,7 +13,7 @@ export const rowGap = 52;
 export const columnGap = 100;
 
 /** The gaps if space is short. They fit one lane and an arrowhead between columns, and a tag between rows. */
-export const tightGaps = { column: 60, row: 44 } as const;
+export const tightGaps = { column: 60, row: 40 } as const;
 
 /** The space for a diagram, in px, in a 1440×900 window with the analysis pane open. */
 export const defaultLayoutTarget = { width: 930, height: 750 } as const;

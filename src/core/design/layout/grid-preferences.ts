@@ -17,7 +17,7 @@ export interface PairPreference {
 export type DirectionCosts = Readonly<Record<"down" | "up" | "left", number>>;
 
 export const directionCosts = {
-  call: { down: 190, up: 300, left: 1500 },
+  call: { down: 230, up: 340, left: 1500 },
   /** One of many calls, which read best as branches of one trunk. */
   fanOut: { down: 420, up: 520, left: 1500 },
   /** A step of a pass-through chain stacks first if space is short. */
