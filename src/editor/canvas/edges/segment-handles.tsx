@@ -4,6 +4,7 @@ import type { DesignEdge, PinnedSegment, Position } from "#src/core/design/docum
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { lanesOf } from "#src/core/design/geometry/pinned-route.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { gridStep } from "../alignment.ts";
@@ -20,7 +21,8 @@ interface SegmentHandlesProps {
 export function SegmentHandles({ edge, points }: SegmentHandlesProps) {
   const tools = useCanvasTools();
   const source = useCanvas((state) => state.boxes.get(edge.source));
-  if (source === undefined) return null;
+  const isFocusView = useHasFocusView();
+  if (source === undefined || isFocusView) return null;
   const pinned = lanesOf(edge.route ?? [], source);
   const segments = middleSegments(points, pinned);
   const sourceCenter = centerOf(source);

@@ -8,7 +8,7 @@ import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session } from "#src/editor/session/session.ts";
-import { displayedGroups, unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";
+import { displayedGroups, onDisplayChange } from "#src/editor/shared/displayed-groups.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { expandedNodeSlice } from "#src/editor/shared/shard-view.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -54,7 +54,7 @@ export function syncCardDecorations(canvas: CanvasStore, session: Session): () =
     }),
     ui.subscribe(journeyHighlightSlice, update),
     ui.subscribe(expandedNodeSlice, update),
-    ui.subscribe(unsavedGroupsSlice, update),
+    onDisplayChange(session, update),
     ui.subscribe(playbackSlice, (state, before) => {
       if (state.live !== before.live) update();
     }),

@@ -110,7 +110,8 @@ export function syncEdgeLabels(canvas: CanvasStore, session: Session): () => voi
   });
   const stopDecorations = uiStore(session).subscribe(cardDecorationsSlice, update);
   const stopCanvas = canvas.subscribe((current, before) => {
-    const hasNewTexts = current.groups.merged !== before.groups.merged || isCrowded(current) !== isCrowded(before);
+    const hasNewTexts =
+      current.groups.design.edges !== before.groups.design.edges || isCrowded(current) !== isCrowded(before);
     if (hasNewTexts && refreshLabelTexts()) update();
     if (current.unitsPerPixel !== before.unitsPerPixel) {
       resize(current.unitsPerPixel);

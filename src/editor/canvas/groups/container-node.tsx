@@ -7,6 +7,7 @@ import { resizeAndAdopt } from "#src/core/design/commands/update-containment.ts"
 import { fitTitleSize, titleSizes } from "#src/core/design/geometry/container-title.ts";
 import { ancestorsOf, descendantsOf } from "#src/core/design/queries.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { useHasFocusView } from "#src/editor/shared/active-focus.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { useWorstSeverity } from "#src/editor/shared/risks/use-risks.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";
@@ -40,6 +41,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   const titleShift = useCanvas((state) => state.titleShifts.get(id) ?? 0);
   const isRenaming = useCanvas((state) => state.renaming === id);
   const isReadOnly = useIsReadOnly();
+  const isFocusView = useHasFocusView();
   const kind = catalog.get(record.kind);
   const name = record.name ?? kind?.title ?? id;
   const Icon = kindIcons.get(record.kind);
@@ -84,11 +86,11 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
           )}
           {severity === null || !hasMetricText(level) ? null : <RiskIcon id={id} severity={severity} />}
         </div>
-        {isFar || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
+        {isFar || isFocusView || descendantCount === 0 || (hasNoTitle && !selected) ? null : (
           <ToggleButton id={id} isCollapsed={false} onToggle={() => requestToggle(session, [id], true)} />
         )}
       </div>
-      {selected && !isFar && !isReadOnly ? (
+      {selected && !isFar && !isReadOnly && !isFocusView ? (
         <NodeResizer
           minWidth={120}
           minHeight={80}
