@@ -34,7 +34,17 @@ export const paneSlots: PaneSlots = {
 /** The panes and other elements that plug into the editor's layout. */
 export type EditorSlots = Pick<
   ComponentProps<typeof Shell>,
-  "bar" | "notices" | "palette" | "tools" | "touchBar" | "canvas" | "quickAdd" | "loadSlider" | "pane" | "paneName"
+  | "bar"
+  | "notices"
+  | "palette"
+  | "tools"
+  | "touchBar"
+  | "summary"
+  | "canvas"
+  | "quickAdd"
+  | "loadSlider"
+  | "pane"
+  | "paneName"
 >;
 
 /**

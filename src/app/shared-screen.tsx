@@ -1,13 +1,19 @@
+import { Maximize } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
+import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
+import { ActionButton } from "#src/editor/canvas/canvas-controls.tsx";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
+import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { SessionFieldProvider } from "#src/editor/shared/session-field-provider.tsx";
 import { EditorContext, type OpenEditor, useAction } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { unpackDesign } from "#src/io/share-link/link.ts";
 import styles from "./application.module.css";
 import { Editor } from "./editor-screen.tsx";
@@ -21,9 +27,26 @@ const slots: EditorSlots = {
   ...editorSlots,
   palette: null,
   tools: null,
+  touchBar: null,
   quickAdd: null,
   pane: <ReadOnlyPane when="after you save a copy" />,
   bar: <SaveCopyBanner />,
+};
+
+/** On a phone or tablet, the analysis pane starts closed, so its four tiles go next to the diagram. */
+const touchSlots: EditorSlots = {
+  ...slots,
+  bar: null,
+  tools: <SaveCopyButton />,
+  summary: <MetricTiles />,
+  touchBar: (
+    <>
+      <div className={styles["fit"]} data-floating>
+        <ActionButton id="fit" icon={<Maximize />} />
+      </div>
+      <MobileTabBar />
+    </>
+  ),
 };
 
 /** Shows the design in a share link, with metrics. Nothing is stored unless the user saves a copy. */
@@ -44,6 +67,7 @@ export function SharedScreen({ data }: { readonly data: string }) {
 
 function SharedDesign({ design }: { readonly design: Design }) {
   const [editor, setEditor] = useState<OpenEditor | null>(null);
+  const isSmallTouchScreen = useMedia(smallTouchScreenQuery);
   useEffect(() => {
     const { session, close } = openMirrorSession("shared", design, "Opened from a link");
     const actions = createActionRegistry();
@@ -66,22 +90,29 @@ function SharedDesign({ design }: { readonly design: Design }) {
   return editor === null ? null : (
     <EditorContext value={editor}>
       <SessionFieldProvider>
-        <Editor slots={slots} />
+        <Editor slots={isSmallTouchScreen ? touchSlots : slots} />
       </SessionFieldProvider>
     </EditorContext>
   );
 }
 
+function SaveCopyButton() {
+  const save = useAction("save");
+  return (
+    <Button size="small" variant="primary" onClick={save?.action.run}>
+      Save a copy
+    </Button>
+  );
+}
+
 function SaveCopyBanner() {
-  const [save, download] = [useAction("save"), useAction("export-file")];
+  const download = useAction("export-file");
   return (
     <Banner
       isInline
       actions={
         <>
-          <Button size="small" variant="primary" onClick={save?.action.run}>
-            Save a copy
-          </Button>
+          <SaveCopyButton />
           <Button size="small" onClick={download?.action.run}>
             Download
           </Button>

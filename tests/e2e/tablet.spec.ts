@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import { boxOf, componentNodes, connections, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
 import { componentNode, openTemplate } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
+import { createTouchInput } from "./support/touch.ts";
 
 test.use({
   storageState: { cookies: [], origins: [] },
@@ -108,15 +109,6 @@ test("a long press on a component opens its menu", { tag: "@prove" }, async ({ p
   await lock.tap();
   await expect(page.getByRole("button", { name: /^Undo.*Lock/i })).toBeEnabled();
 });
-
-async function createTouchInput(page: Page, pace?: { readonly secondsApart: number }) {
-  const touch = await page.context().newCDPSession(page);
-  let timestamp = Date.now() / 1000;
-  return (type: "touchStart" | "touchMove" | "touchEnd", ...touchPoints: { x: number; y: number }[]) => {
-    timestamp += pace?.secondsApart ?? 0;
-    return touch.send("Input.dispatchTouchEvent", { type, touchPoints, ...(pace === undefined ? {} : { timestamp }) });
-  };
-}
 
 test("a finger scrolls the list of all components, and drags one out sideways", async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 700 });

@@ -1,6 +1,8 @@
 import { useLayoutEffect } from "react";
 import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -10,6 +12,7 @@ import type { CanvasState } from "./canvas-state.ts";
 import { detailAt } from "./detail-levels.ts";
 import { findBestFitArea, isUncovered, withCardOverhang } from "./fit-area.ts";
 import { isRearranged } from "./is-rearranged.ts";
+import { legibleViewport } from "./legible-viewport.ts";
 import type { FlowView } from "./react-flow-viewport.ts";
 import { allItemIds, boundsOfItems } from "./reveal-items.ts";
 import { fitExpansion } from "./shards/follow-expansion.ts";
@@ -87,6 +90,12 @@ function fitDiagram(tools: CanvasTools, maxZoom: number, isInstant = false): voi
   const box = withCardOverhang(bounds);
   const { frame, covered } = tools.view.measureOverlays();
   const { box: area, zoom } = findBestFitArea(frame, covered, box, maxZoom);
+  const legible = isTouchViewer(tools) ? viewOfClients(tools, box, area) : null;
+  if (legible !== null && legible.zoom > zoom) {
+    uiStore(tools.session).set(lastFitSlice, { viewport: legible, maxZoom });
+    tools.view.setViewport(legible);
+    return;
+  }
   const viewport = {
     x: area.x + (area.width - box.width * zoom) / 2 - box.x * zoom,
     y: area.y + (area.height - box.height * zoom) / 2 - box.y * zoom,
@@ -94,6 +103,18 @@ function fitDiagram(tools: CanvasTools, maxZoom: number, isInstant = false): voi
   };
   uiStore(tools.session).set(lastFitSlice, { viewport, maxZoom });
   tools.view.fit(box, { isInstant, maxZoom });
+}
+
+/** A reader on a small touch screen needs legible names more than the whole diagram. */
+function isTouchViewer({ session }: CanvasTools): boolean {
+  return session.store.getState().saveState.state === "read-only" && matchMedia(smallTouchScreenQuery).matches;
+}
+
+function viewOfClients(tools: CanvasTools, bounds: Box, area: Box): Viewport {
+  const { design } = tools.session.store.getState();
+  const names = [...componentBoxes(tools.canvas.getState()).keys()].map((id) => nodeName(design, id));
+  const clients = [...design.journeys.values()].flatMap(({ source }) => boundsOfItems(tools, [source]) ?? []);
+  return legibleViewport({ bounds, names, clients }, area);
 }
 
 /**
@@ -121,7 +142,7 @@ function refit(tools: CanvasTools, isInstant: boolean): void {
   const fitZoom = findBestFitArea(frame, covered, withCardOverhang(bounds), viewport.zoom).zoom;
   // A user who has zoomed far into a large design would lose their place, so keep only the selection in view.
   const isZoomedIn = detailAt(fitZoom) === "far" && viewport.zoom > 2 * fitZoom;
-  if (!isZoomedIn) {
+  if (!isZoomedIn && !isTouchViewer(tools)) {
     fitDiagram(tools, viewport.zoom);
     return;
   }

@@ -38,7 +38,7 @@ function defaultLayout(): PaneLayout {
   return {
     right: window.innerWidth >= wideWindowWidth ? 480 : 404,
     // Use the full height on phones. On tablets, keep the canvas visible.
-    low: window.innerWidth < 700 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
+    low: window.innerWidth < 700 || window.innerHeight < 500 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
     isLeftFolded: false,
     isRightFolded: true,
   };
@@ -107,14 +107,14 @@ export function revealAnalysisPane(): void {
   changePaneLayout({ isRightFolded: false });
 }
 
-/** Opens the analysis pane whenever one of its pages is requested. */
+/** Opens the analysis pane whenever one of its pages or a formula is requested. */
 export function useRevealRequestedPage(): void {
   const { store: session } = useSessionCommands();
   useEffect(
     () =>
       session.subscribe((now, before) => {
-        if (now.requestedPage === before.requestedPage || now.requestedPage === null) return;
-        revealAnalysisPane();
+        const requests = ["requestedPage", "explainedMetric"] as const;
+        if (requests.some((request) => now[request] !== null && now[request] !== before[request])) revealAnalysisPane();
       }),
     [session],
   );

@@ -52,6 +52,8 @@ interface ShellProps {
   readonly bar?: ReactNode;
   /** The bottom bar on small touch screens, with the analysis tabs and the most common components. */
   readonly touchBar: ReactNode;
+  /** Key metrics beside the canvas, which make the shell a viewer for small touch screens. */
+  readonly summary?: ReactNode;
   readonly canvas: ReactNode;
   readonly quickAdd: ReactNode;
   readonly loadSlider: ReactNode;
@@ -95,7 +97,7 @@ export function Shell(props: ShellProps) {
     return () => document.documentElement.removeAttribute("data-editor");
   }, []);
   return (
-    <div className={styles["shell"]}>
+    <div className={styles["shell"]} data-viewer={props.summary === undefined ? undefined : ""}>
       <TopBar
         onHome={onHome}
         onSearch={() => setDialog("search")}
@@ -109,6 +111,11 @@ export function Shell(props: ShellProps) {
       />
       {props.bar}
       <div className={styles["body"]}>
+        {props.summary === undefined ? null : (
+          <section className={styles["summary"]} aria-label="Summary">
+            {props.summary}
+          </section>
+        )}
         <main className={styles["stage"]} data-palette={palette === null || layout.isLeftFolded ? undefined : ""}>
           <div className={styles["palette"]} data-region="palette">
             <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The component palette">

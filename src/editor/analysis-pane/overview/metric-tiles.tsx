@@ -11,7 +11,7 @@ import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session
 import { Tile, TileGrid } from "../tile.tsx";
 
 /** Max throughput, p99 latency, availability, and cost. Each tile opens its formula or its section. */
-export function MetricTiles({ ref }: { readonly ref: Ref<HTMLUListElement> }) {
+export function MetricTiles({ ref }: { readonly ref?: Ref<HTMLUListElement> }) {
   const session = useSessionCommands();
   const { throughput, latency, availability, cost } = useTiles();
   const explain = ({ metric }: MetricTile) => (metric === undefined ? undefined : () => session.explain(metric));

@@ -6,7 +6,7 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { NodeMetricValue, nodeSummaryMetrics } from "#src/editor/shared/components/node-metric-value.tsx";
 import { likelySuccessorKinds } from "#src/editor/shared/components/node-suggestions.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
 import { isContainerKind } from "../canvas-store.ts";
@@ -28,12 +28,13 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
   const nodeMetrics = useSession((state) => state.report?.nodes.find(({ id }) => id === node.id));
   const session = useSessionCommands();
   const openSettings = () => showSettings(session, "nodes", node.id);
+  const isReadOnly = useIsReadOnly();
   const startY = useRef(0);
   const slot = document.querySelector("[data-slot=selection]");
-  if (slot === null) return null;
+  if (slot === null || (isReadOnly && isContainerKind(node.kind))) return null;
   const name = node.name ?? node.id;
   return createPortal(
-    <div role="toolbar" aria-label={`Actions for ${name}`} className={styles["docked"]}>
+    <div role="toolbar" aria-label={`Actions for ${name}`} className={styles["docked"]} data-read-only={isReadOnly}>
       <button
         type="button"
         className={styles["name"]}
@@ -62,8 +63,8 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           </div>
         ))}
       </dl>
-      <NodeToolbarContents node={node} />
-      {isContainerKind(node.kind) ? null : <NextNodeSuggestions node={node} />}
+      {isReadOnly ? null : <NodeToolbarContents node={node} />}
+      {isReadOnly || isContainerKind(node.kind) ? null : <NextNodeSuggestions node={node} />}
     </div>,
     slot,
   );

@@ -74,7 +74,7 @@ export function SelectionBar() {
   }
   if (node === undefined || !isRightFolded) return null;
   // Small touch screens have no space for a floating toolbar.
-  if (isDocked && !isReadOnly) return <DockedBar node={node} />;
+  if (isDocked) return <DockedBar node={node} />;
   return busy || node.id === expandedId ? null : (
     <FloatingToolbar key={node.id} ids={selected} label={`Actions for ${node.name ?? node.id}`}>
       <Button

@@ -1,0 +1,31 @@
+import { cardScales, legibleZoomOf } from "#src/core/appearance/card-layout.ts";
+import { type Box, centerOf } from "#src/core/design/geometry/box.ts";
+import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { clamp } from "#src/core/util/numbers.ts";
+
+/** In pixels. */
+const margin = 12;
+
+interface Diagram {
+  readonly bounds: Box;
+  readonly names: readonly string[];
+  readonly clients: readonly Box[];
+}
+
+/** Returns a view of a diagram's clients in which names are legible. `area` is the free canvas area in pixels. */
+export function legibleViewport(
+  { bounds, names, clients }: Diagram,
+  area: Box,
+): { readonly x: number; readonly y: number; readonly zoom: number } {
+  // Without the upper limit, one very long name would leave space for only two cards.
+  const zoom = clamp(Math.max(0, ...names.map(legibleZoomOf)), cardScales.least.minZoom, cardScales.medium.minZoom);
+  const [first = { ...bounds, width: 0, height: 0 }] = clients;
+  const all = boundingBoxOf([first, ...clients]);
+  const center = centerOf(all.width * zoom <= area.width && all.height * zoom <= area.height ? all : first);
+  const offsetOf = (axis: "x" | "y", size: "width" | "height"): number => {
+    const middle = centerOf(bounds)[axis];
+    const panRange = Math.max(0, bounds[size] - (area[size] - 2 * margin) / zoom) / 2;
+    return centerOf(area)[axis] - clamp(center[axis], middle - panRange, middle + panRange) * zoom;
+  };
+  return { x: offsetOf("x", "width"), y: offsetOf("y", "height"), zoom };
+}
