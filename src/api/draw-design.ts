@@ -33,7 +33,7 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
     throwInvalidValue("title", `is ${title}`, "a string or a boolean");
   if (typeof legend !== "boolean") throwInvalidValue("legend", `is ${legend}`, "a boolean");
   const focus = options.focus === undefined ? null : findFocus(design, options.focus);
-  const report = analysisOf(design, options);
+  const report = analysisOf(design, options, { withFlows: focus !== null });
   return renderSvg(design, catalog, report, {
     ...(focus && focusOptions(design, report, focus)),
     theme,

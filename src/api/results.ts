@@ -26,8 +26,8 @@ import type { Circumstances } from "./types.ts";
 export const planFormat = { format: "plimsoll-plan", version: 1 } as const;
 export const whatIfFormat = { format: "plimsoll-what-if", version: 1 } as const;
 
-export function analysisOf(design: Design, circumstances: Circumstances = {}): AnalysisReport {
-  return refinedReport(solvedStateOf(design, circumstances));
+export function analysisOf(design: Design, circumstances: Circumstances = {}, options?: ReportOptions): AnalysisReport {
+  return refinedReport(solvedStateOf(design, circumstances, options));
 }
 
 /** Returns the analytic report and the prepared model, which follow-up analyses reuse. Show `refinedReport` of it. */

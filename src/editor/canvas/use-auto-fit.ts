@@ -2,6 +2,7 @@ import { useLayoutEffect } from "react";
 import { type Box, distanceBetween, overlaps } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
+import { hasFocusView } from "#src/editor/shared/active-focus.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
 import { refitRequestsSlice } from "#src/editor/shared/refit-diagram.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
@@ -43,6 +44,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
     else tools.view.setViewport(before);
     const isLayoutPending = () => needsLayout(tools.session.store.getState().design);
     let wasLayoutPending = isLayoutPending();
+    let wasFocusView = false;
     let animationFrame = 0;
     const scheduleRefit = (isInstant = false) => {
       cancelAnimationFrame(animationFrame);
@@ -64,6 +66,10 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
         if (isLayoutDone || (source === "load" && isOutOfView(tools))) fitAll(true);
       }),
       tools.canvas.subscribe((state, previous) => {
+        // A focus sets and restores the viewport itself.
+        const isFocusChange = wasFocusView || hasFocusView(tools.session);
+        if (state.groups !== previous.groups) wasFocusView = hasFocusView(tools.session);
+        if (isFocusChange) return;
         if (
           state.boxes !== previous.boxes &&
           !tools.canvas.isDragging() &&

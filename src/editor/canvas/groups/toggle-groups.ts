@@ -35,8 +35,11 @@ export function toggleGroups(session: Session, ids: readonly string[], isCollaps
 
 /** Replaces each set of siblings with one card, as one undo step. */
 export function collapseSets(session: Session, sets: readonly SiblingSet[]): void {
-  const label = `Collapse ${formatCount(sets.flat().length)} similar components`;
-  if (session.runOrNotify(label, collapseSiblings, { sets, kinds: kindDirectory })) refitDiagram(session);
+  const subject = `${formatCount(sets.flat().length)} similar components`;
+  if (!session.runOrNotify(`Collapse ${subject}`, collapseSiblings, { sets, kinds: kindDirectory })) return;
+  refitDiagram(session);
+  // Members that shared their rows and columns with other components leave gaps that only a new layout closes.
+  session.notify("info", `Collapsed ${subject}.`, { label: "Auto layout", run: () => void session.autoLayout() });
 }
 
 /** Collapses or expands groups as one undo step. In a read-only design, it changes only this view. */

@@ -1,3 +1,4 @@
+import { Focus } from "lucide-react";
 import { useRef } from "react";
 import { createPortal } from "react-dom";
 import { catalog } from "#library/catalog.ts";
@@ -9,6 +10,7 @@ import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { useCanvasTools } from "../canvas-context.ts";
+import { ActionButton } from "../canvas-controls.tsx";
 import { isContainerKind } from "../canvas-store.ts";
 import { placeConnectedNode } from "../placement/place-node.ts";
 import { chooseNextDirection } from "../placement/placement-area.ts";
@@ -63,7 +65,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           </div>
         ))}
       </dl>
-      {isReadOnly ? null : <NodeToolbarContents node={node} />}
+      {isReadOnly ? <ActionButton id="focus-selection" icon={<Focus />} /> : <NodeToolbarContents node={node} />}
       {isReadOnly || isContainerKind(node.kind) ? null : <NextNodeSuggestions node={node} />}
     </div>,
     slot,
