@@ -90,8 +90,8 @@ function stack(design: Design, groupId: string, members: SiblingSet): Placements
   for (const [index, { id }] of members.entries()) {
     if (index % rows === 0) [x, y] = [right + columnGap, containerPadding.top];
     const notes = [...design.annotations.values()].filter(({ pinnedTo }) => pinnedTo === id);
-    const parts = [nodeSize, ...notes.map((note) => ({ ...note.position, ...annotationSize(note) }))];
-    const bounds = boundingBoxOf(parts.map((part) => ({ x: 0, y: 0, ...part })));
+    const boxes = [nodeSize, ...notes.map((note) => ({ ...note.position, ...annotationSize(note) }))];
+    const bounds = boundingBoxOf(boxes.map((box) => ({ x: 0, y: 0, ...box })));
     positions.set(id, { x: x - bounds.x, y: y - bounds.y });
     [right, bottom] = [Math.max(right, x + bounds.width), Math.max(bottom, y + bounds.height)];
     y += bounds.height + rowGap;
@@ -113,8 +113,8 @@ function nameOfSet(members: SiblingSet): string {
   const [first = []] = words;
   const end = first.findIndex((word, index) => words.some((other) => other[index] !== word));
   const prefix = end < 0 ? first : first.slice(0, end);
-  const lastWords = words.flatMap((all) => all.slice(prefix.length).slice(-1));
-  const noun = lastWords.find((word) => lastWords.filter((other) => other === word).length > members.length / 2);
+  const endings = words.flatMap((all) => all.slice(prefix.length).slice(-1));
+  const noun = endings.find((word) => endings.filter((other) => other === word).length > members.length / 2);
   if (noun !== undefined)
     return [...prefix, /[sxyh]$|ing$|[^a-z]$/i.test(noun) ? `${noun} group` : `${noun}s`].join(" ");
   return prefix.length > 0 ? `${prefix.join(" ")} group` : `${names[0]} and ${formatCount(names.length - 1)} more`;

@@ -19,7 +19,7 @@ interface PresenceLayerProps {
 
 /**
  * Renders other participants' pointers, selections, and laser pointers. Inactive if there are no other participants,
- * and during a focus, whose coordinates match nobody else's.
+ * and during a focus, which has its own coordinates.
  */
 export function PresenceLayer(props: PresenceLayerProps) {
   const isFocusView = useHasFocusView();
