@@ -10,18 +10,17 @@ import { growContainers } from "./place-new-nodes.ts";
 import { absolutePosition, ancestorsOf, descendantsOf } from "./queries.ts";
 import type { Placement } from "./quick-layout.ts";
 
-/** In practice, repeated layouts converge within this many iterations. */
-const maxIterations = 6;
+type LayOut = (subgraph: Design) => Promise<Placement>;
 
 /**
- * Repeats the layout until it reaches a fixed point, so that running auto layout again moves nothing. Returns null if
- * the design is already at a fixed point. `layOut` must be deterministic.
+ * Lays out the selection, or else the whole design. Returns null if nothing moves.
+ * @param layOut receives sibling nodes and their members, at their current positions
  */
 export async function computeAutoLayout(
   design: Design,
   selected: ReadonlySet<string>,
   isContainer: (kind: string) => boolean,
-  layOut: (subgraph: Design) => Promise<Placement>,
+  layOut: LayOut,
 ): Promise<Placement | null> {
   const pinned = withMarksPinned(design, isContainer);
   const placement = await layOutNodes(pinned, selected, isContainer, layOut);
@@ -32,33 +31,21 @@ async function layOutNodes(
   design: Design,
   selected: ReadonlySet<string>,
   isContainer: (kind: string) => boolean,
-  layOut: (subgraph: Design) => Promise<Placement>,
+  layOut: LayOut,
 ): Promise<Placement | null> {
-  const seen: { readonly signature: string; readonly placement: Placement | null }[] = [];
   let current = design;
-  let placement: Placement | null = null;
-  for (let round = 0; round < maxIterations; round += 1) {
-    const signature = JSON.stringify([...current.nodes.values()].map(({ id, position, size }) => [id, position, size]));
-    // If the layouts form a cycle, use the first one that repeats.
-    const repeated = seen.find((earlier) => earlier.signature === signature);
-    if (repeated !== undefined) return repeated.placement;
-    seen.push({ signature, placement });
-    // Nodes in different containers get separate layouts, so that each stays in its container.
-    for (const roots of groupBy(
-      rootsOf(design, selected, isContainer),
-      (id) => design.nodes.get(id)?.parent,
-    ).values()) {
-      const { subgraph, toPlacement } = prepareLayout(current, roots, isContainer);
-      current = withPlacement(current, toPlacement(await layOut(subgraph)));
-      current = withPlacement(current, growContainers(current, roots, isContainer));
-    }
-    const changed = [...current.nodes.values()].filter((node) => node !== design.nodes.get(node.id));
-    placement = {
-      positions: new Map(changed.flatMap(({ id, position }) => (position ? [[id, position]] : []))),
-      sizes: new Map(changed.flatMap(({ id, size }) => (size ? [[id, size]] : []))),
-    };
+  // Nodes in different containers get separate layouts, so that each stays in its container.
+  for (const roots of groupBy(rootsOf(design, selected, isContainer), (id) => design.nodes.get(id)?.parent).values()) {
+    const { subgraph, toPlacement } = prepareLayout(current, roots, isContainer);
+    current = withPlacement(current, toPlacement(await layOut(subgraph)));
+    current = withPlacement(current, growContainers(current, roots, isContainer));
   }
-  return placement;
+  const changed = [...current.nodes.values()].filter((node) => node !== design.nodes.get(node.id));
+  if (changed.length === 0) return null;
+  return {
+    positions: new Map(changed.flatMap(({ id, position }) => (position ? [[id, position]] : []))),
+    sizes: new Map(changed.flatMap(({ id, size }) => (size ? [[id, size]] : []))),
+  };
 }
 
 function withPlacement(design: Design, placement: Placement): Design {
@@ -77,7 +64,7 @@ interface LayoutTask {
 const clearance = 24;
 
 /**
- * Prepares to lay out sibling nodes. Preserves the row order and the top-left corner. The other siblings and unpinned
+ * Prepares to lay out sibling nodes. Preserves the top-left corner. The other siblings and unpinned
  * notes stay fixed, and the result shifts as a block to avoid them.
  */
 function prepareLayout(design: Design, roots: readonly string[], isContainer: (kind: string) => boolean): LayoutTask {
@@ -86,19 +73,13 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
   const parent = design.nodes.get(roots[0] ?? "")?.parent;
   const included = new Set([...roots, ...roots.flatMap((id) => descendantsOf(design, id))]);
   const isRoot = new Set(roots);
-  const yOf = (id: string) => boxes.get(id)?.y ?? 0;
-  const xOf = (id: string) => boxes.get(id)?.x ?? 0;
-  const compareByRow = (one: string, other: string) => yOf(one) - yOf(other) || xOf(one) - xOf(other);
-  const nodes = [...included].sort(compareByRow).flatMap((id): readonly DesignNode[] => {
-    const node = design.nodes.get(id);
-    if (node === undefined) return [];
-    if (!isRoot.has(id)) return [node];
+  const nodes = [...design.nodes.values()].flatMap((node): readonly DesignNode[] => {
+    if (!included.has(node.id)) return [];
+    if (!isRoot.has(node.id)) return [node];
     const { parent: _, ...root } = node;
     return [root];
   });
-  const edges = [...design.edges.values()]
-    .filter(({ source, target }) => included.has(source) && included.has(target))
-    .sort((one, other) => compareByRow(one.source, other.source) || compareByRow(one.target, other.target));
+  const edges = [...design.edges.values()].filter(({ source, target }) => included.has(source) && included.has(target));
   const pinned = [...design.annotations.values()].filter(({ pinnedTo }) => included.has(pinnedTo ?? ""));
   const before = boundingBoxOf(roots.flatMap((id) => boxes.get(id) ?? []));
   const fixedBoxes = [
@@ -116,7 +97,8 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
         return at && node ? [{ ...at, ...(sizes.get(id) ?? shownSize(node, isContainer)) }] : [];
       });
       const { x, y } = boundingBoxOf(laidOut);
-      const shift = { x: before.x - x, y: before.y - y };
+      // Whole units prevent rounding errors from counting as a move on the next run.
+      const shift = { x: Math.round(before.x) - x, y: Math.round(before.y) - y };
       const clear = findClearShift(
         laidOut.map((box) => moved(box, shift)),
         fixedBoxes,
@@ -136,7 +118,7 @@ function prepareLayout(design: Design, roots: readonly string[], isContainer: (k
 }
 
 /**
- * Returns the outermost nodes to lay out: the selection, the members of one selected container, or else all connected
+ * Returns the outermost nodes to lay out: the selection, the members of one selected container, or else all
  * nodes. Locked nodes stay fixed.
  */
 function rootsOf(
@@ -155,15 +137,7 @@ function rootsOf(
   if (isOneContainer)
     return [...design.nodes.values()].flatMap(({ id, parent }) => (parent === only && isUnlocked(id) ? [id] : []));
   if (chosen.length > 1) return chosen.filter(isUnlocked);
-  const connectedIds = new Set<string>();
-  for (const { source, target } of design.edges.values()) {
-    for (const id of [source, target])
-      for (const ancestorId of [id, ...ancestorsOf(design, id)]) connectedIds.add(ancestorId);
-  }
-  const outermost = [...design.nodes.values()].filter(({ id, parent }) => parent === undefined && isUnlocked(id));
-  const connected = outermost.filter(({ id }) => connectedIds.has(id));
-  // If no nodes are connected yet, lay out all of them.
-  return (connected.length === 0 ? outermost : connected).map(({ id }) => id);
+  return [...design.nodes.values()].flatMap(({ id, parent }) => (parent === undefined && isUnlocked(id) ? [id] : []));
 }
 
 const moved = (box: Box, by: Position): Box => ({ ...box, x: box.x + by.x, y: box.y + by.y });
@@ -203,8 +177,8 @@ function distanceToClear(boxes: readonly Box[], fixedBoxes: readonly Box[], axis
 function findCollision(boxes: readonly Box[], fixedBoxes: readonly Box[]): readonly [Box, Box] | null {
   for (const box of boxes) {
     const other = fixedBoxes.find(
-      ({ x, y, width, height: yOf }) =>
-        box.x < x + width && x < box.x + box.width && box.y < y + yOf && y < box.y + box.height,
+      ({ x, y, width, height }) =>
+        box.x < x + width && x < box.x + box.width && box.y < y + height && y < box.y + box.height,
     );
     if (other !== undefined) return [box, other];
   }

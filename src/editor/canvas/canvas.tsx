@@ -7,6 +7,7 @@ import { usePublish } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Announcer } from "./announcer.tsx";
 import { ArrangeMenu } from "./arrange/arrange-menu.tsx";
+import { useLayoutView } from "./arrange/use-layout-view.tsx";
 import styles from "./canvas.module.css";
 import { CanvasBars } from "./canvas-bars.tsx";
 import { CanvasContext, type CanvasTools } from "./canvas-context.ts";
@@ -82,6 +83,7 @@ function CanvasContent({ Overlay }: CanvasProps) {
   // On unmount, a focus must restore the viewport before `useAutoFit` saves it.
   useFocusActions(tools);
   useAutoFit(tools, frame);
+  useLayoutView(tools);
   useCanvasActions(tools);
   useJourneyActions(session);
   useTypeToEdit(tools, frame);

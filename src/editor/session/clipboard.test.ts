@@ -1,5 +1,4 @@
-import { describe, expect, it, vi } from "vitest";
-import { renameDesign } from "#src/core/design/commands/design-commands.ts";
+import { describe, expect, it } from "vitest";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
@@ -106,38 +105,16 @@ it("a group grows to contain a duplicate dropped across its border", () => {
 
 describe("adding many components to a nonempty design", () => {
   const chain = parseTextSyntax(Array.from({ length: 14 }, (_, index) => `cache ${index + 1}`).join(" -> "));
-  /** Fake layout engine that puts all nodes in one row. */
-  const layout = {
-    layout: async ({ nodes }: Design) => ({
-      positions: new Map([...nodes.keys()].map((id, index) => [id, { x: index * 300, y: 0 }])),
-      sizes: new Map(),
-    }),
-  };
 
-  it("lays them out without moving existing nodes, in one undo step", async () => {
-    const { session, state } = openSession(shop, undefined, null, layout);
+  it("lays them out without moving existing nodes, in one undo step", () => {
+    const { session, state } = openSession(shop);
     session.addFromText(chain);
-    const beforeLayout = state().design;
-    await vi.waitFor(() => expect(state().design).not.toBe(beforeLayout));
-    const rows = new Set([...state().selectedNodes].map((id) => state().design.nodes.get(id)?.position?.y));
-    expect([state().selectedNodes.size, rows.size]).toEqual([14, 1]);
+    expect(state().selectedNodes.size).toBe(14);
     for (const [id, node] of shop.nodes) expect(state().design.nodes.get(id)).toEqual(node);
     const laidOut = state().design;
     session.undo();
     expect(state().design).toEqual(shop);
     session.redo();
     expect(state().design).toEqual(laidOut);
-  });
-
-  it("keeps their positions if the layout fails or the user edits in the meantime", async () => {
-    const failing = openSession(shop);
-    failing.session.addFromText(chain);
-    const other = openSession(shop, undefined, null, layout);
-    other.session.addFromText(chain);
-    other.session.run("Rename it", renameDesign, { name: "Other" });
-    const before = [failing.state().design, other.state().design];
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    expect([failing.state().design, other.state().design]).toEqual(before);
-    expect(other.state().undoLabel).toBe("Rename it");
   });
 });

@@ -1,7 +1,6 @@
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { tableNames } from "#src/core/design/change.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
@@ -21,11 +20,10 @@ import { indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { needsAutoLayout, prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";
+import { prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { describeItems } from "./describe-items.ts";
 import type { EditController } from "./edit-controller.ts";
-import type { LayoutResult } from "./ports.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
 
 interface ClipboardOptions
@@ -34,8 +32,6 @@ interface ClipboardOptions
   readonly current: () => Pick<SessionState, "design" | "selectedNodes" | "selectedEdges">;
   readonly kinds: KindDirectory;
   readonly layOut: () => void;
-  /** Computes an auto layout of the selection. Resolves to null if the layout shouldn't change. */
-  readonly arrangeSelected: () => Promise<LayoutResult | null>;
   /** Opens a design as a new design. Undefined if the host doesn't support that. */
   readonly openAsNew: ((design: Design) => void) | undefined;
 }
@@ -183,11 +179,6 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       if (!options.runInOperation(operationId, plan.undoLabel, upsertRecords, { records: drawn, kinds })) return null;
       selectNew(design);
       options.layOut();
-      if (!isFirst && needsAutoLayout(drawn.nodes.filter(({ id }) => !design.nodes.has(id)))) {
-        void options.arrangeSelected().then((placement) => {
-          if (placement !== null) options.runInOperation(operationId, plan.undoLabel, moveNodes, placement);
-        });
-      }
       return new Set(plan.mentions.map(({ node }) => node)).size;
     },
     duplicateSelection(move) {

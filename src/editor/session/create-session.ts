@@ -184,13 +184,12 @@ export function createSession(options: SessionOptions): Session {
     });
   }
 
-  const { autoLayout, layoutIfNeeded, arrangeSelected } = createLayoutController({
+  const { autoLayout, setLayoutView, layoutIfNeeded, stopLayout } = createLayoutController({
     current: getState,
     kinds: options.kinds,
     layout: options.layout,
     edits,
     checkEditable,
-    isClosed: () => closed,
     notify,
   });
 
@@ -201,13 +200,12 @@ export function createSession(options: SessionOptions): Session {
     select,
     notify,
     runInOperation: edits.runInOperation,
-    layOut: () => void layoutIfNeeded(),
-    arrangeSelected,
+    layOut: layoutIfNeeded,
     openAsNew: options.openAsNew,
   });
 
   analysis.designChanged();
-  void layoutIfNeeded();
+  layoutIfNeeded();
 
   return {
     ...clipboard,
@@ -218,8 +216,8 @@ export function createSession(options: SessionOptions): Session {
     undo: edits.undo,
     redo() {
       edits.redo();
-      // Redo can restore nodes without positions, because the undo history omits the initial auto layout.
-      void layoutIfNeeded();
+      // Redo can restore nodes without positions, because the undo history omits the initial layout.
+      layoutIfNeeded();
     },
     enterField: edits.enterField,
     leaveField: edits.leaveField,
@@ -283,12 +281,14 @@ export function createSession(options: SessionOptions): Session {
     stopSimulation: simulations.stop,
     compareSimulation: simulations.compareWith,
     autoLayout,
+    setLayoutView,
     flush: saver.flush,
     saveBeforeUnload: saver.saveBeforeUnload,
     forceSave: saver.forceSave,
     notify,
     takeOver: saver.takeOver,
     async close() {
+      stopLayout();
       await saver.close();
       closed = true;
       syncStorageWatcher();

@@ -6,6 +6,7 @@ import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { ImageDataByRef } from "#src/core/design/file/image-refs.ts";
 import type { ReadableDesign } from "#src/core/design/file/stored-design.ts";
+import type { Size } from "#src/core/design/geometry/box.ts";
 import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
 import type { ScalingPlan, ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
@@ -277,9 +278,25 @@ export interface LayoutResult {
   readonly sizes: ReadonlyMap<string, { readonly width: number; readonly height: number }>;
 }
 
-/** Computes an auto layout. Rejects with an Error if it's canceled or times out. */
+export interface LayoutRequest {
+  /** The free canvas area, in px. */
+  readonly area: Size;
+  readonly signal: AbortSignal;
+  readonly onProgress: (fraction: number) => void;
+}
+
+/** Computes an auto layout. Rejects if it's canceled. */
 export interface LayoutEngine {
-  layout(design: Design, signal: AbortSignal): Promise<LayoutResult>;
+  layout(design: Design, request: LayoutRequest): Promise<LayoutResult>;
+}
+
+/** The canvas's role in an auto layout. */
+export interface LayoutView {
+  measureFreeArea(): Size;
+  /** Shows progress and a way to cancel until the signal aborts. Returns a function that updates the progress. */
+  showProgress(signal: AbortSignal, cancel: () => void): LayoutRequest["onProgress"];
+  /** Brings the nodes into view. If `ids` is null, fits the whole diagram. */
+  reveal(ids: readonly string[] | null): void;
 }
 
 /** The clock is injected, so that the session never reads the system time directly. */

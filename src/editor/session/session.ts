@@ -20,7 +20,7 @@ import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { PanePage } from "./pane-pages.ts";
-import type { BackgroundAnalysisQuery, BackgroundProgress } from "./ports.ts";
+import type { BackgroundAnalysisQuery, BackgroundProgress, LayoutView } from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
 import type { InjectedFailure, SimulationSpeed } from "./simulation-ports.ts";
 
@@ -259,6 +259,7 @@ export interface Session {
   removeCutItems(): void;
   /** Runs auto layout as one undo step. */
   autoLayout(): Promise<void>;
+  setLayoutView(view: LayoutView | null): void;
   /** Saves immediately, and resolves when the save succeeds or fails. See `saveState` for the result. */
   flush(): Promise<void>;
   /** Starts saving any unsaved edits synchronously. Call this when the page is hidden or unloads. */

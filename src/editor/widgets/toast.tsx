@@ -11,6 +11,8 @@ export interface ToastMessage {
   readonly onAction?: () => void;
   /** Defaults to 5,000 ms, or 10,000 ms if the toast has an action. */
   readonly durationMs?: number;
+  /** For a running task: the toast stays visible until this signal aborts. */
+  readonly signal?: AbortSignal;
 }
 
 interface ActiveToast extends ToastMessage {
@@ -32,7 +34,9 @@ export function ToastProvider({ children }: { readonly children: ReactNode }) {
   const lastId = useRef(0);
   const show = useCallback((message: ToastMessage) => {
     lastId.current += 1;
-    setToast({ ...message, id: lastId.current });
+    const shown = { ...message, id: lastId.current };
+    setToast(shown);
+    message.signal?.addEventListener("abort", () => setToast((current) => (current === shown ? null : current)));
   }, []);
   const dismiss = useCallback((id: number) => setToast((current) => (current?.id === id ? null : current)), []);
   return (
@@ -47,7 +51,7 @@ export function ToastProvider({ children }: { readonly children: ReactNode }) {
 
 function durationOf(toast: ToastMessage): number {
   if (toast.durationMs !== undefined) return toast.durationMs;
-  if (toast.tone === "over") return Number.POSITIVE_INFINITY;
+  if (toast.tone === "over" || toast.signal !== undefined) return Number.POSITIVE_INFINITY;
   return toast.onAction === undefined ? 5000 : 10_000;
 }
 

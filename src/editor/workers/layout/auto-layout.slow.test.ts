@@ -1,33 +1,21 @@
-import { createRequire } from "node:module";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { withAllExpanded } from "#src/core/design/collapse/set-collapsed.ts";
-import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { columnGap, nodeSize } from "#src/core/design/node-sizes.ts";
+import { withPlacements } from "#src/core/design/placements.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { withLayout } from "#src/io/with-layout.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { nestedDesigns } from "#tests/support/design/nested-designs.ts";
+import { autoLayout } from "#tests/support/editor/auto-layout.ts";
 import { templateDesign } from "#tests/support/io/sample-designs.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
-import { createLayoutEngine } from "./layout-engine.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 
-const elk: { readonly Worker: new () => Worker } = createRequire(import.meta.url)("elkjs/lib/elk-worker.min.js");
-const engine = createLayoutEngine(() => Object.assign(new elk.Worker(), { terminate: () => {} }));
 const isContainer = (kind: string) => catalog.get(kind)?.isContainer === true;
-
-async function autoLayout(design: Design, selected: readonly string[] = []): Promise<Design> {
-  const { signal } = new AbortController();
-  const placement = await computeAutoLayout(design, new Set(selected), isContainer, (subject) =>
-    engine.layout(subject, signal),
-  );
-  const outcome = moveNodes(design, placement ?? { positions: new Map() });
-  if (!outcome.ok) throw new Error(outcome.problem.message);
-  return outcome.value;
-}
 
 const boxesById = (design: Design) => {
   const { nodeBoxes, containers } = sceneOf(design, isContainer);
@@ -78,20 +66,20 @@ test("auto layout of a selection leaves the other nodes unchanged", async () => 
   for (const id of others.slice(1)) expect(after.nodes.get(id)).toBe(scattered.nodes.get(id));
 });
 
-test("auto layout doesn't move or overlap unconnected nodes and notes", async () => {
+test("auto layout doesn't move or overlap locked nodes and notes", async () => {
   const before = await templateDesign("url-shortener");
   const { nodeBoxes } = sceneOf(before, isContainer);
   const [[id = "", box] = []] = nodeBoxes;
   if (box === undefined) throw new Error("The template has no nodes");
   const note: Annotation = { id: "free", type: "note", text: "Later", position: { x: box.x + 300, y: box.y } };
-  const unconnected = { id: "lonely", kind: "service", position: { x: box.x + 100, y: box.y + 10 } };
+  const locked = { id: "lonely", locked: true as const, kind: "service", position: { x: box.x + 100, y: box.y + 10 } };
   const withExtras: Design = {
     ...before,
-    nodes: new Map([...before.nodes, ["lonely", unconnected]]),
+    nodes: new Map([...before.nodes, ["lonely", locked]]),
     annotations: new Map([[note.id, note]]),
   };
   const after = await autoLayout(withExtras);
-  expect([after.nodes.get("lonely"), after.annotations.get("free")]).toEqual([unconnected, note]);
+  expect([after.nodes.get("lonely"), after.annotations.get("free")]).toEqual([locked, note]);
   const scene = sceneOf(after, isContainer);
   const fixedBoxes = [scene.nodeBoxes.get("lonely"), scene.annotations[0]?.box];
   for (const [other, nodeBox] of scene.nodeBoxes) {
@@ -105,4 +93,46 @@ test("auto layout doesn't move or overlap unconnected nodes and notes", async ()
       expect([other, id, overlaps]).toEqual([other, id, false]);
     }
   }
+});
+
+/** Draws the components of a sketch at the given points, and returns their corners after auto layout. */
+async function cornersAfterLayout(text: string, xs: readonly number[], ys: readonly number[]) {
+  const design = sketchFrom(text);
+  const positions = new Map(
+    [...design.nodes.keys()].map((id, index) => [id, { x: xs[index] ?? 0, y: ys[index] ?? 0 }]),
+  );
+  const after = await autoLayout(withPlacements(design, { positions }));
+  expect(await autoLayout(after)).toBe(after);
+  const boxes = Object.values(boxesById(after));
+  return { xs: boxes.map(({ x }) => x), ys: boxes.map(({ y }) => y) };
+}
+
+const ranksOf = (values: readonly number[]) =>
+  values.map((value) => new Set(values.filter((other) => other < value)).size);
+
+test("a small design gets a straight flow with roomy gaps", async () => {
+  const step = nodeSize.width + columnGap;
+  expect(await cornersAfterLayout("users -> api -> db", [900, 0, 400], [0, 500, 90])).toEqual({
+    xs: [0, step, 2 * step],
+    ys: [0, 0, 0],
+  });
+});
+
+test("a design that is drawn from top to bottom retains its direction", async () => {
+  const { ys } = await cornersAfterLayout("users -> api -> db\napi -> cache", [300, 320, 0, 600], [0, 200, 500, 450]);
+  expect(ranksOf(ys)).toEqual([0, 1, 2, 2]);
+});
+
+test("branches retain the author's order", async () => {
+  const { ys } = await cornersAfterLayout(
+    "users -> api -> db\napi -> kafka\napi -> s3",
+    [0, 300, 700, 700, 700],
+    [0, 0, 300, -300, 0],
+  );
+  expect(ranksOf(ys.slice(2))).toEqual([2, 0, 1]);
+});
+
+test("an unconnected component is packed next to the others", async () => {
+  const { xs, ys } = await cornersAfterLayout("users -> api\nkafka", [0, 300, 9000], [0, 0, 9000]);
+  expect(Math.max(...xs, ...ys)).toBeLessThan(700);
 });

@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { expect, test } from "vitest";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { nodeSize } from "#src/core/design/node-sizes.ts";
+import { defaultLayoutTarget, nodeSize } from "#src/core/design/node-sizes.ts";
 import { createLayoutEngine } from "./layout-engine.ts";
 
 /** ELK's in-process fake worker, for environments without Web Workers. */
@@ -16,6 +16,12 @@ function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [strin
     edges: new Map(edges.map(([source, target], index) => [`e${index}`, { id: `e${index}`, source, target }])),
   };
 }
+
+const requestFor = ({ signal } = new AbortController()) => ({
+  area: defaultLayoutTarget,
+  signal,
+  onProgress: () => {},
+});
 
 const nested = designOf(
   [
@@ -33,7 +39,7 @@ const nested = designOf(
 );
 
 test("the layout runs left to right, and positions children inside and relative to their container", async () => {
-  const { positions, sizes } = await createLayoutEngine(startWorker).layout(nested, new AbortController().signal);
+  const { positions, sizes } = await createLayoutEngine(startWorker).layout(nested, requestFor());
   const at = (id: string) => positions.get(id) ?? { x: Number.NaN, y: Number.NaN };
   const zone = sizes.get("zone") ?? { width: 0, height: 0 };
   expect(at("client").x + nodeSize.width).toBeLessThanOrEqual(at("zone").x);
@@ -48,15 +54,13 @@ test("the layout runs left to right, and positions children inside and relative 
 
 test("the layout is deterministic", async () => {
   const engine = createLayoutEngine(startWorker);
-  const { signal } = new AbortController();
-  expect(await engine.layout(nested, signal)).toEqual(await engine.layout(nested, signal));
+  expect(await engine.layout(nested, requestFor())).toEqual(await engine.layout(nested, requestFor()));
 });
 
 test("a layout rejects if it's aborted before or during the run", async () => {
   const canceled = new AbortController();
   const engine = createLayoutEngine(startWorker);
-  const running = engine.layout(nested, canceled.signal);
-  canceled.abort();
-  await expect(running).rejects.toThrow("canceled");
-  await expect(engine.layout(nested, canceled.signal)).rejects.toThrow();
+  const running = engine.layout(nested, { ...requestFor(canceled), onProgress: () => canceled.abort() });
+  await expect(running).rejects.toThrow("aborted");
+  await expect(engine.layout(nested, requestFor(canceled))).rejects.toThrow("aborted");
 });

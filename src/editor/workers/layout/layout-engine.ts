@@ -1,34 +1,35 @@
-import ELK from "elkjs/lib/elk-api.js";
+import type { ElkNode } from "elkjs/lib/elk-api.js";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { LayoutEngine } from "#src/editor/session/ports.ts";
-import { placementOf, toElkGraph } from "./elk-graph.ts";
-
-const timeoutMs = 10_000;
 
 /**
  * Runs the Eclipse Layout Kernel (ELK) in a worker that's loaded on demand. ELK can't be interrupted, so a cancellation
- * or timeout terminates the worker.
+ * terminates the worker.
  */
 export function createLayoutEngine(startWorker: () => Worker): LayoutEngine {
   return {
-    async layout(design, signal) {
+    async layout(design, request) {
+      const { signal } = request;
+      const [{ default: ELK }, { chooseLayout }] = await Promise.all([
+        import("elkjs/lib/elk-api.js"),
+        import("./choose-layout.ts"),
+      ]);
       signal.throwIfAborted();
       const worker = startWorker();
       const elk = new ELK({ workerFactory: () => worker });
-      let cleanUp: () => void = () => {};
       const interrupted = new Promise<never>((_, reject) => {
         worker.onerror = () => reject(new Error("the layout worker stopped"));
-        const cancel = () => reject(new Error("it was canceled"));
-        const timer = setTimeout(() => reject(new Error("it timed out after 10 seconds")), timeoutMs);
-        signal.addEventListener("abort", cancel);
-        cleanUp = () => {
-          clearTimeout(timer);
-          signal.removeEventListener("abort", cancel);
-        };
+        signal.addEventListener("abort", () => reject(signal.reason));
       });
+      // Candidates and groups often have the same graph.
+      const results = new Map<string, Promise<ElkNode>>();
+      const runElk = (graph: ElkNode): Promise<ElkNode> => {
+        signal.throwIfAborted();
+        return getOrCreate(results, JSON.stringify(graph), () => elk.layout(graph));
+      };
       try {
-        return placementOf(await Promise.race([elk.layout(toElkGraph(design)), interrupted]));
+        return await Promise.race([interrupted, chooseLayout(design, request, runElk)]);
       } finally {
-        cleanUp();
         elk.terminateWorker();
       }
     },
