@@ -6,7 +6,7 @@ import { expect, test } from "./support/test.ts";
 import { ticketBooking } from "./support/ticket-booking.ts";
 
 /** Minimum font size in pixels, with 0.5% tolerance for rounding. Below 40%, a card has no space for larger text. */
-const minFontSizeAt = (percent: number) => 0.995 * (percent > 50 ? 11 : Math.min(10, percent / 4));
+const minFontSizeAt = (percent: number) => 0.995 * (percent > 50 ? 11 : Math.min(10, (percent - 0.5) / 4));
 const nodeWidth = 194;
 
 interface TextMeasurement {

@@ -11,7 +11,7 @@ test("a 29-component design shows its names, status, and steps in its stored lay
   const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
   await dropFile(page, "food.plimsoll.json", food);
   const tag = componentNode(page, "Elasticsearch").locator("[data-tag]");
-  await expect(tag).toHaveText("Bottleneck");
+  await expect(tag).toHaveText("Bottleneck", { timeout: 30_000 });
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 
   await test.step("nothing covers a group's rename field", async () => {

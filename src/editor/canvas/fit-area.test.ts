@@ -21,7 +21,7 @@ test("findBestFitArea caps the zoom and picks the widest area for a small diagra
 });
 
 test("findBestFitArea zooms slightly into the margins to reach the next detail level", () => {
-  const wide = { width: 1416 / 0.84, height: 100 };
+  const wide = { width: 1416 / 0.845, height: 100 };
   expect(findBestFitArea(frame, [], wide, 2).zoom).toBe(0.85);
   expect(findBestFitArea(frame, [], { width: 1416 / 0.8, height: 100 }, 2).zoom).toBeCloseTo(0.8, 6);
 });

@@ -5,6 +5,7 @@ import { unique } from "#src/core/util/collections.ts";
 /** Margin around a fitted diagram, in pixels. It can shrink to `minMargin` if space is tight. */
 const defaultMargin = { x: 12, y: 16 };
 const minMargin = 4;
+const tagMargin = 12;
 /** Zoom to fit can shrink its margins to zoom in by this extra fraction, if that makes nodes show more detail. */
 const maxZoomGrowth = 0.05;
 
@@ -71,8 +72,8 @@ function roundUpToDetailLevel({ box, zoom }: FitArea, diagram: Pick<Box, "width"
   const next = [cardScales.tiny, cardScales.small, cardScales.medium, cardScales.whole]
     .map(({ minZoom }) => minZoom)
     .find((threshold) => threshold > zoom && threshold <= zoom * (1 + maxZoomGrowth));
-  // Below full detail, the bottleneck tag hangs under its card and needs the whole vertical margin.
-  const verticalMargin = next === cardScales.whole.minZoom ? minMargin : defaultMargin.y;
+  // Below full detail, the bottleneck tag hangs under its card and needs more vertical margin.
+  const verticalMargin = next === cardScales.whole.minZoom ? minMargin : tagMargin;
   return next !== undefined && next <= zoomToFit(box, diagram, minMargin, verticalMargin) ? next : zoom;
 }
 

@@ -9,8 +9,8 @@ export const titleSizes = { whole: 13, medium: 17, small: 22, least: 26, tiny: 2
 export const titleIconWidth = (size: number): number => size + 5;
 /** Gap between a title and a passing edge or the title's badge. */
 const gap = 6;
-/** Large titles end here, inside the container's top padding. */
-const largeTitleBottom = 33;
+/** Large titles end here if they fit, inside the container's top padding. */
+const largeTitleBottom = 30;
 
 /** Shrinks a large title that's too wide for its container. It leaves space for the icon and the collapse button. */
 export function fitTitleSize(containerWidth: number, title: string, size: number): number {
@@ -18,8 +18,9 @@ export function fitTitleSize(containerWidth: number, title: string, size: number
   return Math.min(size, Math.max(titleSizes.medium, fitting));
 }
 
-/** Extends a title's box to include the square risk badge that follows it. */
+/** Extends a title's box to include the square risk badge that follows it. A large title has no badge. */
 export function withBadge(title: Box): Box {
+  if (title.height >= titleSizes.small + 5) return title;
   return { ...title, width: title.width + gap + title.height };
 }
 
@@ -30,11 +31,12 @@ export function withBadge(title: Box): Box {
 export function titleBox(container: Box, title: string, size: number, routes: Iterable<readonly Position[]>): Box {
   const availableWidth = container.width - 2 * titleInset.x;
   const isLarge = size >= titleSizes.small;
+  const fontSize = fitTitleSize(container.width, title, size);
   const defaultBox = {
     x: container.x + titleInset.x,
     // A larger title grows upward. A medium one also leaves space for the step badges and counts of the cards below.
     y: container.y + Math.max(0, isLarge ? largeTitleBottom - size - 5 : titleInset.y + titleSizes.whole - size),
-    width: Math.min(availableWidth, titleIconWidth(size) + textWidth(title, size, isLarge ? 600 : 400)),
+    width: Math.min(availableWidth, titleIconWidth(fontSize) + textWidth(title, fontSize, isLarge ? 600 : 400)),
     height: size + 5,
   };
   const blockedSpans = crossingsOf(defaultBox, routes);
