@@ -124,9 +124,7 @@ test("widens the gaps until every label fits in full", () => {
     edges: new Map([...plain.edges].map(([id, edge]) => [id, { ...edge, name }])),
   });
   const { nodeBoxes } = sceneOf(design, isContainer);
-  const routes = new Map(
-    [...routeEdges(nodeBoxes, [...design.edges.values()])].map(([id, { points }]) => [id, points]),
-  );
+  const routes = routeEdges(nodeBoxes, [...design.edges.values()]);
   const shapes = new Map([...routes.keys()].map((id) => [id, labelShapes(name)]));
   const labels = [...placeLabels(routes, shapes, nodeBoxes.values(), "leave-out").values()];
   expect(labels.map(({ shape }) => shape.lines.join(" "))).toEqual([name, name, name]);

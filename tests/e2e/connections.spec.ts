@@ -105,18 +105,19 @@ test("a connection accepts a dropped component and stays visible at any zoom", {
     await expect(componentNode(page, "Worker")).toHaveCount(0);
   });
 
-  await test.step("zooming keeps arrowheads visible without rendering connections again", async () => {
+  await test.step("zooming keeps arrowheads in proportion without rendering connections again", async () => {
     await page.keyboard.press("Escape");
     const arrowheadSize = () => page.evaluate(measureArrowhead);
     await page.evaluate(countEdgeMutations);
     for (const _ of [1, 2, 3]) {
       await page.keyboard.press("Control+-");
-      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(8);
+      await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(5);
     }
     expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
-    // Arrowheads also stay visible at zoom levels where components show only their names.
     for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
-    await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(8);
+    await expect.poll(arrowheadSize).toBeLessThan(5);
+    expect(await arrowheadSize()).toBeGreaterThan(3);
+    expect(await arrowheadSize()).toBeLessThan((await boxOf(componentNode(page, "Service"))).height / 3);
   });
 });
 

@@ -1,8 +1,9 @@
 import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { type ChipShape, chipGap, markWidth } from "#src/core/design/geometry/chip-shapes.ts";
+import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
-import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
 import type { DiagramPalette } from "./palette.ts";
 import { baselineAt, escapeXml, num, svgRect, svgText } from "./svg-text.ts";
@@ -46,10 +47,9 @@ export function drawEdgeLabels(
   return (chip === undefined ? "" : withTooltip(guess, text.chip, chip.lines)) + withTooltip(label, text.label, lines);
 }
 
-export function drawLeaderLine({ anchor, center }: LabelPlacement, { fieldLine }: DiagramPalette): string {
-  if (anchor === undefined) return "";
-  const ends = `x1="${num(anchor.x)}" y1="${num(anchor.y)}" x2="${num(center.x)}" y2="${num(center.y)}"`;
-  return `<line ${ends} stroke="${fieldLine}" stroke-dasharray="1 2"/>`;
+export function drawLeaderLine(placement: LabelPlacement, { fieldLine }: DiagramPalette): string {
+  const line = leaderLineOf(placement);
+  return line === null ? "" : `<path d="${roundedPath(line)}" stroke="${fieldLine}" stroke-dasharray="1 2"/>`;
 }
 
 function drawGuessChip(box: Box, lines: readonly string[], palette: DiagramPalette): string {

@@ -62,7 +62,8 @@ export function findLayoutErrors(design: Design, report: AnalysisReport, zoom: n
   const obstacles = elements.filter(({ type }) => type !== "frame title").map(({ box }) => box);
   const placements = placeLabels(routes, shapes, obstacles, "leave-out");
   const errors = [...shapes.keys()].filter((id) => !placements.has(id)).map((id) => `label ${id} doesn't fit`);
-  for (const [id, { center, shape }] of placements) {
+  for (const [id, { center, shape, anchor }] of placements) {
+    if (anchor !== undefined) errors.push(`label ${id} doesn't fit`);
     const { width, height } = shape;
     const box = { x: center.x - width / 2, y: center.y - height / 2, width, height };
     elements.push({ type: "label", id, box });

@@ -6,6 +6,7 @@ import { type LabelShape, labelShapes } from "./label-shapes.ts";
  */
 export interface ChipShape extends LabelShape {
   readonly chip?: LabelShape;
+  readonly isMarkOnly?: boolean;
 }
 
 /** The height of a one-line chip, and the gap between two stacked chips, in pixels. */
@@ -31,11 +32,12 @@ export function chipShapes(chipText: string, label: string, scale: number): read
     height: chip.height + (below === undefined ? 0 : chipGap * scale + below.height),
     scale,
     isAbbreviated: chip.isAbbreviated === true || below?.isAbbreviated === true,
-    isPartial: chip.isPartial === true || below?.isPartial === true,
+    isMarkOnly: chip.lines.length === 0,
+    isTruncated: chip.isTruncated === true || below?.isTruncated === true,
   });
-  const mark = { lines: [], width: chipHeight * scale, height: chipHeight * scale, scale, isPartial: true };
+  const mark = { lines: [], width: chipHeight * scale, height: chipHeight * scale, scale };
   const whole = Array.from({ length: Math.max(chips.length, labels.length) }, (_, index) =>
     stack(chips[index] ?? chips.at(-1) ?? mark, labels[index] ?? labels.at(-1)),
   );
-  return [...whole, stack(mark, labels.findLast(({ isPartial }) => !isPartial) ?? labels[0])];
+  return [...whole, stack(mark, labels.findLast(({ isTruncated }) => !isTruncated) ?? labels[0])];
 }

@@ -11,7 +11,7 @@ export interface LabelShape {
   /** Scale factor relative to the base font size. */
   readonly scale: number;
   readonly isAbbreviated?: boolean;
-  readonly isPartial?: boolean;
+  readonly isTruncated?: boolean;
 }
 
 /** The padding includes the chip's border. */
@@ -120,6 +120,6 @@ function shapeOf(lines: readonly string[], scale: number): LabelShape {
     width: scale * (Math.max(...lines.map((line) => textWidth(line, labelFont.size))) + 2 * labelFont.paddingX),
     height: scale * (lines.length * labelFont.lineHeight + 2 * labelFont.paddingY),
     scale,
-    isPartial: lines.at(-1)?.endsWith("…") === true,
+    isTruncated: lines.at(-1)?.endsWith("…") === true,
   };
 }

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Box } from "./box.ts";
+import { chipShapes } from "./chip-shapes.ts";
 import { routeEdges } from "./edge-routing.ts";
 import { placeLabels } from "./place-labels.ts";
 
@@ -33,7 +34,7 @@ describe("placeLabels", () => {
           source: `n${from % positions.length}`,
           target: `n${to % positions.length}`,
         }));
-        const lines = new Map([...routeEdges(obstacles, edges)].map(([id, { points }]) => [id, points]));
+        const lines = routeEdges(obstacles, edges);
         const placed = placeLabels(lines, new Map(edges.map(({ id }) => [id, [size]])), obstacles.values());
         expect([...placed.keys()]).toEqual(edges.map(({ id }) => id));
         const labels: Box[] = [];
@@ -47,16 +48,11 @@ describe("placeLabels", () => {
     );
   });
 
-  const straightRoute = (length: number) =>
-    new Map([
-      [
-        "e",
-        [
-          { x: 0, y: 0 },
-          { x: length, y: 0 },
-        ],
-      ],
-    ]);
+  const lineAt = (y: number, length: number) => {
+    const points = [0, length].map((x) => ({ x, y }));
+    return { points, branch: points, sharedEnd: undefined };
+  };
+  const straightRoute = (length: number) => new Map([["e", lineAt(0, length)]]);
   const shapesOf = (shapes: readonly { readonly width: number; readonly height: number }[]) => new Map([["e", shapes]]);
 
   test("centers a label on its edge, or shifts it along the edge to avoid an obstacle", () => {
@@ -80,10 +76,20 @@ describe("placeLabels", () => {
   });
 
   test("moves a label off its edge to avoid covering an adjacent edge", () => {
-    const next = [0, 400].map((x) => ({ x, y: 8 }));
+    const next = lineAt(8, 400);
     const placement = placeLabels(new Map([...straightRoute(400), ["next", next]]), shapesOf([size]), []).get("e");
     expect(placement?.center.y).toBeLessThan(-size.height / 2);
     expect(placement?.center.y).toBeGreaterThan(-size.height);
+  });
+
+  test("between close cards, a guess shrinks to its mark, and a label stays whole with a leader line", () => {
+    const cards = [-194, 60].map((x) => ({ x, y: -38, width: 194, height: 76 }));
+    const place = (chip: string, label: string) =>
+      placeLabels(straightRoute(60), new Map([["e", chipShapes(chip, label, 1)]]), cards).get("e");
+    expect(place("Checkout only", "")).toMatchObject({ center: { y: 0 }, shape: { isMarkOnly: true } });
+    const label = "POST /v1/authorizations over mutual TLS";
+    expect(place("", label)?.shape.lines.join(" ")).toBe(label);
+    expect(place("", label)?.anchor?.y).toBe(0);
   });
 
   test("places a label even if there's no free space", () => {

@@ -1,7 +1,7 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import type { Box } from "./box.ts";
-import { manhattanDistance, midpointOf } from "./box.ts";
+import { manhattanDistance } from "./box.ts";
 import { createBoxCounter } from "./box-counter.ts";
 import { type Area, BoxIndex, intersectsArea } from "./box-index.ts";
 import type { EdgeRoute } from "./edge-routing.ts";
@@ -10,8 +10,9 @@ export interface LabelSize {
   readonly width: number;
   readonly height: number;
   readonly isAbbreviated?: boolean;
-  /** True if the shape leaves out some of the text. */
-  readonly isPartial?: boolean;
+  readonly isTruncated?: boolean;
+  /** True if a guess shows only its question mark. */
+  readonly isMarkOnly?: boolean;
 }
 
 /** A label's position and chosen shape. */
@@ -34,22 +35,31 @@ const headLength = 12;
 const fractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9] as const;
 /** Penalty for each narrower way to wrap the label, because fewer lines are easier to read. */
 const shapePenalty = 12;
+/** Penalty for the segment of a branch that touches the trunk, because it can look like part of the trunk. */
+const trunkPenalty = 20;
 /** Penalty for abbreviating the text. It's lower than the penalty for a position next to the edge. */
 const abbreviationPenalty = 50;
-/** Penalty for leaving out text. Any position next to the edge is better. */
-const partialPenalty = 120;
+/** Penalty for hiding the text of a guess. A position next to the edge is better, but a distant one is worse. */
+const markOnlyPenalty = 120;
 /** Penalty for covering another edge. It's high because the label would appear to belong to that edge. */
 const edgeOverlapPenalty = 200;
-/** If a label covers this many edges even at its best position, moving it would cover as many. */
-const hopelessCost = 8 * edgeOverlapPenalty;
 /** Initial gap between an edge and a label placed next to it. */
 const sideGap = 4;
-/** Step sizes for finding a position next to an edge. A wider search runs only if the closer positions are taken. */
-const search = {
-  near: { along: 1 / 11, away: 0, steps: 1 },
-  quick: { along: 0.2, away: 9, steps: 12 },
-  thorough: { along: 0.08, away: 4, steps: 160 },
-} as const;
+/** Penalty for a position next to the edge, and for each unit of distance from it. */
+const sidePenalty = { base: 100, perUnit: 2 } as const;
+/** The search for a position away from the edge moves in steps of this size. */
+const searchStep = 6;
+/** A label that can be left out goes only as far as the gap between two rows of cards. */
+const maxDistances = { "leave-out": 54, cover: 640 } as const;
+
+/** Where a leader line can start along a segment, and to which side of it the label hangs. */
+const distantStops = [
+  [0.5, 0],
+  [0.7, 1],
+  [0.3, -1],
+  [0.3, 1],
+  [0.7, -1],
+] as const;
 
 interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
   readonly cost: number;
@@ -61,51 +71,48 @@ interface Candidate<Shape extends LabelSize> extends LabelPlacement<Shape> {
  * A label belongs on its edge's own branch, never on a trunk.
  *
  * Prefers the segment with the most space that avoids boxes, other labels, and other edges. Falls back to a position
- * next to the edge or over its arrowhead. If no position is free, `ifNoSpace` either picks the least overlap or omits
- * the label, for zoomed-out views. Runs in O(labels × nearby items) time.
+ * next to the edge, then to one with a leader line. If no position is free, `ifNoSpace` either picks the least overlap
+ * or omits the label, for zoomed-out views. Runs in O(labels × nearby items) time.
  */
 export function placeLabels<Shape extends LabelSize>(
-  lines: ReadonlyMap<string, Pick<EdgeRoute, "points" | "branch"> | readonly Position[]>,
+  routes: ReadonlyMap<string, Pick<EdgeRoute, "points" | "branch" | "sharedEnd">>,
   labels: ReadonlyMap<string, readonly Shape[]>,
   obstacles: Iterable<Box>,
   ifNoSpace: "cover" | "leave-out" = "cover",
 ): ReadonlyMap<string, LabelPlacement<Shape>> {
-  const routes = new Map(
-    [...lines].map(([id, line]) => [id, "points" in line ? line : { points: line, branch: line }]),
-  );
   const occupied = new BoxIndex(obstacles);
   // Count overlapping edges without listing them, because thousands can pass through one gap between nodes.
   const segmentCounter = createBoxCounter([...routes.values()].flatMap(({ points }) => segmentBoxes(points)));
   const placements = new Map<string, LabelPlacement<Shape>>();
   for (const [id, shapes] of labels) {
     const points = routes.get(id)?.branch ?? [];
+    const segments = segmentsOf(points, routes.get(id)?.sharedEnd);
     const ownSegments = segmentBoxes(points);
     const countOtherEdges = (area: Area) =>
       segmentCounter.within(area) - ownSegments.filter((box) => intersectsArea(box, area)).length;
     const findBestFree = (candidates: readonly Candidate<Shape>[], toBeat: Candidate<Shape> | null = null) => {
       let best = toBeat;
       for (const candidate of candidates) {
-        // Candidates are sorted by cost, so no later one can be better.
-        if (best !== null && candidate.cost >= best.cost) break;
+        if (best !== null && candidate.cost >= best.cost) continue;
         const area = areaOf(boxAt(candidate.center, candidate.shape));
         if (!occupied.isFree(area)) continue;
-        const cost = candidate.cost + edgeOverlapPenalty * countOtherEdges(area);
+        const covered = countOtherEdges(area);
+        if (covered > 0 && ifNoSpace === "leave-out") continue;
+        const cost = candidate.cost + edgeOverlapPenalty * covered;
         if (best === null || cost < best.cost) best = { ...candidate, cost };
       }
       return best;
     };
-    const isSettled = (found: Candidate<Shape> | null, maxCost: number): boolean =>
-      found !== null && (found.cost < maxCost || found.cost > hopelessCost);
-    let best = findBestFree(candidatesOnEdge(points, shapes));
-    if (!isSettled(best, best?.shape.isPartial === true ? 0 : edgeOverlapPenalty))
-      best = findBestFree(candidatesNextToEdge(points, shapes, search.near), best);
-    if (ifNoSpace === "cover" && !isSettled(best, edgeOverlapPenalty))
-      best = findBestFree(candidatesNextToEdge(points, shapes, search.quick), best);
+    let best = findBestFree(candidatesOnEdge(segments, shapes));
+    const isOnEdge = best !== null && best.cost < edgeOverlapPenalty && best.shape.isMarkOnly !== true;
+    for (let distance = 0; !isOnEdge && distance <= maxDistances[ifNoSpace]; distance += searchStep) {
+      const minCost = sidePenalty.base + sidePenalty.perUnit * distance;
+      // Among many edges, a label covers some wherever it goes.
+      if (best !== null && minCost >= Math.min(best.cost, 1.5 * edgeOverlapPenalty)) break;
+      best = findBestFree(candidatesNextToEdge(segments, shapes, distance), best);
+    }
     if (ifNoSpace === "cover")
-      best ??=
-        findBestFree(candidatesNextToEdge(points, shapes, search.thorough)) ??
-        findSmallestOverlap(points, shapes, (box) => occupied.findIntersecting(areaOf(box)));
-    else best ??= findBestFree(candidatesOverArrowhead(points, shapes));
+      best ??= findSmallestOverlap(segments, shapes, (box) => occupied.findIntersecting(areaOf(box)));
     if (best === null) continue;
     placements.set(id, { center: best.center, shape: best.shape, anchor: best.anchor });
     occupied.add(boxAt(best.center, best.shape));
@@ -113,8 +120,18 @@ export function placeLabels<Shape extends LabelSize>(
   return placements;
 }
 
-function shapeCost({ isAbbreviated = false, isPartial = false }: LabelSize, index: number): number {
-  return shapePenalty * index + (isAbbreviated ? abbreviationPenalty : 0) + (isPartial ? partialPenalty : 0);
+function shapeCost(
+  { isAbbreviated = false, isMarkOnly = false, isTruncated = false }: LabelSize,
+  index: number,
+): number {
+  // If even the first shape is truncated, no other shows more.
+  const losesText = isTruncated && index > 0;
+  return (
+    shapePenalty * (isMarkOnly ? 0 : index) +
+    (isAbbreviated ? abbreviationPenalty : 0) +
+    (isMarkOnly ? markOnlyPenalty : 0) +
+    (losesText ? edgeOverlapPenalty : 0)
+  );
 }
 
 interface Segment {
@@ -123,14 +140,17 @@ interface Segment {
   readonly isHorizontal: boolean;
   /** Segment length, excluding the arrowhead. */
   readonly length: number;
+  readonly penalty: number;
 }
 
-function segmentsOf(points: readonly Position[]): readonly Segment[] {
+function segmentsOf(points: readonly Position[], sharedEnd: EdgeRoute["sharedEnd"]): readonly Segment[] {
   return points.slice(1).map((to, index) => {
     const from = points[index] ?? to;
-    const head = index === points.length - 2 ? headLength : 0;
+    const isLast = index === points.length - 2;
+    const head = isLast && sharedEnd !== "target" ? headLength : 0;
     const length = Math.max(0, manhattanDistance(from, to) - head);
-    return { from, to, isHorizontal: from.y === to.y, length };
+    const touchesTrunk = sharedEnd === "source" ? index === 0 : sharedEnd === "target" && isLast;
+    return { from, to, isHorizontal: from.y === to.y, length, penalty: touchesTrunk ? trunkPenalty : 0 };
   });
 }
 
@@ -139,11 +159,11 @@ function pointAlong({ from, to }: Segment, along: number): Position {
 }
 
 function candidatesOnEdge<Shape extends LabelSize>(
-  points: readonly Position[],
+  segments: readonly Segment[],
   shapes: readonly Shape[],
 ): readonly Candidate<Shape>[] {
   const found: Candidate<Shape>[] = [];
-  for (const segment of segmentsOf(points)) {
+  for (const segment of segments) {
     const { isHorizontal, length } = segment;
     for (const [index, shape] of shapes.entries()) {
       const needed = isHorizontal ? shape.width : shape.height;
@@ -152,7 +172,8 @@ function candidatesOnEdge<Shape extends LabelSize>(
       for (const along of [...fractions.map((fraction) => fraction * length), first, length - first]) {
         if (along < first || along > length - first) continue;
         // Prefer segments with more spare length, and positions near their center.
-        const cost = 300 / (length - needed) + 20 * Math.abs(along / length - 0.5) + shapeCost(shape, index);
+        const fit = 300 / (length - needed) + 20 * Math.abs(along / length - 0.5);
+        const cost = fit + segment.penalty + shapeCost(shape, index);
         found.push({ center: pointAlong(segment, along), shape, cost });
       }
     }
@@ -161,56 +182,54 @@ function candidatesOnEdge<Shape extends LabelSize>(
 }
 
 /**
- * Returns segment midpoints, for an edge too short to fit both label and arrowhead. A more distant label could appear
- * to belong to another edge.
+ * Returns candidates above and below horizontal segments, and left and right of vertical segments. A distant label can
+ * hang to one side of its leader line, which clears a trunk on the other side.
  */
-function candidatesOverArrowhead<Shape extends LabelSize>(
-  points: readonly Position[],
-  shapes: readonly Shape[],
-): readonly Candidate<Shape>[] {
-  const found = points.slice(1).flatMap((to, pointIndex) => {
-    const from = points[pointIndex] ?? to;
-    const center = midpointOf(from, to);
-    return shapes.map((shape, index) => ({ center, shape, cost: shapeCost(shape, index) }));
-  });
-  return found.sort((first, second) => first.cost - second.cost);
-}
-
-/** Returns candidates above and below horizontal segments, and left and right of vertical segments. */
 function candidatesNextToEdge<Shape extends LabelSize>(
-  points: readonly Position[],
+  segments: readonly Segment[],
   shapes: readonly Shape[],
-  { along, away: step, steps }: { readonly along: number; readonly away: number; readonly steps: number },
+  distance: number,
 ): readonly Candidate<Shape>[] {
   const found: Candidate<Shape>[] = [];
-  for (const segment of segmentsOf(points)) {
+  const stops = distance === 0 ? fractions.map((fraction) => [fraction, 0] as const) : distantStops;
+  for (const segment of segments) {
     const { isHorizontal, length } = segment;
     for (const [index, shape] of shapes.entries()) {
-      const half = (isHorizontal ? shape.height : shape.width) / 2 + sideGap;
-      for (let fraction = along / 2; fraction <= 1; fraction += along) {
-        const { x, y } = pointAlong(segment, fraction * length);
-        for (let count = 0; count < steps; count++) {
-          const away = half + count * step;
-          const cost = 100 + 2 * count * step + 20 * Math.abs(fraction - 0.5) + shapeCost(shape, index);
-          const anchor = count === 0 ? undefined : { x, y };
-          for (const by of [-away, away]) {
-            found.push({ center: isHorizontal ? { x, y: y + by } : { x: x + by, y }, shape, cost, anchor });
-          }
-        }
+      const away = (isHorizontal ? shape.height : shape.width) / 2 + sideGap + distance;
+      const baseCost = sidePenalty.base + sidePenalty.perUnit * distance + shapeCost(shape, index);
+      for (const [fraction, hang] of stops) {
+        if (hang !== 0 && !isHorizontal) continue;
+        const point = pointAlong(segment, fraction * length);
+        const x = point.x + hang * (shape.width / 2 - bendMargin);
+        const cost = baseCost + 20 * Math.abs(fraction - 0.5) + Math.abs(hang);
+        const anchor = distance === 0 ? undefined : point;
+        for (const by of [-away, away])
+          found.push({
+            center: isHorizontal ? { x, y: point.y + by } : { x: x + by, y: point.y },
+            shape,
+            cost,
+            anchor,
+          });
       }
     }
   }
-  return found.sort((first, second) => first.cost - second.cost);
+  return found;
+}
+
+/** Returns the ends of a label's leader line, which is perpendicular to the edge. Null if the label needs none. */
+export function leaderLineOf({ anchor, center, shape }: LabelPlacement): readonly [Position, Position] | null {
+  if (anchor === undefined) return null;
+  return [anchor, Math.abs(anchor.x - center.x) < shape.width / 2 ? { x: anchor.x, y: center.y } : center];
 }
 
 /** Returns the position and shape on the edge with the smallest overlap area. */
 function findSmallestOverlap<Shape extends LabelSize>(
-  points: readonly Position[],
+  segments: readonly Segment[],
   shapes: readonly Shape[],
   covered: (box: Box) => readonly Box[],
 ): Candidate<Shape> | null {
   let best: Candidate<Shape> | null = null;
-  for (const segment of segmentsOf(points)) {
+  for (const segment of segments) {
     for (const fraction of fractions) {
       const center = pointAlong(segment, fraction * segment.length);
       for (const shape of shapes) {

@@ -2,6 +2,7 @@ import { type CSSProperties, type PointerEvent, useMemo } from "react";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { routeLength } from "#src/core/design/geometry/box.ts";
+import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -39,7 +40,7 @@ function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] })
   return (
     <CanvasPortal>
       {numbers.map(({ id, number, target }) => {
-        const position = callNumberPosition(routes.get(id)?.points ?? [], numberOffset * unitsPerPixel);
+        const position = callNumberPosition(routes.get(id), numberOffset * unitsPerPixel);
         if (position === null) return null;
         const style = {
           transform: `translate(${position.x}px, ${position.y}px) translate(-50%, -50%) scale(${unitsPerPixel})`,
@@ -62,11 +63,13 @@ function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] })
 }
 
 /**
- * Returns the point at a distance along an edge. On a short edge, it returns a point offset from the midpoint to avoid
+ * Returns the point at a distance along a branch. On a short edge, it returns a point offset from the midpoint to avoid
  * the connection handle.
  */
-function callNumberPosition(points: readonly Position[], offset: number): Position | null {
+function callNumberPosition(route: EdgeRoute | undefined, offset: number): Position | null {
+  const points = route?.branch ?? [];
   const length = routeLength(points);
+  if (route?.sharedEnd === "source") return pointAlong(points, Math.min(0.35, offset / length));
   const position = length === 0 ? null : pointAlong(points, Math.min(0.5, offset / length));
   const [first, second] = points;
   if (position === null || offset < length / 2 || first === undefined || second === undefined) return position;

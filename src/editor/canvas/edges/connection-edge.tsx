@@ -141,7 +141,14 @@ function EdgeBody({ record, route, selected }: EdgeBodyProps) {
         {...stateProps(state)}
       >
         {hasHalo ? <path className={styles["halo"]} d={path} /> : null}
-        <EdgeLine points={points} route={route} isSelected={selected} state={state} isLive={liveState !== null} />
+        <EdgeLine
+          points={points}
+          route={route}
+          isSelected={selected}
+          isDimmed={isDimmed}
+          state={state}
+          isLive={liveState !== null}
+        />
         {isFar ? null : isOnJourney !== undefined && !selected && !facts.isReadOnly ? (
           <JourneyHitArea edgeId={id} path={path} className={styles["hit"]} />
         ) : (

@@ -24,9 +24,9 @@ test("groupIntoBundles merges nearby edges with the same style", () => {
   });
   const routes = new Map(styles.map(([id]) => [id, id === "away" ? route([9000, 0], [9200, 0]) : right]));
   expect(groupIntoBundles(styles, routes).map(({ ids }) => ids.join())).toEqual([
+    "aside",
     "plain,same",
     "dashed",
-    "aside",
     "selected",
     "away",
     "over",

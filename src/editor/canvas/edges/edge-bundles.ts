@@ -43,7 +43,9 @@ export function groupIntoBundles(
     bundle.ids.push(id);
     bundles.set(key, bundle);
   }
-  return [...bundles.values()].sort(ascending(({ edgeStyle }) => edgeLayers[edgeStyle.state]));
+  return [...bundles.values()].sort(
+    ascending(({ edgeStyle }) => (edgeStyle.isDimmed ? -1 : edgeLayers[edgeStyle.state])),
+  );
 }
 
 const formatPoint = (x: number, y: number) => `${Math.round(x)} ${Math.round(y)}`;

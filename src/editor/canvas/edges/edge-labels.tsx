@@ -2,7 +2,8 @@ import { memo, type SyntheticEvent } from "react";
 import type { EdgeText } from "#src/core/appearance/edge-text.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { type ChipShape, chipGap, chipHeight } from "#src/core/design/geometry/chip-shapes.ts";
-import type { LabelPlacement } from "#src/core/design/geometry/place-labels.ts";
+import { roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { type LabelPlacement, leaderLineOf } from "#src/core/design/geometry/place-labels.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { GuessChip } from "#src/editor/shared/guess-chip.tsx";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -40,7 +41,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
   const pixel = useCanvas((state) => (props.isChipPinned ? unitsPerPixel(1 / state.unitsPerPixel) : 1));
   const { chip, lines = [], scale = pixel, height = 0 } = placement?.shape ?? {};
   const hasChip = text.chip !== "" && !isDimmed && (chip !== undefined || props.isChipPinned);
-  const anchor = placement?.anchor;
+  const leader = placement === undefined || isDimmed ? null : leaderLineOf(placement);
   const hiddenGuess = text.chip !== "" && (!hasChip || chip?.lines.length === 0) ? `guessed: ${text.chip}` : "";
   const fullLabel = [text.label, hiddenGuess].filter((phrase) => phrase !== "").join(", ");
   const guessHeight = chip?.height ?? chipHeight * pixel;
@@ -58,9 +59,7 @@ export function EdgeLabels(props: EdgeLabelsProps) {
   } as const;
   return (
     <>
-      {anchor === undefined || isDimmed ? null : (
-        <line className={styles["leader"]} x1={anchor.x} y1={anchor.y} x2={center.x} y2={center.y} />
-      )}
+      {leader === null ? null : <path className={styles["leader"]} d={roundedPath(leader)} />}
       {hasChip ? (
         <EdgeChip
           id={id}

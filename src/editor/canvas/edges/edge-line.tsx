@@ -38,6 +38,7 @@ interface EdgeLineProps {
   readonly points: readonly Position[];
   /** A selected edge is already above the others. */
   readonly isSelected: boolean;
+  readonly isDimmed: boolean;
   /** During a simulation, moving requests take the place of an overloaded connection's beads. */
   readonly isLive: boolean;
 }
@@ -62,10 +63,10 @@ export function EdgeHeads() {
 }
 
 /** Renders an edge's line and arrowhead. No mode or state relies on color alone. */
-export const EdgeLine = memo(function EdgeLine({ route, points, state, isSelected, isLive }: EdgeLineProps) {
+export const EdgeLine = memo(function EdgeLine({ route, points, state, isSelected, isDimmed, isLive }: EdgeLineProps) {
   const { style: strokeStyle, sharedEnd, branch } = route;
   const line = useRef<SVGPathElement>(null);
-  const layer = isSelected ? 0 : edgeLayers[state];
+  const layer = isSelected ? 0 : isDimmed ? -1 : edgeLayers[state];
   // React Flow stacks one SVG element per edge. Changing an edge's `zIndex` prop would rerender the whole flow.
   useLayoutEffect(() => {
     const svg = layer === 0 ? null : line.current?.ownerSVGElement;
@@ -76,7 +77,7 @@ export const EdgeLine = memo(function EdgeLine({ route, points, state, isSelecte
   const tip = tipOf(points);
   return (
     <>
-      {layer === 0 ? null : <path className={styles["glow"]} d={roundedPath(branch)} />}
+      {layer <= 0 ? null : <path className={styles["glow"]} d={roundedPath(branch)} />}
       <path ref={line} className={lineClassName({ strokeStyle, state })} d={path} />
       {strokeStyle === "double" && state !== "down" ? <path className={styles["core"]} d={path} /> : null}
       {state === "over" && !isLive ? <path className={styles["beads"]} d={path} /> : null}

@@ -101,7 +101,14 @@ export const MergedEdge = memo(function MergedEdge({ record, selected }: MergedE
         {...stateProps(state)}
       >
         <path className={styles["halo"]} d={path} />
-        <EdgeLine points={points} route={route} isSelected={selected} state={state} isLive={live !== null} />
+        <EdgeLine
+          points={points}
+          route={route}
+          isSelected={selected}
+          isDimmed={isDimmed}
+          state={state}
+          isLive={live !== null}
+        />
         <path
           className={styles["hit"]}
           d={path}

@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
+import { drawnStyleOf, styledEdges } from "#src/core/appearance/styled-edges.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { type Box, overlaps } from "#src/core/design/geometry/box.ts";
+import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
+import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { renderDiagram } from "#src/io/svg/render-svg.ts";
+import { findBlockedRoutes, findMergeFaults } from "#tests/support/io/route-faults.ts";
+import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { sampleOf } from "#tests/support/sample-size.ts";
+
+test.each([...realisticDesigns, ...generatedDesigns(20)])(
+  "$id has no misleading lines or hidden labels",
+  ({ open }) => {
+    const { design, obstacles } = sceneOf(open(), kindDirectory.isContainer);
+    const edges = styledEdges(design, catalog);
+    const routes = routeEdges(obstacles, edges);
+    expect(findMergeFaults(edges, routes)).toEqual([]);
+    expect(findBlockedRoutes(obstacles, routes)).toEqual([]);
+
+    const name = "REST over TLS";
+    const named = { ...design, edges: new Map([...design.edges].map(([id, edge]) => [id, { ...edge, name }])) };
+    const { labels } = renderDiagram(named, catalog, null, { theme: "light", withSource: false, isSketch: true });
+    expect([...labels.values()].map(({ shape }) => shape.lines.join(" "))).toEqual(edges.map(() => name));
+    const taken: Box[] = [...obstacles.values()];
+    for (const { center, shape } of labels.values()) {
+      const box = { ...shape, x: center.x - shape.width / 2, y: center.y - shape.height / 2 };
+      expect(taken.filter((other) => overlaps(box, other))).toEqual([]);
+      taken.push(box);
+    }
+  },
+);
+
+test.each(sampleOf(realisticDesigns, 6))("$id draws each connection in the mode that the analysis uses", ({ open }) => {
+  const design = open();
+  const analysis = prepareAnalysis(design, catalog);
+  if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
+  const { edges } = reportAt(analysis.value, 1, { pathsOf: [], isBrief: true });
+  for (const edge of design.edges.values()) {
+    const report = edges.find(({ id }) => id === edge.id);
+    expect(drawnStyleOf(design, catalog, edge.id), edge.id).toBe(strokeStyleOf(edge, report));
+  }
+});
