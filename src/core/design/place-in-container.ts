@@ -1,3 +1,4 @@
+import { minBy } from "#src/core/util/collections.ts";
 import type { Position } from "./document.ts";
 import type { Size } from "./geometry/box.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
@@ -44,6 +45,9 @@ const origin: Position = { x: 0, y: 0 };
  */
 const calleeReserve = 120;
 
+/** A cell snaps to a node's column or row within this distance, because a full layout can have other gaps. */
+const snapDistance = 48;
+
 /** Number of rows to try above and below a connected node, closest first. */
 const maxRowOffset = 6;
 const rowOffsets = [0, ...Array.from({ length: maxRowOffset }, (_, index) => [index + 1, -index - 1]).flat()];
@@ -77,7 +81,8 @@ export function placeInLevel({ boxes, newNodes, links, corner, viewport }: Level
       ({ source, target, isAsync }) => source === next.node.id && !isAsync && pending.some(({ id }) => id === target),
     );
     const reservedWidth = hasUnplacedCallee ? calleeReserve : 0;
-    const context = { boxes: obstacles, segments, bounds: boundingBoxOf([...all.values()]), reservedWidth, viewport };
+    const bounds = boundingBoxOf([...all.values()]);
+    const context = { boxes: obstacles, segments, bounds, reservedWidth, viewport, nodeCount: all.size };
     const box = all.size === 0 ? { ...(corner ?? origin), ...sizeOf(next.node) } : findBestCell(next, context, isFree);
     all.set(next.node.id, box);
     placed.set(next.node.id, box);
@@ -118,8 +123,8 @@ function pickNextNode(
 /** Returns the area that a node's candidate cells and their edges can overlap. */
 function searchAreaOf({ node, neighbors }: NextNode): Box {
   const { x, y, width, height } = boundingBoxOf(neighbors.map(({ box }) => box));
-  const marginX = gridGap.columns + node.width + clearance.ofParts;
-  const marginY = maxRowOffset * rowHeight + node.height + clearance.ofParts;
+  const marginX = gridGap.columns + node.width + clearance.ofParts + snapDistance;
+  const marginY = maxRowOffset * rowHeight + node.height + clearance.ofParts + snapDistance;
   return { x: x - marginX, y: y - marginY, width: width + 2 * marginX, height: height + 2 * marginY };
 }
 
@@ -130,6 +135,11 @@ function within(area: Box): (box: Box) => boolean {
 /** Returns the lowest-cost free cell in or next to the neighbors' columns. */
 function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, isFree: (box: Box) => boolean): Box {
   const size = sizeOf(node);
+  const peers = context.boxes.filter(({ width, height }) => width === size.width && height === size.height);
+  const snap = (axis: "x" | "y", at: number): number => {
+    const nearest = minBy(peers, (other) => Math.abs(other[axis] - at))?.[axis] ?? at;
+    return Math.abs(nearest - at) <= snapDistance ? nearest : at;
+  };
   let best: { readonly cell: Box; readonly cost: number } | null = null;
   for (const { box } of neighbors.slice(0, maxNeighbors)) {
     const columns = [box.x + box.width + gridGap.columns, box.x, box.x - gridGap.columns - size.width];
@@ -137,7 +147,7 @@ function findBestCell({ node, neighbors }: NextNode, context: PlacementContext, 
     if (size.width > box.width) columns.push(context.bounds.x);
     for (const x of columns) {
       for (const row of rowOffsets) {
-        const cell = { x, y: box.y + row * rowHeight, ...size };
+        const cell = { x: snap("x", x), y: snap("y", box.y + row * rowHeight), ...size };
         if (!isFree(cell)) continue;
         const cost = placementCost(cell, neighbors, context);
         if (best === null || cost < best.cost) best = { cell, cost };

@@ -20,6 +20,7 @@ export interface PlacementContext {
   /** Width to reserve on the right for the nodes that the new node calls. */
   readonly reservedWidth: number;
   readonly viewport: Size;
+  readonly nodeCount: number;
 }
 
 /** Placement penalties, expressed as the equivalent edge length in canvas units. */
@@ -27,6 +28,8 @@ const costs = {
   /** Penalties by edge direction. Sync calls should point right. Async calls can also point down. */
   directions: { right: 0, bottom: 460, top: 520, left: 580 },
   sentDirections: { right: 60, bottom: 0, top: 200, left: 300 },
+  /** A diagram with many nodes is viewed zoomed out anyway, so its flow matters more than its size. */
+  backward: { minNodes: 16, extra: 1000 },
   /** Penalty for an edge that must detour around a node. */
   around: 500,
   /** Penalty for an edge that crosses another edge or must detour around the new node. */
@@ -49,6 +52,7 @@ export function placementCost(cell: Box, neighbors: readonly Neighbor[], context
     const [from, to] = isCaller ? [box, cell] : [cell, box];
     const side = facingSides(from, to).from;
     cost += (isAsync ? costs.sentDirections : costs.directions)[side];
+    if (to.x < from.x && context.nodeCount >= costs.backward.minNodes) cost += costs.backward.extra;
     for (const segment of approximateRoute(from, to)) {
       cost += segment.width + segment.height;
       for (const other of context.boxes) if (other !== box && overlaps(segment, other)) cost += costs.around;
