@@ -11,7 +11,7 @@ import type { GridPreferences } from "./grid-preferences.ts";
  * The work for a whole design, in moves times the size of the graph that each move evaluates. A count instead of a time
  * limit makes the result the same on every machine.
  */
-const totalWork = 8_000_000;
+const totalWork = 5_000_000;
 const maxRuns = 3;
 const finalTemperature = 14;
 
@@ -36,7 +36,7 @@ export function annealCells(graph: GridGraph, preferences: GridPreferences, fram
   // A move checks each preference, and compares each group and link with some of the others.
   const comparisons = preferences.pairs.length + (items.length - cards.length + links.length / 4) * links.length;
   const affordable = (effort * totalWork) / (items.length + links.length + comparisons / 8);
-  const needed = Math.min(60 * cards.length, 900) * cards.length;
+  const needed = Math.min(40 * cards.length, 900) * cards.length;
   const runs = clamp(Math.round(affordable / needed), 1, maxRuns);
   const moves = Math.min(affordable / runs, needed);
   const random = seededRandom(1);

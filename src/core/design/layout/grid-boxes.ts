@@ -46,6 +46,8 @@ const zooms = { frame: 0.49, gaps: 0.52 } as const;
 const maxDensity = 0.52;
 /** The length of line that shows around a label, with the arrowhead. */
 const labelMargin = 36;
+/** A label on an inner branch must also clear the trunk. */
+const trunkMargin = 32;
 const noMargin: Margin = { before: 0, after: 0 };
 
 /** Returns the number of columns and rows that are legible in the target, or more if the cards need them. */
@@ -105,6 +107,8 @@ function labelGaps({ links }: GridGraph): Readonly<Record<Axis, readonly number[
     const [from, to] = [source.low, target.low];
     const axis = from.x === to.x ? "y" : "x";
     if (Math.abs(to[axis] - from[axis]) > 1) continue;
+    const hasTrunk = axis === "x" && Math.max(source.callees.length, target.callers.length) > 3;
+    const margin = labelMargin + (hasTrunk ? trunkMargin : 0);
     for (const { name = "" } of edges) {
       const shapes = name === "" ? [] : labelShapes(name);
       const narrowest = shapes.findLast(
@@ -112,7 +116,7 @@ function labelGaps({ links }: GridGraph): Readonly<Record<Axis, readonly number[
       );
       const length = axis === "x" ? (narrowest ?? shapes[0])?.width : shapes[0]?.height;
       const index = Math.min(from[axis], to[axis]);
-      if (length !== undefined) gaps[axis][index] = Math.max(gaps[axis][index] ?? 0, Math.ceil(length) + labelMargin);
+      if (length !== undefined) gaps[axis][index] = Math.max(gaps[axis][index] ?? 0, Math.ceil(length) + margin);
     }
   }
   return gaps;

@@ -17,7 +17,7 @@ const costs = {
   groupCell: 25,
   /** A container covers one cell of a sibling. The search can pass through such states, but never returns one. */
   conflict: 1200,
-  /** A client is one column farther from the left edge. */
+  /** A card without callers is one column farther from the left edge. */
   entry: 200,
   /** A card is one column or row outside the frame. */
   overflow: { column: 500, row: 160 },

@@ -70,9 +70,8 @@ function assignFlowCells(graph: GridGraph, frame: Cell, effort: number): void {
   const preferences = flowPreferences(graph);
   const key = JSON.stringify([
     [frame, effort],
-    items.map(({ node, parent }) => [node.kind, parent && items.indexOf(parent)]),
+    items.map(({ low, parent }) => [low, parent && items.indexOf(parent)]),
     links.map((link) => [link.source.low, link.target.low, preferences.directionCostsOf(link)]),
-    items.map(({ low }) => low),
   ]);
   const cells = searchedCells.getOrCreate(key, () => {
     annealCells(graph, preferences, frame, effort);

@@ -18,11 +18,8 @@ export type DirectionCosts = Readonly<Record<"down" | "up" | "left", number>>;
 
 export const directionCosts = {
   call: { down: 230, up: 340, left: 1500 },
-  /** One of many calls, which read best as branches of one trunk. */
-  fanOut: { down: 420, up: 520, left: 1500 },
   /** A step of a pass-through chain stacks first if space is short. */
   chain: { down: 80, up: 240, left: 1500 },
-  replication: { down: 0, up: 160, left: 700 },
   /** A reply, a push, or the link that closes a cycle. */
   reply: { down: 40, up: 60, left: 90 },
   free: { down: 0, up: 0, left: 0 },
@@ -37,11 +34,14 @@ export interface GridPreferences {
   readonly directionCostsOf: (link: GridLink) => DirectionCosts;
 }
 
-/** Prefers clients on the left, requests that flow right, and similar items in one column in file order. */
+/**
+ * Prefers entry points on the left, requests that flow right, and similar items in one column in file order. Component
+ * types and settings don't count, because formats differ in what they can express.
+ */
 export function flowPreferences(graph: GridGraph): GridPreferences {
   const { items, links } = graph;
   const stacks = [
-    ...interchangeableCards(graph).map((stack) => ({ stack, weight: 120 })),
+    ...interchangeableCards(graph).map((stack) => ({ stack, weight: 140 })),
     ...items.flatMap(({ callees }) => similarSiblings(callees).map((stack) => ({ stack, weight: 40 }))),
     ...items.map(({ callees }) => ({ stack: callees, weight: 0 })),
     ...similarSiblings(items.filter((item) => !isCard(item))).map((stack) => ({ stack, weight: 30 })),
@@ -56,14 +56,15 @@ export function flowPreferences(graph: GridGraph): GridPreferences {
       ];
     }),
   );
-  const entries = items.filter(({ node, callers, callees }) => node.kind === "client" && callees[0] && !callers[0]);
+  const entries = items.filter(({ callers, callees }) => callers.length === 0 && callees.length > 0);
   const arcs = links.map(({ source, target }) => [source, target] as const);
   const order = assignLayers(items, arcs).flat();
   const directionCostsOf = ({ edges: [edge], source, target }: GridLink): DirectionCosts => {
-    if (edge?.drawnOnly === true) return source.node.kind === "client" ? directionCosts.free : directionCosts.reply;
-    if (order.indexOf(target) < order.indexOf(source)) return directionCosts.reply;
-    if (edge?.settings?.["mode"] === "replication") return directionCosts.replication;
-    if (source.callees.length > 4) return directionCosts.fanOut;
+    if (edge?.drawnOnly === true || order.indexOf(target) < order.indexOf(source)) return directionCosts.reply;
+    // Many calls read best as branches of one trunk.
+    const { down, up, left } = directionCosts.call;
+    const extra = 50 * (source.callees.length - 3);
+    if (extra > 0) return { down: down + extra, up: up + extra, left: left + extra };
     return source.callees.length === 1 && target.callers.length === 1 ? directionCosts.chain : directionCosts.call;
   };
   return { temperature: 300, pairs, entries: entries.map(({ low }) => low), directionCostsOf };
@@ -83,10 +84,10 @@ export function sortInterchangeableCards(graph: GridGraph): void {
 function interchangeableCards({ items }: GridGraph): readonly (readonly GridItem[])[] {
   const idsOf = (cards: readonly GridItem[]): readonly string[] => cards.map(({ node }) => node.id).sort();
   const keyOf = (card: GridItem): string =>
-    JSON.stringify([card.node.parent, card.node.kind, idsOf(card.callers), leafOf(card) ? 0 : idsOf(card.callees)]);
+    JSON.stringify([card.node.parent, idsOf(card.callers), leafOf(card) ? 0 : idsOf(card.callees)]);
   return [...groupBy(items.filter(isCard), keyOf).values()];
 }
 
 function similarSiblings(items: readonly GridItem[]): readonly (readonly GridItem[])[] {
-  return [...groupBy(items, ({ node, depth }) => `${depth} ${node.kind}`).values()];
+  return [...groupBy(items, ({ depth, callees }) => `${depth} ${callees.length > 0}`).values()];
 }
