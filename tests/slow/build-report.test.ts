@@ -4,7 +4,9 @@ import { reportContextOf } from "#src/api/results.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { openRisks } from "#src/core/risks/open-risks.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { openRisks, riskSections } from "#src/core/risks/open-risks.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { escapeMarkdown } from "#src/io/markdown-text.ts";
 import { buildReport } from "#src/io/report/build-report.ts";
 import { type Blocks, richCell } from "#src/io/report/document.ts";
@@ -15,6 +17,7 @@ import { findMalformedRows } from "#tests/support/io/markdown.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contextOf, contextWithOutages, reportMarkdown } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { range, sampleOf } from "#tests/support/sample-size.ts";
 
 const full = { isFull: true };
@@ -121,6 +124,38 @@ describe("the report's first page", () => {
     });
     expect(markdown).toContain("| 2 | Add a standby | Saves 2 h/year | \\+$120/month |");
     expect(markdown.match(/See action \d/g)).toEqual(["See action 2"]);
+  });
+});
+
+describe.each(realisticDesigns.filter(({ id }) => id === "food"))("the report for $id", ({ open }) => {
+  const context = contextOf(open());
+  const { design, report } = context;
+  const { blocks } = buildReport(context);
+  const rowsBelow = (id: string) =>
+    rowsOf(blocks.slice(blocks.findIndex((block) => block.type === "heading" && block.id === id)).slice(0, 2));
+
+  test("names the single points of failure beside the verdict, also if they're accepted", () => {
+    const { singlePoints } = riskSections(openRisks(report.risks));
+    const verdict = blocks.find((block) => block.type === "verdict");
+    expect(verdict).toMatchObject({
+      label: "Pass",
+      warning: { text: `${singlePoints.length} single points of failure` },
+    });
+    for (const { at } of singlePoints) expect(verdict?.warning?.detail).toContain(nodeName(design, at[0] ?? ""));
+    const risks = report.risks.map((risk) => ({ ...risk, acknowledged: "Known" }));
+    expect(reportMarkdown({ ...context, report: { ...report, risks } })).toContain(
+      `${singlePoints.length} accepted single points`,
+    );
+  });
+
+  test("lists every journey", () => {
+    expect(rowsBelow("slos").map(([name]) => name)).toEqual(["Checkout", "Courier location", "Browse", "Track order"]);
+  });
+
+  test("has costs that add up to the total, within their three digits", () => {
+    const costs = rowsBelow("cost").map(([, cost = ""]) => Number(cost.replace(/[$,]/g, "")));
+    for (const total of [costs.pop() ?? 0, sum(costs)])
+      expect(total / (report.cost.monthlyTotal ?? 0)).toBeCloseTo(1, 2);
   });
 });
 

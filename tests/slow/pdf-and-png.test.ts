@@ -17,6 +17,7 @@ import { templates } from "#src/io/templates/templates.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import { contextOf, contextWithOutages } from "#tests/support/io/report.ts";
 import { hostileDesign, hostileNames, manyScriptsDesign, templateDesign } from "#tests/support/io/sample-designs.ts";
+import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { bySize, range, sampleOf } from "../support/sample-size.ts";
 import { readPdf, stripWhitespace } from "./read-pdf.ts";
 
@@ -39,6 +40,7 @@ function textsOf(value: unknown): readonly string[] {
     "name",
     "anchors",
     "data",
+    "page",
   ];
   return Object.entries(value ?? {}).flatMap(([key, inner]) => (hiddenKeys.includes(key) ? [] : textsOf(inner)));
 }
@@ -90,7 +92,11 @@ async function measurePages({ pdf }: Awaited<ReturnType<typeof readPdf>>) {
 
 async function expectFourPages(document: ReportDocument, paper: PaperSize) {
   const read = await readPdf(await writePdf(document, { paper }));
-  const pages = await measurePages(read);
+  const hasDiagramPage = document.blocks.some(
+    (block) => block.type === "pictures" && block.items[0]?.page !== undefined,
+  );
+  if (hasDiagramPage) expect.soft(read.pages[1], document.title).toMatch(/^Diagram/);
+  const pages = (await measurePages(read)).filter((_, index) => !hasDiagramPage || index !== 1);
   const name = `${document.title} on ${paper}`;
   expect.soft(pages.length, name).toBeLessThanOrEqual(4);
   expect.soft(pages[0]?.size, name).toEqual({ a4: [595, 842], letter: [612, 792] }[paper]);
@@ -123,6 +129,15 @@ test.each(bySize({ small: ["microservices-platform"], full: templates.map(({ id 
     const document = buildReport(await templateContext(id));
     await expectFourPages(document, "a4");
     expect(await findMissingText(document, await expectFourPages(document, "letter"))).toEqual([]);
+  },
+);
+
+test.each(bySize({ small: realisticDesigns.filter(({ id }) => id === "food"), full: realisticDesigns }))(
+  "the report for $id has at most four filled pages besides its diagram",
+  async ({ open }) => {
+    const document = buildReport(reportContextOf(open(), { date: "2026-12-22" }));
+    await expectFourPages(document, "a4");
+    await expectFourPages(document, "letter");
   },
 );
 

@@ -48,9 +48,20 @@ export function PrintPage({ document: { title, blocks }, isLoading, rebuild }: P
     ];
     setPaper(root);
     dialogElement.showModal();
-    window.addEventListener("hashchange", closePrintPage);
+    // A modal dialog is out of flow, where browsers ignore the named page that a landscape diagram needs.
+    const reopenWith = (method: "show" | "showModal") => (): void => {
+      const focused = document.activeElement;
+      dialogElement.close();
+      dialogElement[method]();
+      if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+    };
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    window.addEventListener("beforeprint", reopenWith("show"), { signal });
+    window.addEventListener("afterprint", reopenWith("showModal"), { signal });
+    window.addEventListener("hashchange", closePrintPage, { signal });
     return () => {
-      window.removeEventListener("hashchange", closePrintPage);
+      listeners.abort();
       dialogElement.close();
     };
   }, []);
@@ -115,14 +126,8 @@ function PrintView({ blocks }: { readonly blocks: Blocks }) {
 function renderNode(node: HtmlNode): ReactNode {
   if (typeof node === "string") return node;
   if ("image" in node) return <PrintedImage image={node.image} />;
-  if ("diagrams" in node) {
-    return node.diagrams.map((diagram) => (
-      <div key={diagram.name} className="plate">
-        {node.diagrams.length > 1 && <h3>{diagram.name}</h3>}
-        <PrintedImage image={diagram} />
-      </div>
-    ));
-  }
+  if ("alternatives" in node)
+    return createElement(Fragment, null, ...node.alternatives.map((each) => renderNode(each.node)));
   const { class: className, ...attributes } = node.attributes;
   return createElement(node.tag, { ...attributes, className, style: node.style }, ...node.children.map(renderNode));
 }

@@ -2,19 +2,19 @@ import { type Block, type Blocks, heading, type ReportDocument } from "./documen
 import { estimateHeight } from "./estimate-height.ts";
 import { textArea } from "./page-layout.ts";
 import type { ReportContext, RowLimit } from "./report-context.ts";
-import { buildStressDiagrams } from "./report-diagram.ts";
+import { buildDiagramSegments, buildStressDiagrams } from "./report-diagram.ts";
 import { assumptionAppendix, componentAppendix, latencyAppendix, methodologyAppendix } from "./sections/appendix.ts";
 import { assumptionSection } from "./sections/assumptions.ts";
 import { availabilitySection } from "./sections/availability.ts";
 import { bottleneckSection } from "./sections/bottlenecks.ts";
-import { costSection, priceAppendix } from "./sections/costs.ts";
+import { costSection, journeyCostSection, priceAppendix } from "./sections/costs.ts";
 import { apiSection, dataModelSection } from "./sections/data-model-and-api.ts";
 import { dataAppendix, dataSection } from "./sections/data-stores.ts";
 import { decisionSection } from "./sections/decisions.ts";
 import { estimateAppendix } from "./sections/estimates.ts";
 import { failureAppendix } from "./sections/failure-details.ts";
 import { findingAppendix, riskSection } from "./sections/findings.ts";
-import { firstPage } from "./sections/first-page.ts";
+import { fillFirstPage, firstPage } from "./sections/first-page.ts";
 import { guessTable } from "./sections/guesses.ts";
 import { journeyAppendix } from "./sections/journeys.ts";
 import { latencyBreakdownSection } from "./sections/latency-breakdown.ts";
@@ -38,41 +38,51 @@ const maxHeight = 3.7 * textArea.height;
 const rowFractions = [1, 0.7, 0.45];
 const minRowFraction = 0.25;
 
-/** Builds a report of at most four pages, or the full report. Empty sections are omitted. */
+/** Builds a report of at most four pages plus a page for a large diagram, or the full report. Omits empty sections. */
 export function buildReport(context: ReportContext, { isFull = false }: ReportOptions = {}): ReportDocument {
-  const summary = buildSummary(context);
-  if (isFull) return { ...summary, blocks: [...summary.blocks, ...detailedSections(context)] };
-  const blocksAt = (fraction: number): Blocks => {
+  const page = firstPage(context);
+  const layOut = (fraction: number) => {
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);
-    return [
-      ...summary.blocks,
-      ...mainSections(context, limit),
-      ...measurementSection(context, limit(6)),
-      ...scopeSection(context, limit),
+    const [first, sections] = fillFirstPage(
+      page,
+      mainSections.map((section) => section(context, limit)),
+    );
+    const rest = [
+      ...sections,
+      ...(isFull
+        ? detailedSections(context)
+        : [...measurementSection(context, limit(6)), ...scopeSection(context, limit)]),
     ];
+    return { first, rest, document: toDocument(context, [...first, ...page.diagramPage, ...rest]) };
   };
+  if (isFull) return layOut(2).document;
   for (const fraction of rowFractions) {
-    const blocks = blocksAt(fraction);
-    if (estimateHeight(blocks) <= maxHeight) return { ...summary, blocks };
+    const { first, rest, document } = layOut(fraction);
+    const firstHeight = page.diagramPage.length > 0 ? textArea.height : estimateHeight(first);
+    if (firstHeight + estimateHeight(rest) <= maxHeight) return document;
   }
-  return { ...summary, blocks: blocksAt(minRowFraction) };
+  return layOut(minRowFraction).document;
 }
 
 /** Builds page one alone, for pasting into an issue, a review, or a chat. */
 export function buildSummary(context: ReportContext): ReportDocument {
-  return { title: context.design.name, writtenOn: context.writtenOn, blocks: firstPage(context) };
+  const { blocks, overflow, diagramPage } = firstPage(context);
+  return toDocument(context, [...blocks, ...overflow, ...diagramPage]);
 }
 
-function mainSections(context: ReportContext, limit: RowLimit): Blocks {
-  return [
-    loadCurveSection,
-    bottleneckSection,
-    latencyBreakdownSection,
-    riskSection,
-    scalingSection,
-    assumptionSection,
-  ].flatMap((section) => section(context, limit));
+function toDocument({ design, writtenOn }: ReportContext, blocks: Blocks): ReportDocument {
+  return { title: design.name, writtenOn, blocks };
 }
+
+const mainSections = [
+  loadCurveSection,
+  bottleneckSection,
+  latencyBreakdownSection,
+  costSection,
+  riskSection,
+  scalingSection,
+  assumptionSection,
+];
 
 function detailedSections(context: ReportContext): Blocks {
   const sections = [
@@ -83,7 +93,7 @@ function detailedSections(context: ReportContext): Blocks {
     stressSection,
     dataSection,
     sensitivitySection,
-    costSection,
+    journeyCostSection,
     decisionSection,
     questionSection,
   ];
@@ -101,9 +111,9 @@ function detailedSections(context: ReportContext): Blocks {
     Methodology: methodologyAppendix(context),
   };
   return [
-    ...mainSections(context, (usualCount) => 2 * usualCount),
     ...measurementSection(context, Number.POSITIVE_INFINITY),
     ...sections.flatMap((section) => section(context)),
+    ...buildDiagramSegments(context).map((segment): Block => ({ type: "pictures", items: [segment] })),
     ...Object.entries(appendices)
       .filter(([, blocks]) => blocks.length > 0)
       .map(toAppendixBlock),
@@ -111,8 +121,9 @@ function detailedSections(context: ReportContext): Blocks {
 }
 
 function stressSection(context: ReportContext): Blocks {
-  const items = buildStressDiagrams(context, { width: textArea.width, height: textArea.height / 2 - 40 });
-  return items.length === 0 ? [] : [heading(2, "Diagram under stress"), { type: "pictures", items }];
+  const items = buildStressDiagrams(context, textArea.height / 2 - 30);
+  if (items.length === 0) return [];
+  return [...(items[0]?.page === undefined ? [heading(2, "Diagram under stress")] : []), { type: "pictures", items }];
 }
 
 function toAppendixBlock([title, blocks]: readonly [string, Blocks], index: number): Block {

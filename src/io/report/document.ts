@@ -2,6 +2,7 @@ import type { MetricTile } from "#src/core/metrics/metric-tile.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Column } from "../markdown-text.ts";
 import type { DiagramPalette } from "../svg/palette.ts";
+import type { Orientation } from "./page-layout.ts";
 
 /** A report as plain data, with no markup in its text. Writers depend only on blocks, not on designs. */
 export interface ReportDocument {
@@ -41,6 +42,10 @@ export interface ReportDiagram extends ReportImage {
   readonly name: string;
   /** The diagram as a Mermaid flowchart, for viewers that can't show inline images. */
   readonly flowchart: string;
+  /** Paragraphs of small text below the diagram. */
+  readonly captions?: readonly string[];
+  /** Set if the diagram prints on a page of its own, with its name as the heading. */
+  readonly page?: Orientation;
 }
 
 /** A bar that's divided into segments, from left to right. Their fractions sum to 1. */
@@ -87,6 +92,8 @@ export type Block =
       readonly label: string;
       readonly text: string;
       readonly detail: string;
+      /** A second banner beside the first. */
+      readonly warning?: { readonly tone: Tone; readonly text: string; readonly detail: string };
     }
   | { readonly type: "tiles"; readonly items: readonly Tile[] }
   /** Diagrams of one design in several states. An HTML report shows one state at a time. */

@@ -1,7 +1,7 @@
 import { wrapText } from "#src/core/design/geometry/wrap-text.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { type Block, type Blocks, type Cell, richCell, type TableBlock } from "./document.ts";
-import { fontSizes, lineHeight, textArea } from "./page-layout.ts";
+import { fontSizes, lineHeight, maxImageHeight, textArea, warningWidth } from "./page-layout.ts";
 
 /**
  * Estimates the printed height of blocks in points, so that a report can fit its page limit before a writer lays it
@@ -10,6 +10,26 @@ import { fontSizes, lineHeight, textArea } from "./page-layout.ts";
 export function estimateHeight(blocks: Blocks): number {
   return sum(blocks.map(heightOf));
 }
+
+/** Estimates the height of the content that must follow a heading on its page: the first row, item, or image. */
+export function estimateLeadHeight([block, ...rest]: Blocks): number {
+  if (block === undefined) return 0;
+  switch (block.type) {
+    case "heading":
+      return heightOf(block) + estimateLeadHeight(rest);
+    case "table":
+      return heightOf({ ...block, rows: block.rows.slice(0, 1) });
+    case "list":
+    case "bars":
+    case "pictures":
+      return heightOf({ ...block, items: block.items.slice(0, 1) } as Block) + (block.items.length > 1 ? 20 : 0);
+    default:
+      return heightOf(block);
+  }
+}
+
+export const estimateCaptionHeight = (captions: readonly string[], width: number): number =>
+  sum(captions.map((caption) => textHeight(caption, fontSizes.note, width)));
 
 function textHeight(text: string, size: number, width: number = textArea.width, weight: 400 | 600 = 400): number {
   if (text === "") return 0;
@@ -28,8 +48,15 @@ function heightOf(block: Block): number {
       return (
         6 + sum(block.items.map((runs) => 3 + textHeight(runs.map(({ text }) => text).join(""), body, width - 14)))
       );
-    case "verdict":
-      return 24 + textHeight(block.text, verdict, width - 100, 600) + textHeight(block.detail, body, width - 100);
+    case "verdict": {
+      const bannerHeight = ({ text = "", detail = "" }, detailSize: number, textWidth: number) =>
+        24 + textHeight(text, verdict, textWidth, 600) + textHeight(detail, detailSize, textWidth);
+      const labelWidth = 46 + 8 * block.label.length;
+      return Math.max(
+        bannerHeight(block, body, width - labelWidth - (block.warning === undefined ? 0 : warningWidth + 6)),
+        bannerHeight(block.warning ?? {}, note, warningWidth - 20),
+      );
+    }
     case "tiles":
       return (
         22 +
@@ -37,7 +64,11 @@ function heightOf(block: Block): number {
         Math.max(...block.items.map(({ explanation }) => textHeight(explanation, note, width / 4 - 22)))
       );
     case "pictures":
-      return sum(block.items.map(({ height = textArea.height / 2 }) => 12 + height));
+      return sum(
+        block.items.map(
+          ({ height = maxImageHeight, captions = [] }) => 12 + height + estimateCaptionHeight(captions, width),
+        ),
+      );
     case "chart":
       return 12 + (block.image.height ?? 0);
     case "bars":

@@ -11,13 +11,15 @@ import {
   richCell,
   type TableBlock,
 } from "./document.ts";
+import { estimateLeadHeight } from "./estimate-height.ts";
+import { maxImageHeight } from "./page-layout.ts";
 
-/** Strings are plain text. Each writer embeds images in its own way. */
+/** Strings are plain text. Each writer embeds images and shows alternatives in its own way. */
 export type HtmlNode =
   | string
   | HtmlElement
   | { readonly image: ReportImage }
-  | { readonly diagrams: readonly ReportDiagram[] };
+  | { readonly alternatives: readonly { readonly name: string; readonly node: HtmlNode }[] };
 
 interface HtmlElement {
   readonly tag: string;
@@ -31,8 +33,13 @@ interface HtmlElement {
  * are collapsed and wide tables scroll.
  */
 export function toHtmlNodes(blocks: Blocks, medium: "screen" | "paper"): readonly HtmlNode[] {
-  return blocks.map((block) => toHtmlNode(block, medium));
+  return blocks.map((block, index) => toHtmlNode(block, medium, blocks.slice(index + 1, index + 4)));
 }
+
+/** Firefox and Safari ignore `break-after: avoid`, so a printed heading reserves the space for what follows it. */
+const keepWith = (following: Blocks): HtmlElement["style"] => ({
+  "--lead": `${Math.ceil(12 + Math.min(maxImageHeight, estimateLeadHeight(following)))}pt`,
+});
 
 /** `selector` is a tag name, optionally followed by a period and class names. */
 function element(
@@ -59,10 +66,15 @@ function inline(text: string): readonly HtmlNode[] {
 const inlineRuns = (runs: readonly Run[]): readonly HtmlNode[] =>
   runs.flatMap(({ text, isStrong }) => (isStrong === true ? element("strong", inline(text)) : inline(text)));
 
-function toHtmlNode(block: Block, medium: "screen" | "paper"): HtmlNode {
+function toHtmlNode(block: Block, medium: "screen" | "paper", following: Blocks): HtmlNode {
   switch (block.type) {
     case "heading":
-      return element(`h${block.level}`, inline(block.text), { id: block.id });
+      return element(
+        `h${block.level}`,
+        inline(block.text),
+        { id: block.id },
+        block.level === 1 ? {} : keepWith(following),
+      );
     case "text":
       return element(`p.${block.as ?? ""}`, inlineRuns(block.runs));
     case "list":
@@ -70,12 +82,15 @@ function toHtmlNode(block: Block, medium: "screen" | "paper"): HtmlNode {
         "ul",
         block.items.map((runs) => element("li", inlineRuns(runs))),
       );
-    case "verdict":
-      return element(`p.banner ${block.tone}`, [
-        element("b", [block.label]),
-        " ",
-        element("span", [element("strong", inline(block.text)), " ", ...inline(block.detail)]),
+    case "verdict": {
+      const { tone, label, warning } = block;
+      const message = ({ text = "", detail = "" }) =>
+        element("span", [element("strong", inline(text)), " ", ...inline(detail)]);
+      return element("div.banners", [
+        element(`p.banner ${tone}`, [element("b", [label]), " ", message(block)]),
+        ...(warning === undefined ? [] : [element(`p.banner ${warning.tone}`, [message(warning)])]),
       ]);
+    }
     case "tiles":
       return element(
         "ul.tiles",
@@ -90,7 +105,12 @@ function toHtmlNode(block: Block, medium: "screen" | "paper"): HtmlNode {
         ),
       );
     case "pictures":
-      return { diagrams: block.items };
+      return {
+        alternatives: block.items.map((diagram) => ({
+          name: diagram.name,
+          node: diagramElement(diagram, block.items.length > 1),
+        })),
+      };
     case "chart":
       return { image: block.image };
     case "bars":
@@ -102,10 +122,23 @@ function toHtmlNode(block: Block, medium: "screen" | "paper"): HtmlNode {
     }
     case "appendix": {
       const [container, title] = medium === "screen" ? ["details", "summary"] : ["section", "h2"];
-      const children = [element(title, inline(block.title)), ...toHtmlNodes(block.blocks, medium)];
+      const children = [
+        element(title, inline(block.title), {}, keepWith(block.blocks)),
+        ...toHtmlNodes(block.blocks, medium),
+      ];
       return element(`${container}.appendix`, children, { id: block.id });
     }
   }
+}
+
+function diagramElement(diagram: ReportDiagram, hasAlternatives: boolean): HtmlNode {
+  const { name, page, captions = [] } = diagram;
+  const title = page !== undefined ? "h2" : hasAlternatives ? "h3" : null;
+  return element(`div.${page ?? "plate"}`, [
+    ...(title === null ? [] : [element(title, inline(name))]),
+    { image: diagram },
+    ...captions.map((caption) => element("small", inline(caption))),
+  ]);
 }
 
 function barElement({ label, text, segments }: Bar): HtmlNode {

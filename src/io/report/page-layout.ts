@@ -13,7 +13,24 @@ export const textArea = { width: 510, height: 706 } as const;
 /** Page margins in points. A4 is 595.28 × 841.89, and Letter is 612 × 792. */
 export const pageMargins = { top: 40, bottom: 46, side: { a4: 42.6, letter: 51 } } as const;
 
-/** Font sizes in points. Nothing in a report may be smaller than 7 pt. */
+export type Orientation = "landscape" | "portrait";
+
+/** The top and side margins in points of a page that has only a diagram. */
+export const diagramPageMargin = 28;
+
+/** The area in points that such a page has on both paper sizes. Its height also fits the usual margins. */
+export const diagramAreas = {
+  landscape: { width: 734, height: 518 },
+  portrait: { width: 538, height: 704 },
+} as const;
+
+/** The width in points of the warning beside the verdict. */
+export const warningWidth = 176;
+
+/** The height limit in points of an image that has no printed size. */
+export const maxImageHeight = 420;
+
+/** Font sizes in points. */
 export const fontSizes = {
   title: 19,
   heading: 11.5,

@@ -1,15 +1,16 @@
 import type { Design } from "#src/core/design/document.ts";
-import type { Size } from "#src/core/design/geometry/box.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
+import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
 import { embedFont } from "../svg/embed-font.ts";
 import { colorProperties } from "../svg/palette.ts";
-import { renderPrintSvg } from "../svg/print/render-print-svg.ts";
 import { renderSvg } from "../svg/render-svg.ts";
 import type { ReportDiagram } from "./document.ts";
 import { formatNameList } from "./group-identical-nodes.ts";
+import { DiagramPrinter } from "./print-diagram.ts";
 import type { ReportContext } from "./report-context.ts";
 import { themeStyle } from "./report-style.ts";
 
@@ -19,23 +20,28 @@ type DiagramContext = Pick<ReportContext, "design" | "catalog" | "report" | "log
 export const nodeAnchors = ({ nodes }: Design): ReadonlyMap<string, string> =>
   new Map([...nodes.keys()].map((id, index) => [id, `part-${index}`]));
 
-/** A diagram to print at exactly this size, in points. */
-export type PageDiagram = ReportDiagram & Size;
+/** Renders the diagram within this height in points, or else on a page of its own. It embeds the design file. */
+export function buildPageDiagram(context: DiagramContext, height: number): ReportDiagram {
+  const { design, report } = context;
+  const printer = new DiagramPrinter(context, report, { anchors: nodeAnchors(design) });
+  const printed =
+    printer.inline(height) ??
+    printer.onPage("The diagram is reduced to fit one page. The full report also shows it in enlarged segments.");
+  return { ...describeDiagram(context, "Diagram"), ...printed, svg: embedInSvg(printed.svg, printDesignFile(design)) };
+}
 
-/** About 40% of a Letter or A4 page, in points. */
-const summarySpace = { width: 510, height: 300 } as const;
-
-/** Renders the diagram with a legend to fit the space, in points, with no text below 7 pt. It embeds the design file. */
-export function buildPageDiagram(context: DiagramContext, space: Size = summarySpace): PageDiagram {
-  const { design, catalog, report, logos } = context;
-  const options = { space, logos, anchors: nodeAnchors(design), withSource: true };
-  return { ...describeDiagram(context, "As designed"), ...renderPrintSvg(design, catalog, report, options) };
+/** Returns no segments if the diagram is legible on one page. */
+export function buildDiagramSegments(context: DiagramContext): readonly ReportDiagram[] {
+  return new DiagramPrinter(context, context.report, {})
+    .segments()
+    .map((segment) => ({ ...segment, alt: "An enlarged segment of the diagram.", flowchart: "" }));
 }
 
 /** Renders the diagram at max throughput and under the failure that stresses it most. */
-export function buildStressDiagrams(context: ReportContext, space: Size = summarySpace): readonly PageDiagram[] {
-  const { design, catalog, report, whatIf, logos } = context;
+export function buildStressDiagrams(context: ReportContext, height: number): readonly ReportDiagram[] {
+  const { design, report, whatIf } = context;
   return (whatIf?.stressed ?? []).map(({ loss: failure, lost, figures: metrics }) => {
+    const printer = new DiagramPrinter(context, metrics, { anchors: nodeAnchors(design), downNodeIds: new Set(lost) });
     const name = failure === null ? "At max throughput" : `Failure of ${formatOutageName(design, failure)}`;
     const saturatedNodes = metrics.nodes.filter(
       ({ id, demandUtilization }) => demandUtilization > 0.99 && !lost.includes(id),
@@ -44,13 +50,7 @@ export function buildStressDiagrams(context: ReportContext, space: Size = summar
     const saturated = names === "" ? "No component is saturated" : `Saturated: ${names}`;
     return {
       name,
-      ...renderPrintSvg(design, catalog, metrics, {
-        space,
-        logos,
-        anchors: nodeAnchors(design),
-        withSource: false,
-        downNodeIds: new Set(lost),
-      }),
+      ...(printer.inline(height) ?? printer.onPage()),
       flowchart: "",
       alt: `${name}. ${failure === null && report.loadLimit !== null ? `Limited by ${formatLimitCause(design, report, report.loadLimit)}` : saturated}.`,
     };

@@ -1,6 +1,16 @@
 import { colorProperties } from "../svg/palette.ts";
 import { toneColors } from "./block-format.ts";
-import { fontSizes, lineHeight, type PaperSize, pageMargins, textArea } from "./page-layout.ts";
+import {
+  diagramAreas,
+  diagramPageMargin,
+  fontSizes,
+  lineHeight,
+  maxImageHeight,
+  type PaperSize,
+  pageMargins,
+  textArea,
+  warningWidth,
+} from "./page-layout.ts";
 
 /** Follows the viewer's color scheme on screen and uses light colors in print. */
 export const themeStyle = `:root{color-scheme:light dark;${colorProperties("light")}}@media screen and (prefers-color-scheme:dark){:root{${colorProperties("dark")}}}`;
@@ -9,7 +19,10 @@ export const themeStyle = `:root{color-scheme:light dark;${colorProperties("ligh
 export function pageStyle(title: string, paper: PaperSize): string {
   const escaped = [...title].map((char) => `\\${char.codePointAt(0)?.toString(16)} `).join("");
   const { top, bottom, side } = pageMargins;
-  return `@page{size:${paper};margin:${top}pt ${side[paper] - 0.5}pt ${bottom}pt;font:${fontSizes.note}pt Inter,"Inter Variable",sans-serif;color:#56636f;@bottom-left{content:"${escaped}"}@bottom-right{content:"Page " counter(page) " of " counter(pages)}}`;
+  const diagramPages = Object.keys(diagramAreas).map(
+    (name) => `@page ${name}{size:${paper} ${name};margin:${diagramPageMargin}pt ${diagramPageMargin}pt ${bottom}pt}`,
+  );
+  return `@page{size:${paper};margin:${top}pt ${side[paper] - 0.5}pt ${bottom}pt;font:${fontSizes.note}pt Inter,"Inter Variable",sans-serif;color:#56636f;@bottom-left{content:"${escaped}"}@bottom-right{content:"Page " counter(page) " of " counter(pages)}}${diagramPages.join("")}`;
 }
 
 /** Converts a printed length in points to CSS. On screen, a point is larger, so the report is a magnified page. */
@@ -36,7 +49,10 @@ h1+.subtitle{margin-top:0}
 .unit{white-space:nowrap}
 .verdict{font-size:${verdict}pt}
 ${tones.join("")}
-.banner{display:flex;align-items:center;gap:10pt;margin:8pt 0 6pt;padding:8pt 10pt;border-radius:5pt;background:color-mix(in srgb,var(--tone) 8%,var(--panel))}
+.banners{display:flex;flex-wrap:wrap;gap:6pt;margin:8pt 0 6pt}
+.banner+.banner{flex:1 1 ${warningWidth}pt;font-size:${note}pt}
+.banner+.banner strong{color:var(--tone)}
+.banner{display:flex;flex:999 1 240pt;min-width:0;align-items:center;gap:10pt;margin:0;padding:8pt 10pt;border-radius:5pt;background:color-mix(in srgb,var(--tone) 8%,var(--panel))}
 .banner>b{flex:none;padding:4pt 8pt;border-radius:3pt;background:var(--tone);color:var(--panel);font-size:${verdict}pt;text-transform:uppercase}
 .banner>span{min-width:0}
 .banner strong{display:block;font-size:${verdict}pt}
@@ -44,7 +60,7 @@ ${tones.join("")}
 .tiles li{margin:0;padding:6pt 8pt;border:1px solid var(--line);border-radius:5pt}
 .tiles b{font-size:${metric}pt}
 .tiles small:last-child{color:var(--tone)}
-figure>:is(svg,img){display:block;object-fit:contain;width:100%;height:auto;max-height:420pt;margin:0 auto}
+figure>:is(svg,img){display:block;object-fit:contain;width:100%;height:auto;max-height:${maxImageHeight}pt;margin:0 auto}
 figure.sized>:is(svg,img){width:var(--width);max-width:100%;max-height:none}
 .choice{display:flex;flex-wrap:wrap;gap:3pt;margin:0;padding:0;border:0}
 .choice label{border:1px solid var(--line);border-radius:4pt;padding:3pt 6pt;font-size:${table}pt;cursor:pointer}
@@ -75,16 +91,23 @@ summary{cursor:pointer}
 `.replace(/([\d.]+)pt\b/g, (_, length) => points(Number(length)))}
 main,footer{--pt:1.7px}
 footer{font-family:Inter,system-ui,sans-serif;text-align:center;padding:0 24px 32px}
-.print-only{display:none}
+@media screen{body>main .landscape figure{margin-inline:min(0px,50% - 47vw)}}
 @supports not selector(::details-content){@media print{details.appendix:not([open]){display:none}}}
 @media print{
 body{background:none}
-main{--pt:1pt;max-width:none;padding:0}
+main{--pt:1pt;text-rendering:geometricPrecision;max-width:none;padding:0}
 details.appendix::details-content{display:contents;content-visibility:visible}
-summary,.print-only{display:block}
+summary{display:block}
 .choice,footer{display:none}
-tr,figure,li,.plate,.banner{break-inside:avoid}
+tr,figure,li,.plate,.banners,h2,h3,summary{break-inside:avoid}
 h2,h3,summary,h2+.subtitle{break-after:avoid}
+:is(h2,h3,summary)::after{content:"";display:block;height:var(--lead,0pt)}
+h2,h3,summary{margin-bottom:calc(-1*var(--lead,0pt))}
+.landscape,.portrait{break-before:page;break-after:page}
+:is(.landscape,.portrait)+h2{margin-top:0}
+.landscape{page:landscape}
+.portrait{page:portrait}
+:is(.landscape,.portrait) h2{margin:0}
 .scroll{overflow:visible}
 }
 `;

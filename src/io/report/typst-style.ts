@@ -1,6 +1,6 @@
 import { palettes } from "../svg/palette.ts";
 import { slashUnitPattern } from "./block-format.ts";
-import { fontSizes, lineHeight, type PaperSize, pageMargins } from "./page-layout.ts";
+import { diagramPageMargin, fontSizes, lineHeight, type PaperSize, pageMargins, warningWidth } from "./page-layout.ts";
 
 const colors = Object.entries(palettes.light).map(([name, color]) => `${name}: rgb("${color}")`);
 const { title, heading, verdict, metric, body, table, note } = fontSizes;
@@ -36,14 +36,22 @@ export const typstStyle = (paper: PaperSize, hasAttachment: boolean): string => 
 #show heading.where(level: 2): set block(above: 14pt)
 #let subtitle(body) = par(quiet(body))
 #let verdict(body) = par(text(size: ${verdict}pt, body))
-#let banner(color, label, headline, detail) = block(
-  width: 100%, above: 8pt, inset: (x: 10pt, y: 8pt), radius: 5pt, fill: color.lighten(92%), breakable: false,
-  grid(
+#let banner(color, label, headline, detail, warning: none) = block(above: 8pt, breakable: false, layout(area => {
+  let panels = ((area.width - if warning == none { 0pt } else { ${warningWidth + 6}pt }, color, grid(
     columns: (auto, 1fr), gutter: 10pt, align: horizon,
     block(inset: (x: 8pt, y: 4pt), radius: 3pt, fill: color, text(size: ${verdict}pt, weight: 600, fill: white, upper(label))),
     [#text(size: ${verdict}pt, weight: 600, headline)#if detail != "" [\\ #detail]],
-  ),
-)
+  )),)
+  if warning != none {
+    let (color, headline, detail) = warning
+    panels.push((${warningWidth}pt, color, text(size: ${note}pt)[#text(size: ${verdict}pt, weight: 600, fill: color, headline)\\ #detail]))
+  }
+  let panel(height, (width, color, body)) = block(
+    width: width, height: height, inset: (x: 10pt, y: 8pt), radius: 5pt, fill: color.lighten(92%), align(horizon, body),
+  )
+  let height = calc.max(..panels.map(item => measure(panel(auto, item)).height))
+  grid(columns: panels.len(), gutter: 6pt, ..panels.map(item => panel(height, item)))
+}))
 #let tiles(..items) = layout(area => {
   let count = items.pos().len()
   let tile(height, (label, value, unit, explanation, color)) = block(
@@ -87,5 +95,8 @@ export const typstStyle = (paper: PaperSize, hasAttachment: boolean): string => 
     table.header(..head.map(title => quiet(text(weight: 600, title)))), ..cells,
   ))
 }
+#let diagram-page(is-landscape, body) = page(
+  flipped: is-landscape, margin: (bottom: ${pageMargins.bottom}pt, rest: ${diagramPageMargin}pt), body,
+)
 #let drawing(file, alt, width) = align(center, image(file, alt: alt, width: width))
 `;

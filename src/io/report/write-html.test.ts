@@ -28,7 +28,8 @@ test.each(hostileNames)("the name %j doesn't inject HTML", async (name) => {
       page
         .replace(/<metadata>.*?<\/metadata>/gs, "")
         .match(/<[a-z!][\w-]*/gi)
-        ?.filter((tag) => tag !== "<bdi"),
+        // A long name takes the space of its icon, which has the only circles.
+        ?.filter((tag) => tag !== "<bdi" && tag !== "<circle"),
     );
   expect([...tagsOf(hostile)].toSorted()).toEqual([...tagsOf(plain)].toSorted());
 });

@@ -3,7 +3,7 @@ import { readFromSvg } from "../embedded-design.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
 import { escapeXml } from "../svg/svg-text.ts";
-import type { Blocks, ReportDiagram, ReportDocument, ReportImage } from "./document.ts";
+import type { Blocks, ReportDocument, ReportImage } from "./document.ts";
 import { type HtmlNode, toHtmlNodes } from "./html-nodes.ts";
 import { defaultPaperSize, type PaperSize } from "./page-layout.ts";
 import { blockStyle, pageStyle, points, themeStyle } from "./report-style.ts";
@@ -45,7 +45,8 @@ function renderBlocks(blocks: Blocks): string {
   function render(node: HtmlNode): string {
     if (typeof node === "string") return escapeXml(node);
     if ("image" in node) return renderImage(node.image, imageCount++);
-    if ("diagrams" in node) return renderDiagrams(node.diagrams, (diagram) => renderImage(diagram, imageCount++));
+    if ("alternatives" in node)
+      return renderAlternatives(node.alternatives.map((each) => ({ name: each.name, html: render(each.node) })));
     const { tag, attributes, style, children } = node;
     const css = Object.entries(style).map(([name, value]) => `${name}:${value}`);
     const all = Object.entries({ ...attributes, ...(css.length > 0 && { style: css.join(";") }) });
@@ -85,16 +86,13 @@ function renderImage({ svg, alt, width }: ReportImage, index: number): string {
 }
 
 /** On screen, shows one diagram at a time, selected with radio buttons and CSS. In print, shows all of them. */
-function renderDiagrams(diagrams: readonly ReportDiagram[], render: (diagram: ReportDiagram) => string): string {
-  if (diagrams.length < 2) return diagrams.map(render).join("");
+function renderAlternatives(diagrams: readonly { readonly name: string; readonly html: string }[]): string {
+  if (diagrams.length < 2) return diagrams[0]?.html ?? "";
   const choices = diagrams.map(
     ({ name }, index) =>
       `<label><input type="radio" name="picture" id="picture-${index}"${index === 0 ? " checked" : ""}>${escapeXml(name)}</label>`,
   );
   const rules = diagrams.map((_, index) => `main:has(#picture-${index}:not(:checked)) .picture-${index}{display:none}`);
-  const plates = diagrams.map(
-    (diagram, index) =>
-      `<div class="plate picture-${index}"><h3 class="print-only">${escapeXml(diagram.name)}</h3>${render(diagram)}</div>`,
-  );
+  const plates = diagrams.map(({ html }, index) => `<div class="picture-${index}">${html}</div>`);
   return `<style>@media screen{${rules.join("")}}</style><fieldset class="choice" aria-label="Diagram state">${choices.join("")}</fieldset>${plates.join("")}`;
 }

@@ -44,6 +44,9 @@ function renderBlock(
     case "verdict":
       return [
         `**${escapeMarkdown(`${block.label.toUpperCase()}: ${block.text}`)}** ${escapeInlineMarkdown(block.detail)}`.trimEnd(),
+        ...(block.warning === undefined
+          ? []
+          : ["", `**${escapeMarkdown(block.warning.text)}:** ${escapeInlineMarkdown(block.warning.detail)}`]),
       ];
     case "tiles":
       return markdownTable(
@@ -54,8 +57,10 @@ function renderBlock(
       return [write(block.data)];
     case "pictures":
       return block.items.flatMap((diagram) => [
-        ...(block.items.length > 1 ? [`**${escapeMarkdown(diagram.name)}**`, ""] : []),
+        ...(diagram.page === undefined ? [] : [`## ${escapeInlineMarkdown(diagram.name)}`, ""]),
+        ...(block.items.length > 1 && diagram.page === undefined ? [`**${escapeMarkdown(diagram.name)}**`, ""] : []),
         ...diagramLines(diagram, urlOf),
+        ...(diagram.captions ?? []).flatMap((caption) => ["", escapeMarkdown(caption)]),
         "",
       ]);
     case "bars":

@@ -7,18 +7,16 @@ import {
   type Block,
   type Blocks,
   type Cell,
+  type ReportDiagram,
   type ReportDocument,
   type ReportImage,
   type Run,
   richCell,
   type TableBlock,
 } from "./document.ts";
-import { type PaperSize, textArea } from "./page-layout.ts";
+import { maxImageHeight, type PaperSize, textArea } from "./page-layout.ts";
 import { toPrintSvg } from "./report-diagram.ts";
 import { typstStyle } from "./typst-style.ts";
-
-/** The height limit in points of an image that has no printed size. */
-const maxImageHeight = 420;
 
 /**
  * Writes a report as Typst source, along with the files that it references. All text is written as string literals, so
@@ -72,8 +70,12 @@ function renderBlock(block: Block, draw: Draw): string {
       return `#${block.as ?? "par"}(${content(block.runs)})`;
     case "list":
       return `#list(${block.items.map(content).join(", ")})`;
-    case "verdict":
-      return `#banner(palette.${toneColors[block.tone]}, ${toStringLiterals([block.label, block.text, block.detail])})`;
+    case "verdict": {
+      const { tone, label, text, detail, warning } = block;
+      const second =
+        warning && `(palette.${toneColors[warning.tone]}, ${toStringLiterals([warning.text, warning.detail])})`;
+      return `#banner(palette.${toneColors[tone]}, ${toStringLiterals([label, text, detail])} warning: ${second ?? "none"})`;
+    }
     case "tiles":
       return `#tiles(${block.items
         .map(
@@ -82,12 +84,7 @@ function renderBlock(block: Block, draw: Draw): string {
         )
         .join(", ")})`;
     case "pictures":
-      return block.items
-        .map(
-          (diagram) =>
-            `${block.items.length > 1 ? `#heading(level: 3, ${toStringLiteral(diagram.name)})` : ""}${draw(diagram)}`,
-        )
-        .join("\n");
+      return block.items.map((diagram) => renderDiagram(diagram, block.items.length > 1, draw)).join("\n");
     case "chart":
       return draw(block.image);
     case "bars":
@@ -111,6 +108,15 @@ function renderBlock(block: Block, draw: Draw): string {
     case "appendix":
       return `#heading(level: 2, ${toStringLiteral(block.title)}) <appendix>\n\n${renderBlocks(block.blocks, draw)}`;
   }
+}
+
+function renderDiagram(diagram: ReportDiagram, hasAlternatives: boolean, draw: Draw): string {
+  const { name, page, captions = [] } = diagram;
+  const title = (level: number) => `#heading(level: ${level}, ${toStringLiteral(name)})`;
+  const body =
+    draw(diagram) + (captions.length === 0 ? "" : `#subtitle((${toStringLiterals(captions)}).join(linebreak()))`);
+  if (page !== undefined) return `#diagram-page(${page === "landscape"})[${title(2)}${body}]`;
+  return (hasAlternatives ? title(3) : "") + body;
 }
 
 function renderCell(cell: Cell): string {

@@ -69,11 +69,7 @@ function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, 
   );
 }
 
-export function drawSheets(
-  box: Box,
-  { machineCount, category, state }: CardAppearance,
-  palette: DiagramPalette,
-): string {
+function drawSheets(box: Box, { machineCount, category, state }: CardAppearance, palette: DiagramPalette): string {
   const { accent, tint } = categoryColors(category, palette);
   const paint =
     state === "over"
@@ -85,7 +81,7 @@ export function drawSheets(
   return (sheets === 2 ? drawSheet(8, ' opacity="0.65"') : "") + (sheets > 0 ? drawSheet(4) : "");
 }
 
-export function drawFace(
+function drawFace(
   box: Box,
   headerHeight: number,
   card: CardAppearance,

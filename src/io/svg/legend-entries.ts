@@ -1,4 +1,5 @@
 import type { CardAppearance } from "#src/core/appearance/card-appearance.ts";
+import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import type { EdgeAppearance } from "#src/core/appearance/edge-appearance.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import { type CardCategory, tileShapes, tileSize } from "#src/core/appearance/tile-shapes.ts";
@@ -13,6 +14,7 @@ import { num, svgRect } from "./svg-text.ts";
 
 /** The parts of a diagram that a legend explains. */
 export interface LegendSubjects {
+  readonly level: NodeDetailLevel;
   readonly cards: readonly { readonly card: CardAppearance; readonly severity: Severity | null }[];
   readonly containers: readonly { readonly severity: Severity | null }[];
   readonly edges: readonly Pick<EdgeAppearance, "strokeStyle" | "state">[];
@@ -58,7 +60,7 @@ function usedKeys<Key extends string>(labels: Readonly<Record<Key, string>>, val
 
 /** Lists a symbol for each style that the diagram uses. `backdrop` has the colors for lines on the background. */
 export function legendEntries(
-  { cards, containers, edges, journeyName }: LegendSubjects,
+  { level, cards, containers, edges, journeyName }: LegendSubjects,
   palette: DiagramPalette,
   backdrop: DiagramPalette,
 ): readonly LegendEntry[] {
@@ -72,7 +74,9 @@ export function legendEntries(
   const severities = [...cards, ...containers].map(({ severity }) => severity);
   const entries: (LegendEntry | false)[] = [
     ...usedKeys(categoryLabels, categories).map((category) => categoryEntry(category, palette)),
-    cards.some(({ card }) => card.state !== "down" && sheetCount(card.machineCount) > 0) && stackEntry(palette),
+    hasMetricText(level) &&
+      cards.some(({ card }) => card.state !== "down" && sheetCount(card.machineCount) > 0) &&
+      stackEntry(palette),
     ...usedKeys(strokeLabels, strokeStyles).map((strokeStyle) =>
       line(strokeLabels[strokeStyle], { strokeStyle, state: "normal" }),
     ),
@@ -83,7 +87,7 @@ export function legendEntries(
       symbol: drawBar({ x: 0, y: 8, width: 34, height: 4 }, { state, fill: barFills[state] }, backdrop),
       width: 34,
     })),
-    cards.some(({ card }) => card.shardBars !== null) && shardEntry(backdrop),
+    level === "whole" && cards.some(({ card }) => card.shardBars !== null) && shardEntry(backdrop),
     ...usedKeys(severityTitles, severities).map((severity) => ({
       label: `${severityTitles[severity]} risk`,
       symbol: drawRiskIcon({ x: 0, y: 3 }, severity, "ok", backdrop),

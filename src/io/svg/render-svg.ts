@@ -21,7 +21,13 @@ import {
 } from "#src/core/design/geometry/card-decorations.ts";
 import { type ChipShape, chipShapes } from "#src/core/design/geometry/chip-shapes.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
-import { titleBox, titleIconWidth, titleInset, titleSizes } from "#src/core/design/geometry/container-title.ts";
+import {
+  fitTitleSize,
+  titleBox,
+  titleIconWidth,
+  titleInset,
+  titleSizes,
+} from "#src/core/design/geometry/container-title.ts";
 import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { labelFont } from "#src/core/design/geometry/label-shapes.ts";
 import { type LabelPlacement, placeLabels } from "#src/core/design/geometry/place-labels.ts";
@@ -172,8 +178,7 @@ export function drawDiagram(
   options: Omit<RenderOptions, "withSource" | "title" | "hasLegend"> & { readonly zoom?: number },
 ): DrawnDiagram {
   const { theme, background, isOverview = false, zoom = 1 } = options;
-  const level = isOverview || detailLevelAt(zoom) !== "whole" ? "small" : "whole";
-  const titleType = { size: titleSizes[detailLevelAt(zoom)] };
+  const level = isOverview ? "small" : detailLevelAt(zoom);
   const textScale = Math.max(1, Math.ceil((100 * minFontSize) / labelFont.size / zoom) / 100);
   const isContainer = (kind: string): boolean => catalog.get(kind)?.isContainer === true;
   const arranged =
@@ -197,11 +202,24 @@ export function drawDiagram(
     const node = scene.design.nodes.get(id);
     if (node === undefined || isGroup(node)) return [];
     const name = node.name ?? kindOf(id)?.title ?? id;
+    const titleType = { size: fitTitleSize(box.width, name, titleSizes[detailLevelAt(zoom)]) };
     const title = truncateToWidth(name, titleType, box.width - 2 * titleInset.x - titleIconWidth(titleType.size));
     const fill = `fill="${backdrop.panel}" fill-opacity="${kindOf(id)?.wash === 1 ? 0 : containerOpacity[backdropTheme]}"`;
     const titleBounds = titleBox(box, title, titleType.size, lines);
     const isDashed = kindOf(id)?.wash === 1;
-    return [{ box, kind: node.kind, name, title, titleBounds, fill, isDashed, severity: severityOf(id) }];
+    return [
+      {
+        box,
+        kind: node.kind,
+        name,
+        title,
+        titleSize: titleType.size,
+        titleBounds,
+        fill,
+        isDashed,
+        severity: severityOf(id),
+      },
+    ];
   });
   const textOptions = { hasMetrics: !isSketch, hasChips: false, hitRatio: null, isCut: false };
   const edges = new Map(
@@ -257,10 +275,10 @@ export function drawDiagram(
     ];
   });
 
-  const subjects = { cards, containers, edges: [...edges.values()], journeyName: journey?.name ?? null };
+  const subjects = { level, cards, containers, edges: [...edges.values()], journeyName: journey?.name ?? null };
   const body = [
     `<defs>${definePatterns(palette)}${defineLogos(cards)}</defs>`,
-    ...containers.map((container) => drawContainer(container, titleType.size, backdrop)),
+    ...containers.map((container) => drawContainer(container, 1 / zoom, backdrop)),
     ...scene.annotations.map((annotation) =>
       drawAnnotation(annotation, backdrop, colorPalettes[backdropTheme], textScale),
     ),
@@ -318,6 +336,7 @@ interface DrawnContainer {
   readonly box: Box;
   readonly name: string;
   readonly title: string;
+  readonly titleSize: number;
   readonly titleBounds: Box;
   readonly kind: string;
   /** The fill attributes. */
@@ -326,12 +345,16 @@ interface DrawnContainer {
   readonly severity: Severity | null;
 }
 
-function drawContainer(container: DrawnContainer, size: number, palette: DiagramPalette): string {
-  const { box, kind, name, title, titleBounds, fill, isDashed, severity } = container;
+function drawContainer(container: DrawnContainer, lineWidth: number, palette: DiagramPalette): string {
+  const { box, kind, name, title, titleSize: size, titleBounds, fill, isDashed, severity } = container;
   const { x, y } = titleBounds;
   return [
     name === title ? "<g>" : `<g><title>${escapeXml(name)}</title>`,
-    svgRect(box, 16, `${fill} stroke="${palette.containerLine}"${isDashed ? ' stroke-dasharray="3 3"' : ""}`),
+    svgRect(
+      box,
+      16,
+      `${fill} stroke="${palette.containerLine}" stroke-width="${num(lineWidth)}"${isDashed ? ` stroke-dasharray="${num(3 * lineWidth)}"` : ""}`,
+    ),
     `<g transform="translate(${num(x)} ${num(y + 2)}) scale(${num(size / 24)})">${iconStrokes(icons.get(kind) ?? "", palette.muted)}</g>`,
     svgText(x + titleIconWidth(size), y + size, title, { size, ink: palette.muted }),
     severity === null ? "" : drawRiskIcon({ x: x + titleBounds.width + 6, y: y + 2 }, severity, "ok", palette),

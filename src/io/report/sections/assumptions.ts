@@ -2,7 +2,6 @@ import { verdictNote } from "#src/core/assumptions/guess.ts";
 import { groupGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { describeKeyAssumption } from "#src/core/assumptions/sensitivity/describe-key-assumption.ts";
 import { availabilityCaveat } from "#src/core/metrics/availability-text.ts";
-import { describeCostBasis, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type Blocks, caption, firstItems, heading, list, sizedTable, strong } from "../document.ts";
@@ -23,13 +22,10 @@ export function assumptionSection(context: ReportContext, limit: RowLimit): Bloc
     "Results are steady-state predictions of a queueing model.",
     ...firstItems(describeRefinement(design, report), limit(2)),
   ];
-  const cost =
-    report.cost.monthlyTotal === null ? [] : [describeCostBasis(report), formatCostExclusions(design, report)];
   const notes = [
     ["Scaling plan", firstItems([...planned], limit(6))],
     ["Model", [...model, ...firstItems(report.warnings, limit(2))]],
     ["Availability", [availabilityCaveat]],
-    ["Cost", cost],
   ] as const;
   return [
     heading(2, "Assumptions"),

@@ -8,21 +8,20 @@ import {
   describeCostBasis,
   describeMissingCosts,
   formatBudgetStatus,
+  formatCostExclusions,
 } from "#src/core/metrics/cost-text.ts";
 import { costOwnerName, journeyCostMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
-import { type Blocks, heading, list, table, text } from "../document.ts";
-import { groupIdenticalNodes } from "../group-identical-nodes.ts";
-import type { ReportContext } from "../report-context.ts";
-
-/** The cost table lists the most expensive components until they cover this fraction of the total. */
-const listedCostFraction = 0.9;
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { type Blocks, type Cell, caption, heading, list, sizedTable, table, text } from "../document.ts";
+import { familyOf, groupIdenticalNodes } from "../group-identical-nodes.ts";
+import type { ReportContext, RowLimit } from "../report-context.ts";
 
 /**
- * Sums the cost of identical components, most expensive first. Names a resource if it accounts for more than half of
+ * Sums the cost of identical siblings, most expensive first. Names a resource if it accounts for more than half of
  * the cost.
  */
 export function costGroups({ design, report }: Pick<ReportContext, "design" | "report">) {
@@ -30,54 +29,76 @@ export function costGroups({ design, report }: Pick<ReportContext, "design" | "r
     const resource =
       costsByResource({ cost: { lines } }).find((each) => each.monthlyCost > monthlyCost / 2)?.resource ?? null;
     const mainResource = resource === null ? "" : inSentence(resources[resource].title);
-    return { id, name, kind: design.nodes.get(id)?.kind, monthlyCost, mostly: mainResource };
+    return { id, name, family: familyOf(name), kind: design.nodes.get(id)?.kind, monthlyCost, mostly: mainResource };
   });
   return groupIdenticalNodes(rows)
     .map(({ name, count, row: { monthlyCost, mostly: mainResource } }) => ({
       name,
+      count,
       cost: count * monthlyCost,
       mostly: mainResource,
     }))
     .toSorted((one, other) => other.cost - one.cost);
 }
 
-/** Shows the monthly total, the components that account for 90% of it, and the cost per journey. */
-export function costSection({ design, report }: ReportContext): Blocks {
-  const { monthlyTotal, doubledMonthlyTotal } = report.cost;
-  const budget = formatBudgetStatus(design, report);
+/** Breaks the monthly total down by component. One row sums the least expensive ones. */
+export function costSection({ design, report }: ReportContext, limit: RowLimit): Blocks {
+  const { monthlyTotal } = report.cost;
+  const budget = formatBudgetStatus(design, report) ?? "";
   if (monthlyTotal === null || monthlyTotal === 0)
-    return [heading(2, "Cost"), ...text(`${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`)];
+    return [heading(2, "Cost"), ...text(`${costHeadline(design, report)}. ${budget}`.trimEnd())];
   const groups = costGroups({ design, report });
-  let sum = 0;
-  const largest = groups.filter(({ cost }) => {
-    const isNeeded = sum < listedCostFraction * monthlyTotal;
-    sum += cost;
-    return isNeeded;
-  });
-  const shown = largest.length + 1 === groups.length ? groups : largest;
-  const missing = describeMissingCosts(design, report);
-  const doubled =
-    doubledMonthlyTotal === monthlyTotal
-      ? "Doubling the load costs nothing extra, because the instances have enough headroom."
-      : `Doubling the load costs ${formatMoney(doubledMonthlyTotal)}/month, including the extra instances.`;
-  const rest = monthlyTotal - sumBy(shown, ({ cost }) => cost);
-  const row = (name: string, cost: number, mainResource = "") => [
+  const shown = groups.length === limit(6) + 1 ? groups : groups.slice(0, limit(6));
+  const rest = groups.slice(shown.length);
+  const row = (name: string, cost: number, mainResource = ""): readonly Cell[] => [
     name,
-    formatMoney(cost),
-    formatPercent(cost / monthlyTotal, { digits: 2 }),
+    formatMoney(cost >= 1 ? Math.round(cost) : cost),
+    {
+      text: cost < monthlyTotal / 100 ? "<1%" : formatPercent(Math.round((100 * cost) / monthlyTotal) / 100),
+      meter: cost / monthlyTotal,
+    },
     mainResource,
   ];
   return [
     heading(2, "Cost"),
-    ...text(
-      `The total is ${formatMoney(monthlyTotal)}/month${budget === null ? "" : `. ${budget.replace(/\.$/, "")}`}. ${doubled} ${describeCostBasis(report)}`,
-    ),
-    ...table(
-      ["Component", "Monthly cost", "Percent of total", "Main cost driver"],
+    ...sizedTable(
+      [
+        ["Component", 220],
+        ["Monthly cost", 65, "number"],
+        ["Percent of total", 95, "number"],
+        ["Main cost driver", 130],
+      ],
       [
         ...shown.map(({ name, cost, mostly: mainResource }) => row(name, cost, mainResource)),
-        ...(shown.length === groups.length ? [] : [row(`${groups.length - shown.length} others`, rest)]),
+        ...(rest.length === 0
+          ? []
+          : [
+              row(
+                formatQuantity(
+                  sumBy(rest, ({ count }) => count),
+                  "other",
+                ),
+                sumBy(rest, ({ cost }) => cost),
+              ),
+            ]),
+        ["Total", formatMoney(monthlyTotal)].map((content) => ({ text: content, isStrong: true })),
       ],
+    ),
+    ...caption(budget, formatCostExclusions(design, report), describeCostBasis(report), "Amounts are rounded."),
+  ];
+}
+
+/** Shows the cost of each journey and of twice the load, and what the total excludes. */
+export function journeyCostSection({ design, report }: ReportContext): Blocks {
+  const { monthlyTotal, doubledMonthlyTotal } = report.cost;
+  if (monthlyTotal === null || monthlyTotal === 0) return [];
+  const missing = describeMissingCosts(design, report);
+  return [
+    heading(2, "Cost by journey"),
+    ...text(
+      doubledMonthlyTotal === monthlyTotal
+        ? "Doubling the load costs nothing extra, because the instances have enough headroom."
+        : `Doubling the load costs ${formatMoney(doubledMonthlyTotal)}/month, including the extra instances.`,
     ),
     ...table(
       ...buildMetricTable<JourneyReport>(

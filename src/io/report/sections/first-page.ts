@@ -14,26 +14,44 @@ import { buildPageDiagram } from "../report-diagram.ts";
 import { sloSection } from "./slos.ts";
 import { verdictBanner } from "./verdict.ts";
 
-/** In points. If the text leaves less than this for the diagram, the SLO table gets fewer rows. */
-const minDiagramHeight = 280;
-/** In points. It covers the diagram's margins and the error of `estimateHeight`. */
-const reservedHeight = 22;
+/** In points. It allows for the error of `estimateHeight`. */
+const usableHeight = textArea.height - 10;
 
-/** Builds page one: the verdict, the four key metrics, the diagram, the SLOs, and the top actions. */
-export function firstPage(context: ReportContext): Blocks {
+export interface FirstPage {
+  readonly blocks: Blocks;
+  /** Empty if the diagram is in `blocks`. */
+  readonly diagramPage: Blocks;
+  /** The journeys, if there are too many for page one. */
+  readonly overflow: Blocks;
+}
+
+/** Builds page one: the verdict, the four key metrics, the diagram if it's legible there, the journeys, and the actions. */
+export function firstPage(context: ReportContext): FirstPage {
   const above = [...titleBlocks(context), verdictBanner(context), tiles(context)];
-  const actions = actionSection(context);
-  const layoutWith = (maxSloRows: number) => {
-    const below = [...sloSection(context, maxSloRows), ...actions];
-    return { below, height: textArea.height - reservedHeight - estimateHeight([...above, ...below]) };
-  };
-  const { below, height } = [8, 6, 4].map(layoutWith).find((each) => each.height >= minDiagramHeight) ?? layoutWith(3);
-  const diagram = buildPageDiagram(context, { width: textArea.width, height: Math.max(height, minDiagramHeight / 2) });
-  return [
-    ...above,
-    ...(context.design.nodes.size === 0 ? [] : [{ type: "pictures", items: [diagram] } as const]),
-    ...below,
-  ];
+  const [journeys, actions] = [sloSection(context), actionSection(context)];
+  const hasJourneys = estimateHeight([...above, ...journeys, ...actions]) <= usableHeight;
+  const [below, overflow] = hasJourneys ? [[...journeys, ...actions], []] : [actions, journeys];
+  const blocks = [...above, ...below];
+  if (context.design.nodes.size === 0) return { blocks, diagramPage: [], overflow };
+  const diagram = buildPageDiagram(context, usableHeight - estimateHeight(blocks));
+  const image: Block = { type: "pictures", items: [diagram] };
+  return diagram.page === undefined
+    ? { blocks: [...above, image, ...below], diagramPage: [], overflow }
+    : { blocks, diagramPage: [image], overflow };
+}
+
+/** Divides the sections into those that fill page one in the diagram's absence, and the rest. */
+export function fillFirstPage(
+  { blocks, diagramPage, overflow }: FirstPage,
+  sections: readonly Blocks[],
+): readonly [first: Blocks, rest: Blocks] {
+  const [first, rest] = [[...blocks], [...overflow]];
+  for (const section of sections) {
+    const hasResults = section.some(({ type }) => type !== "heading" && type !== "text");
+    const fits = diagramPage.length > 0 && hasResults && estimateHeight([...first, ...section]) <= usableHeight;
+    (fits ? first : rest).push(...section);
+  }
+  return [first, rest];
 }
 
 function titleBlocks({ design, report, writtenOn, whatIfEffects }: ReportContext): Blocks {

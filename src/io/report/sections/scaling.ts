@@ -6,7 +6,7 @@ import {
   type StepText,
 } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizeRange } from "#src/core/planning/scaling/scaling-plan.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { descending, unique } from "#src/core/util/collections.ts";
 import { NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, firstItems, heading, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -78,10 +78,12 @@ function withChangedSizesFirst(step: ScalingStep): ScalingStep {
 
 function stepRow(step: StepText, earlier: readonly StepText[], limit: RowLimit): readonly Cell[] {
   const tradeOffs = step.tradeOffs.filter((each) => !earlier.some((other) => other.tradeOffs.includes(each)));
+  // The same change to several components repeats most of its trade-off.
+  const sentences = firstItems(tradeOffs, limit(3)).flatMap((each) => each.split(/(?<=\.) /));
   return [
     { text: step.loadRange, note: step.date ?? "" },
     { text: step.title, isStrong: true, note: firstItems(step.sizes, limit(3)).join("; ") },
-    { text: step.bottleneck ?? "", note: firstItems(tradeOffs, limit(3)).join(" ") },
+    { text: step.bottleneck ?? "", note: unique(sentences).join(" ") },
     step.cost?.replace("/month", "") ?? NO_VALUE,
     step.p99 ?? NO_VALUE,
   ];

@@ -4,7 +4,7 @@ import { formatSloValues, sloMetric, sloUsage, sortWorstFirst } from "#src/core/
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
-import { formatAvailability, formatCount, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
+import { formatAvailability, formatDurationMs, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, type RichCell, sizedTable } from "../document.ts";
 import type { ReportContext } from "../report-context.ts";
 
@@ -30,29 +30,25 @@ export function rankJourneys({ report }: Pick<ReportContext, "report">): readonl
 }
 
 /** Compares each journey's SLOs with their predictions. A journey with several latency SLOs shows the tightest. */
-export function sloSection(context: ReportContext, maxRows: number): Blocks {
+export function sloSection(context: ReportContext): Blocks {
   const ranked = rankJourneys(context);
   if (ranked.length === 0) return [];
-  const others = ranked.slice(maxRows);
-  const failingCount = others.filter((row) => statusOf(row).tone === "missed").length;
-  const othersStatus = failingCount === 0 ? "no SLO is missed" : `${formatCount(failingCount)} failing`;
   return [
-    heading(2, "SLOs"),
+    heading(2, "Journeys and SLOs", "slos"),
     ...sizedTable(
       [
-        ["Journey", 118],
+        ["Journey", 111],
         ["Traffic", 66, "number"],
         ["Latency SLO", 74, "number"],
         ["Predicted", 66, "number"],
         ["Availability SLO", 70, "number"],
-        ["Predicted", 60, "number"],
+        ["Predicted", 67, "number"],
         ["Status", 60],
       ],
-      ranked.slice(0, maxRows).map((row) => sloRow(context, row)),
+      ranked.map((row) => sloRow(context, row)),
     ),
     ...caption(
-      others.length === 0 ? "" : `Other journeys: ${formatCount(others.length)} (${othersStatus}).`,
-      ranked.slice(0, maxRows).some(differsFromTile)
+      ranked.some(differsFromTile)
         ? "A latency SLO counts failed requests as slow, but the p99 latency tile covers only successful ones."
         : "",
     ),

@@ -1,5 +1,6 @@
 import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
+import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
@@ -17,10 +18,14 @@ import {
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
+import { openRisks, riskSections } from "#src/core/risks/open-risks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Block } from "../document.ts";
+import { formatNameList } from "../group-identical-nodes.ts";
+import { fontSizes } from "../page-layout.ts";
 import type { ReportContext } from "../report-context.ts";
 
 /** One row of the SLO table. */
@@ -107,6 +112,28 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report">)
     label: { met: "Pass", near: "At risk", missed: "Fail", info: "No verdict" }[tone],
     text: formatOutcome(design, report, formatLoad(report)),
     detail: `${describeFirstLimit(context)} ${omitted}`.trim(),
+    ...singlePointWarning(context),
+  };
+}
+
+/** Names the single points of failure that the Risks tab lists, because a design can meet its SLOs despite them. */
+function singlePointWarning({
+  design,
+  report,
+}: Pick<ReportContext, "design" | "report">): Pick<Extract<Block, { type: "verdict" }>, "warning"> {
+  const open = riskSections(openRisks(report.risks)).singlePoints;
+  const accepted = riskSections(report.risks).singlePoints.filter(({ acknowledged }) => acknowledged !== undefined);
+  const listed = open.length > 0 ? open : accepted;
+  if (listed.length === 0) return {};
+  const names = listed.map(({ at: [id = ""] }) => truncateToWidth(nodeName(design, id), { size: fontSizes.note }, 110));
+  const isSevere = open.some(({ severity }) => severity === "critical" || severity === "high");
+  const others = listed === open && accepted.length > 0 ? ` Excludes ${accepted.length} accepted.` : "";
+  return {
+    warning: {
+      tone: open.length === 0 ? "info" : isSevere ? "missed" : "near",
+      text: `${formatQuantity(listed.length, listed === open ? "single point" : "accepted single point")} of failure`,
+      detail: `${formatNameList(names, 10)}.${others}`,
+    },
   };
 }
 
