@@ -52,7 +52,9 @@ test("the command palette has every export and menu action, and opens the manual
     ...["Export to another tool", "Image export options", "Copy summary as Markdown", "Copy for GitHub"],
     ...["Copy as SVG", "Copy description", "Copy visible tables"],
   ];
-  const firstLine = (text: string) => text.trim().split("\n")[0] ?? "";
+  // A hint or a shortcut can follow the label.
+  const labelsOf = (items: Element[]) =>
+    items.map((item) => document.createTreeWalker(item, NodeFilter.SHOW_TEXT).nextNode()?.textContent ?? "");
   const menu = page.getByRole("menu");
   for (const openMenu of [
     () => page.getByRole("button", { name: "Export", exact: true }).click(),
@@ -63,14 +65,14 @@ test("the command palette has every export and menu action, and opens the manual
     await openMenu();
     const items = menu.locator("[role^=menuitem]");
     await expect(items.last()).toBeInViewport({ ratio: 1 });
-    labels.push(...(await items.allInnerTexts()).map(firstLine));
+    labels.push(...(await items.evaluateAll(labelsOf)));
     await page.keyboard.press("Escape");
     await expect(menu).toHaveCount(0);
   }
   await page.keyboard.press("Control+k");
   const options = page.getByRole("dialog", { name: "Commands" }).getByRole("option");
   await expect(options.first()).toBeVisible();
-  const commands = (await options.allInnerTexts()).map(firstLine);
+  const commands = await options.evaluateAll(labelsOf);
   const isListed = (label: string) => commands.includes(label) || commands.includes(`Use ${label.toLowerCase()} theme`);
   expect(labels.filter((label) => !isListed(label))).toEqual([]);
 

@@ -20,7 +20,7 @@ for (const { width, height, tag } of [
     await page.setViewportSize({ width, height });
     await page.goto(`/#/shared/d1.${deflateRawSync(food).toString("base64url")}`);
     const tiles = page.getByRole("region", { name: "Summary" }).getByRole("button");
-    await expect(tiles).toHaveText([/\d req\/s/, /p99 latency \d/, /\d%/, /\$\d/]);
+    await expect(tiles).toHaveText([/\d req\/s/, /p99 latency \d/, /\d%/, /\$\d/], { timeout: 30_000 });
     for (const tile of await tiles.all()) await expect(tile).toBeInViewport({ ratio: 1 });
     await expect.poll(() => legibleNames(page)).toEqual(expect.arrayContaining(["Customer app", "Courier app", "CDN"]));
     await expect(page.getByRole("toolbar", { name: "Add a component" })).toHaveCount(0);

@@ -11,7 +11,7 @@ test.each([
   ["on the left", cardAt(0, 1500), []],
   ["at the bottom right", cardAt(3800, 2920), []],
   ["far from another client", cardAt(0, 0), [cardAt(0, 2900)]],
-])("shows a client %s at a legible zoom", (_place, client, others) => {
+])("shows a client %s at a legible zoom", (_position, client, others) => {
   const { x, y, zoom } = legibleViewport(
     { bounds, names: ["DB", "Recommendation"], clients: [client, ...others] },
     area,
