@@ -1,7 +1,7 @@
 import { useLayoutEffect } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
-import { useActions, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useActionStore, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isComposing, type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
 
 /** These shortcuts also work while a text field has focus. */
@@ -17,13 +17,15 @@ const globalShortcuts: ReadonlySet<string> = new Set([
 
 /** Runs the action bound to a key press, unless the user is typing, an IME is composing, or a dialog is open. */
 export function useShortcuts(): void {
-  const actions = useActions();
+  // Read actions on demand, so that the listener is attached only once. After a reload, WebKit can render the old page
+  // again when `window` is already the new page's, and a listener attached then would take the new page's shortcuts.
+  const actionStore = useActionStore();
   const session = useSessionCommands();
   // Attach the listener before the first paint so that shortcuts work as soon as the editor is visible.
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.defaultPrevented || isComposing(event)) return;
-      const found = findAction(actions, event, session.store.getState());
+      const found = findAction(actionStore.getState().actions, event, session.store.getState());
       if (found === null || document.querySelector("dialog[open]") !== null) return;
       const { action, shortcut } = found;
       if (isTextInput(event.target) && !globalShortcuts.has(shortcut)) return;
@@ -35,7 +37,7 @@ export function useShortcuts(): void {
     }
     window.addEventListener("keydown", onKeyDown);
     return () => window.removeEventListener("keydown", onKeyDown);
-  }, [actions, session]);
+  }, [actionStore, session]);
 }
 
 /** Finds the action for a key press. If several actions share the shortcut, prefers an enabled one. */
