@@ -90,6 +90,7 @@ export function Shell(props: ShellProps) {
   const isPaneOverlay = usePaneOverlay(isRightShown && canCollapsePane);
   const isBottomSheet = useMedia(smallTouchScreenQuery);
   useNotices();
+  useShortcuts();
   const close = () => setDialog(null);
   useRevealRequestedPage();
   useLayoutEffect(() => {
@@ -176,15 +177,8 @@ export function Shell(props: ShellProps) {
       <CommandDialog open={dialog === "search"} onClose={close} />
       <FindDialog open={dialog === "find"} onClose={close} />
       <ShortcutsDialog open={dialog === "help"} onClose={close} />
-      <Shortcuts />
     </div>
   );
-}
-
-/** A separate component, so that registering or removing an action doesn't rerender the shell. */
-function Shortcuts() {
-  useShortcuts();
-  return null;
 }
 
 /** Returns a subscribe function that lets error boundaries retry after the design or its analysis changes. */
