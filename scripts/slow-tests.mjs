@@ -5,6 +5,7 @@ import "./lib/node-version.mjs";
 import { parseArgs } from "node:util";
 import { exitWithParent } from "#src/server/startup.mjs";
 import { ensureInstalled } from "./install.mjs";
+import { crossBrowserSteps } from "./lib/cross-browser-steps.mjs";
 import { hasRedis } from "./lib/has-redis.mjs";
 import { testWithPlaywright, testWithVitest } from "./lib/runners.mjs";
 import { runSteps } from "./lib/steps.mjs";
@@ -49,4 +50,5 @@ function runE2e() {
 process.exitCode = await runSteps([
   ...(vitestFiles.length > 0 ? [{ name: label("unit and model tests"), run: runVitest }] : []),
   ...(e2eFiles.length > 0 ? [{ name: label("e2e tests"), run: runE2e }] : []),
+  ...(values.small || isFiltered ? [] : crossBrowserSteps()),
 ]);

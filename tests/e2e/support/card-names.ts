@@ -1,4 +1,7 @@
-import type { Page } from "@playwright/test";
+/** A Playwright page, or a driver of another browser. */
+interface Page {
+  evaluate<Value>(script: () => Value): Promise<Value>;
+}
 
 interface MeasuredName {
   readonly name: string;

@@ -1,0 +1,11 @@
+import { defineConfig } from "@playwright/test";
+import { browserNames } from "../../scripts/lib/cross-browser-steps.mjs";
+
+export default defineConfig({
+  testDir: ".",
+  forbidOnly: true,
+  workers: 1,
+  timeout: 900_000,
+  expect: { timeout: 45_000 },
+  projects: browserNames.map((name) => ({ name, outputDir: `../../test-results/${name}` })),
+});
