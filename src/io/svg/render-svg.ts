@@ -327,7 +327,7 @@ export function drawDiagram(
   };
 }
 
-/** A focus always has a title, so that nobody takes the image for the whole design. */
+/** A focus always has a title, so that readers don't take the image for the whole design. */
 function titleOf({ title = "", focus }: RenderOptions): string {
   return focus ? `${title}\nFocus: ${focus.subject}, ${focus.extent}` : title;
 }

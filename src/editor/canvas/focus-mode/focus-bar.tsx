@@ -21,7 +21,9 @@ export function FocusBar({ subject, extent, layoutKey }: ActiveFocus): JSX.Eleme
     <section className={styles["bar"]} aria-label="Focus">
       <p className={styles["subject"]}>
         <Focus size={15} />
-        Focus:&nbsp;<b translate="no">{subject}</b>, {extent}
+        <span>
+          Focus: <b translate="no">{subject}</b>, <span className={styles["extent"]}>{extent}</span>
+        </span>
       </p>
       <button type="button" className={styles["toggle"]} onClick={() => showShareDialog(session, "picture")}>
         Export

@@ -91,9 +91,9 @@ function followUntilExit(tools: CanvasTools): void {
     session.onChange((change, source, isUndo) => {
       const records = [change.nodes, change.edges, change.annotations].flatMap((table) => [...(table?.records ?? [])]);
       const hidden = records.filter(({ id }) => isHidden(session, id));
-      const isUnseen = isUndo
-        ? hidden.length > 0 || changesLayout(change)
-        : hidden.some(({ after }) => after === undefined);
+      // An edit of a shown item can also change the guesses of hidden ones.
+      const isOnlyHidden = hidden.length > 0 && hidden.length === records.length;
+      const isUnseen = isUndo ? isOnlyHidden || changesLayout(change) : hidden.some(({ after }) => after === undefined);
       if (source === "user" && isUnseen) exit();
       else update(ui.get(subjectSlice), true);
     }),

@@ -55,6 +55,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           <small>{catalog.get(node.kind)?.title}</small>
         </span>
       </button>
+      {isReadOnly ? <ActionButton id="focus-selection" icon={<Focus />} /> : null}
       <dl className={styles["metrics"]}>
         {nodeSummaryMetrics.map(([metric, label]) => (
           <div key={label}>
@@ -65,7 +66,7 @@ export function DockedBar({ node }: { readonly node: DesignNode }) {
           </div>
         ))}
       </dl>
-      {isReadOnly ? <ActionButton id="focus-selection" icon={<Focus />} /> : <NodeToolbarContents node={node} />}
+      {isReadOnly ? null : <NodeToolbarContents node={node} />}
       {isReadOnly || isContainerKind(node.kind) ? null : <NextNodeSuggestions node={node} />}
     </div>,
     slot,
