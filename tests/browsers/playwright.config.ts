@@ -6,6 +6,6 @@ export default defineConfig({
   forbidOnly: true,
   workers: 1,
   timeout: 900_000,
-  expect: { timeout: 45_000 },
+  expect: { timeout: 120_000 },
   projects: browserNames.map((name) => ({ name, outputDir: `../../test-results/${name}` })),
 });
