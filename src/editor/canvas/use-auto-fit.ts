@@ -90,7 +90,7 @@ export function useAutoFit(tools: CanvasTools, frame: HTMLElement | null): void 
   }, [tools, frame]);
 }
 
-function fitDiagram(tools: CanvasTools, maxZoom: number, isInstant = false): void {
+export function fitDiagram(tools: CanvasTools, maxZoom = maxAutoZoom, isInstant = false): void {
   const bounds = boundsOfItems(tools, allItemIds(tools));
   if (bounds === null) return;
   const box = withCardOverhang(bounds);

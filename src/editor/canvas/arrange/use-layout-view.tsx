@@ -4,7 +4,8 @@ import { ProgressBar } from "#src/editor/widgets/progress-bar.tsx";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 import type { CanvasTools } from "../canvas-context.ts";
 import { findBestFitArea, withCardOverhang } from "../fit-area.ts";
-import { allItemIds, boundsOfItems, fitToItems } from "../reveal-items.ts";
+import { boundsOfItems } from "../reveal-items.ts";
+import { fitDiagram } from "../use-auto-fit.ts";
 
 /** A faster layout shows no progress, which would only flicker. */
 const progressDelayMs = 200;
@@ -38,7 +39,7 @@ export function useLayoutView(tools: CanvasTools): void {
       reveal(ids) {
         requestAnimationFrame(() => {
           const bounds = ids && boundsOfItems(tools, ids);
-          if (bounds === null) fitToItems(tools, allItemIds(tools));
+          if (bounds === null) fitDiagram(tools);
           else view.revealOrFit(withCardOverhang(bounds));
         });
       },

@@ -69,6 +69,8 @@ export async function chooseLayout(
         null,
       );
       candidates.push({ ...grid, cost: grid.cost + gridPenalty });
+      // The grid layout blocks the page, so let it handle a cancellation that was queued meanwhile.
+      await new Promise((resolve) => setTimeout(resolve));
     }
     // A result that reads in the other direction would change on the next run.
     return (

@@ -18,7 +18,7 @@ export interface LayoutScore {
   /** True if every name that can be whole on a compact card is whole at that zoom. */
   readonly isLegible: boolean;
   readonly isVertical: boolean;
-  /** Lower is better. A difference of 0.1 is worth about 10% of the zoom. */
+  /** Lower is better. */
   readonly cost: number;
 }
 
@@ -33,6 +33,7 @@ const weights = {
   length: 0.0003,
   hiddenLabel: 0.5,
 };
+const penalties = { illegible: 2, noIcons: 0.05 };
 /** Finding crossings takes quadratic time. */
 const maxRoutedEdges = 400;
 
@@ -58,8 +59,8 @@ export function scoreLayout(design: Design, target: Size): LayoutScore {
     isVertical,
     cost:
       sizeCost +
-      (isLegible ? 0 : 2) +
-      (zoom < cardScales.small.minZoom ? 0.05 : 0) +
+      (isLegible ? 0 : penalties.illegible) +
+      (zoom < cardScales.small.minZoom ? penalties.noIcons : 0) +
       faults / Math.max(1, design.edges.size),
   };
 }

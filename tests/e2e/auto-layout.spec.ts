@@ -1,0 +1,50 @@
+import { readFileSync } from "node:fs";
+import { generateSketch } from "../support/realistic/generate-sketch.ts";
+import { expectAccessible } from "./support/accessibility.ts";
+import { wheelZoomTo } from "./support/canvas.ts";
+import { legibleNames } from "./support/card-names.ts";
+import { componentNode, dropFile, openHome, runCommand } from "./support/editor.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+test("auto layout can be canceled, and fits 29 legible names beside the pane", async ({ page, context }) => {
+  await openHome(page);
+  const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url));
+  await dropFile(page, "food.plimsoll.json", food);
+  await expect(componentNode(page, "Elasticsearch").locator("[data-tag]")).toBeVisible({ timeout: 60_000 });
+  const messages = page.getByRole("region", { name: "Messages" });
+  const progress = messages.getByRole("progressbar", { name: "Auto layout" });
+  const undo = page.getByRole("button", { name: "Undo: Auto layout" });
+
+  // A worker that never responds simulates a slow machine.
+  await context.route("**/elk-worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  for (const cancel of [
+    () => page.keyboard.press("Escape"),
+    () => messages.getByRole("button", { name: "Cancel" }).click(),
+  ]) {
+    await runCommand(page, "Auto layout");
+    await expect(progress).toBeVisible();
+    await expectAccessible(page, "the layout progress", '[aria-label="Messages"]');
+    await cancel();
+    await expect(messages).toHaveText("Auto layout was canceled.");
+    await expect(undo).toHaveCount(0);
+  }
+  await context.unroute("**/elk-worker*.js");
+
+  await wheelZoomTo(page, 1);
+  await runCommand(page, "Auto layout");
+  await expect(undo).toBeEnabled({ timeout: 60_000 });
+  await expect(progress).toHaveCount(0);
+  await expect.poll(() => legibleNames(page)).toHaveLength(29);
+});
+
+test("auto layout fits 60 legible names at 1920×1080 with the pane closed @prove", async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await openHome(page);
+  await dropFile(page, "shop.line.txt", generateSketch(1, 60));
+  await page.getByRole("button", { name: "Analysis", exact: true, pressed: true }).click();
+  await runCommand(page, "Auto layout");
+  await expect(page.getByRole("button", { name: "Undo: Auto layout" })).toBeEnabled({ timeout: 60_000 });
+  await expect.poll(() => legibleNames(page)).toHaveLength(60);
+});
