@@ -47,9 +47,11 @@ export function drawEdgeLabels(
   return (chip === undefined ? "" : withTooltip(guess, text.chip, chip.lines)) + withTooltip(label, text.label, lines);
 }
 
-export function drawLeaderLine(placement: LabelPlacement, { fieldLine }: DiagramPalette): string {
+export function drawLeaderLine(placement: LabelPlacement<ChipShape>, { fieldLine }: DiagramPalette): string {
   const line = leaderLineOf(placement);
-  return line === null ? "" : `<path d="${roundedPath(line)}" stroke="${fieldLine}" stroke-dasharray="1 2"/>`;
+  return line === null
+    ? ""
+    : `<path d="${roundedPath(line)}" stroke="${fieldLine}" stroke-width="${num(placement.shape.scale)}" stroke-dasharray="2 2"/>`;
 }
 
 function drawGuessChip(box: Box, lines: readonly string[], palette: DiagramPalette): string {

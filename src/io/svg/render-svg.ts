@@ -135,9 +135,9 @@ export function renderDiagram(
   const drawn = drawDiagram(design, catalog, report, options);
   const { cards, routes, labels, backdrop } = drawn;
   const legend = options.hasLegend === true ? drawn.legend : [];
-  // A label can extend into the margin, but not beyond it. A negative size still gives the right sides.
+  // A label can extend halfway into the margin. A negative size still gives the right sides.
   const labelCores = [...labels.values()].map(({ center, shape }): Box => {
-    const [width, height] = [shape.width - 2 * margin, shape.height - 2 * margin];
+    const [width, height] = [shape.width - margin, shape.height - margin];
     return { x: center.x - width / 2, y: center.y - height / 2, width, height };
   });
   const content = boundingBoxOf([drawn.bounds, ...labelCores]);

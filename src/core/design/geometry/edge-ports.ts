@@ -148,7 +148,8 @@ function spreadPorts(ports: Port[]): void {
   const isSpreadOut = canAttachOpposite(ports);
   for (const [index, port] of ports.entries()) {
     const { box, side, toward } = port;
-    const isStaggered = (side === "left" || side === "top") && ports[straight + 1]?.toward !== 0;
+    // A step number would cover an arrowhead near the top of the left side.
+    const isStaggered = (side === "top" || (side === "left" && index > straight)) && ports[straight + 1]?.toward !== 0;
     const length = sideLength(box, side) - 2 * cornerMargin;
     port.at =
       sideCenter(box, side) + (isSpreadOut ? toward : portOffset(index, ports.length, straight, length, isStaggered));

@@ -1,4 +1,4 @@
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import type { Position } from "../document.ts";
 import { arrowSize, shortenEnd } from "./arrow-heads.ts";
 import type { Box } from "./box.ts";
@@ -19,6 +19,7 @@ import type { DraftRoute } from "./movable-segments.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { lanesOf, routeThroughLanes } from "./pinned-route.ts";
 import { routeBetween, trunkDistance } from "./route-search.ts";
+import { routeBypass, withBypasses } from "./side-bypass.ts";
 
 export type { Box } from "./box.ts";
 
@@ -45,10 +46,10 @@ export function routeEdges(
   edges: readonly EdgeEnds[],
   obstacleBoxes: readonly Box[] = [...boxes.values()],
 ): ReadonlyMap<string, EdgeRoute> {
-  const sided = assignSides(boxes, edges);
+  const obstacles = obstaclesOf(obstacleBoxes);
+  const sided = withBypasses(assignSides(boxes, edges), obstacles);
   const trunks = findTrunks(sided);
   const ports = edgePorts(sided, trunks);
-  const obstacles = obstaclesOf(obstacleBoxes);
   const trunkDistances = new Map<Trunk, number>();
   const routeOnTrunk = (trunk: Trunk, { source, target, from, to }: SidedEdge, endpoints: EdgePorts) => {
     const [near, far, side] =
@@ -64,15 +65,15 @@ export function routeEdges(
   };
   const drafts = new Map<string, DraftRoute & Pick<EdgeRoute, "style">>();
   for (const sidedEdge of sided) {
-    const { edge, source, target, from } = sidedEdge;
+    const { edge, source, target, from, to } = sidedEdge;
     const [endpoints, trunk] = [ports.get(edge.id), trunks.get(edge.id)];
     if (endpoints === undefined) continue;
     const isLoop = edge.source === edge.target;
     const pinned = isLoop ? [] : lanesOf(edge.route ?? [], source);
     const polyline = isLoop
       ? loopAround(source, endpoints.start, endpoints.end)
-      : ((trunk && routeOnTrunk(trunk, sidedEdge, endpoints)) ??
-        routeThroughLanes(pinned, { ...endpoints, from, source, target }, obstacles) ??
+      : (routeThroughLanes(pinned, { ...endpoints, from, source, target }, obstacles) ??
+        (from === to ? routeBypass(sidedEdge, endpoints) : trunk && routeOnTrunk(trunk, sidedEdge, endpoints)) ??
         routeBetween(endpoints.start, endpoints.end, from, obstacles, source, target));
     drafts.set(edge.id, {
       points: removeCollinearPoints(polyline),
@@ -84,7 +85,7 @@ export function routeEdges(
     });
   }
   if (obstacleBoxes.length > 0) separateLanes([...drafts.values()], obstacles);
-  const branches = new Map([...trunkDistances.keys()].flatMap((trunk) => [...findBranches(trunk, drafts)]));
+  const branches = new Map(unique(trunks.values()).flatMap((trunk) => [...findBranches(trunk, drafts)]));
   const routes = new Map<string, EdgeRoute>();
   for (const [id, { points, trunk, style }] of drafts) {
     const branch = branches.get(id) ?? points;

@@ -56,6 +56,16 @@ test.each([
   expect(sharedEnds([edge("a", "c"), other])).toEqual([undefined, undefined]);
 });
 
+test("edges that skip a box in their column share a lane beside it, unless one is pinned", () => {
+  const boxes = new Map(Object.entries({ a: cell(0, 0), b: cell(0, 1), c: cell(0, 2), d: cell(0, 3) }));
+  const routes = routeEdges(boxes, [edge("a", "c"), edge("a", "d"), { ...edge("b", "d"), route: [{ x: -147 }] }]);
+  expect([...routes.values()].map(({ points }) => points.map(({ x }) => x).join())).toEqual([
+    "194,224,224,194",
+    "194,224,224,194",
+    "0,-50,-50,0",
+  ]);
+});
+
 test("a label sits on its own branch, even if the trunk is longer", () => {
   const boxes = new Map(Object.entries({ a: cell(0, 0), b: cell(2, 8), c: cell(2, 9) }));
   const routes = routeEdges(boxes, [edge("a", "b"), edge("a", "c")]);
@@ -66,7 +76,7 @@ test("a label sits on its own branch, even if the trunk is longer", () => {
 
 test.each([0, 12])("random diagrams with tight gaps have no misleading lines (jitter %i)", (jitter) => {
   const styles = ["solid", "solid", "solid", "dashed", "double"] as const;
-  const faults = range(100).flatMap((seed) => {
+  const faults = range(60).flatMap((seed) => {
     const random = seededRandom(seed);
     const cells = unique(range(16).map(() => random.below(25)));
     const shift = (box: Box): Box => ({

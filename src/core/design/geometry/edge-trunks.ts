@@ -23,7 +23,7 @@ export function findTrunks(edges: readonly SidedEdge[]): ReadonlyMap<string, Tru
       const straight = straightEdges.get(sideKey)?.edge ?? sided.edge;
       // A straight edge that can't join gets a trunk on either side, so that none crosses it.
       const isSplit = straight.style !== sided.edge.style || straight[end] !== sided.edge[end];
-      return `${sideKey} ${sided.edge.style} ${isSplit && offsetOf(sided) > 0}`;
+      return `${sideKey} ${sided.edge.style} ${sided.from === sided.to} ${isSplit && offsetOf(sided) > 0}`;
     };
     const groups = groupBy(
       mergeable.filter((sided) => !isLongSide(sided[end], sided[side])),

@@ -71,7 +71,12 @@ describe("pinned segments", () => {
           expect(from.x === to.x || from.y === to.y).toBe(true);
         }
         const free = route(boxes([0, 0], target, third), []) ?? [];
-        expect([points[0], points.at(-1)]).toEqual([free[0], free.at(-1)]);
+        // If the edge passes a box in its column, the pins also choose between its three pairs of sides.
+        const direct = route(boxes([0, 0], target), []) ?? [];
+        const sides = [-900, 900].map((x) => route(boxes([0, 0], target, third), [{ x }]) ?? []);
+        const endsOf = (line: typeof points) => [line[0], line.at(-1)];
+        const isBypass = free[0]?.y !== direct[0]?.y;
+        expect((isBypass ? [direct, ...sides] : [free]).map(endsOf)).toContainEqual(endsOf(points));
       }),
       // In this example, two segments of the route share a corner.
       {

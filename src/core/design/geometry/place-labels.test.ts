@@ -84,12 +84,12 @@ describe("placeLabels", () => {
 
   test("between close cards, a guess shrinks to its mark, and a label stays whole with a leader line", () => {
     const cards = [-194, 60].map((x) => ({ x, y: -38, width: 194, height: 76 }));
-    const place = (chip: string, label: string) =>
+    const placementOf = (chip: string, label: string) =>
       placeLabels(straightRoute(60), new Map([["e", chipShapes(chip, label, 1)]]), cards).get("e");
-    expect(place("Checkout only", "")).toMatchObject({ center: { y: 0 }, shape: { isMarkOnly: true } });
+    expect(placementOf("Checkout only", "")).toMatchObject({ center: { y: 0 }, shape: { isMarkOnly: true } });
     const label = "POST /v1/authorizations over mutual TLS";
-    expect(place("", label)?.shape.lines.join(" ")).toBe(label);
-    expect(place("", label)?.anchor?.y).toBe(0);
+    expect(placementOf("", label)?.shape.lines.join(" ")).toBe(label);
+    expect(placementOf("", label)?.anchor?.y).toBe(0);
   });
 
   test("places a label even if there's no free space", () => {

@@ -1,9 +1,10 @@
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Position } from "#src/core/design/document.ts";
-import { routeLength } from "#src/core/design/geometry/box.ts";
+import { distanceBetween, routeLength } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
@@ -15,6 +16,7 @@ import styles from "./call-order.module.css";
 
 /** Distance from the node to the call number, in pixels. It's far enough to clear the connection handle. */
 const numberOffset = 36;
+const numberSize = 18;
 
 /** Shows the execution order (1, 2, 3) on the selected node's outgoing calls. Parallel calls share a number. */
 export function CallOrder() {
@@ -37,11 +39,23 @@ function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] })
   const unitsPerPixel = useUnitsPerPixel();
   if (isFar) return null;
   const isParallel = (number: number) => numbers.filter((other) => other.number === number).length > 1;
+  const positions = new Map<string, Position>();
+  const lengthOf = ({ id }: NumberedCall) => routeLength(routes.get(id)?.branch ?? []);
+  // Short branches choose first, because a number on a long one can slide further along it.
+  for (const { id } of numbers.toSorted(ascending(lengthOf))) {
+    const choices = [1, 1.5, 2, 3].flatMap(
+      (step) => callNumberPosition(routes.get(id), step * numberOffset * unitsPerPixel) ?? [],
+    );
+    const isFree = (choice: Position) =>
+      [...positions.values()].every((other) => distanceBetween(choice, other) >= numberSize * unitsPerPixel);
+    const position = choices.find(isFree) ?? choices[0];
+    if (position !== undefined) positions.set(id, position);
+  }
   return (
     <CanvasPortal>
       {numbers.map(({ id, number, target }) => {
-        const position = callNumberPosition(routes.get(id), numberOffset * unitsPerPixel);
-        if (position === null) return null;
+        const position = positions.get(id);
+        if (position === undefined) return null;
         const style = {
           transform: `translate(${position.x}px, ${position.y}px) translate(-50%, -50%) scale(${unitsPerPixel})`,
         };
