@@ -1,5 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
-import { boxOf, drag, openEmptyDesign } from "./support/canvas.ts";
+import { boxOf, drag, openEmptyDesign, wheelZoomTo } from "./support/canvas.ts";
 import { pointOn } from "./support/connections.ts";
 import { componentNode, runCommand } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
@@ -114,8 +114,7 @@ test("a connection accepts a dropped component and stays visible at any zoom", {
       await expect.poll(arrowheadSize).toBeGreaterThanOrEqual(5);
     }
     expect(await page.evaluate(() => Reflect.get(window, "changedConnections"))).toBe(0);
-    for (const _ of [1, 2, 3, 4]) await page.keyboard.press("Control+-");
-    await expect.poll(arrowheadSize).toBeLessThan(5);
+    await expect(() => wheelZoomTo(page, 0.18)).toPass();
     expect(await arrowheadSize()).toBeGreaterThan(3);
     expect(await arrowheadSize()).toBeLessThan((await boxOf(componentNode(page, "Service"))).height / 3);
   });
