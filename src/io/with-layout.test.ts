@@ -10,8 +10,8 @@ import { routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { labelShapes } from "#src/core/design/geometry/label-shapes.ts";
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
+import { placeMissing } from "#src/core/design/place-missing.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { placeMissing } from "#src/core/design/quick-layout.ts";
 import { findContainmentErrors } from "#tests/support/design/containment-errors.ts";
 import { nestedDesigns } from "#tests/support/design/nested-designs.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
@@ -56,7 +56,7 @@ describe("containers enclose only their members, titles fit, and nothing overlap
   });
 
   test.each([
-    ["the quick layout", withMissingPlaced],
+    ["a view", withMissingPlaced],
     ["a re-import", withLayout],
   ])("after %s places the nodes that have no position", (_, layOut) => {
     const property = fc.property(nestedDesigns(40), fc.integer({ min: 1, max: 30 }), (design, count) =>

@@ -4,11 +4,11 @@ import type { Design, DesignNode, Position } from "./document.ts";
 import type { Box } from "./geometry/box.ts";
 import { collapsedViewOf } from "./geometry/collapsed-view.ts";
 import { boundingBoxOf, sceneOf } from "./geometry/scene.ts";
+import type { Placement } from "./layout/grid-layout.ts";
 import { shownSize } from "./layout/shown-size.ts";
 import { withAnnotationMoves, withMarksPinned } from "./layout-annotations.ts";
 import { growContainers } from "./place-new-nodes.ts";
 import { absolutePosition, ancestorsOf, descendantsOf } from "./queries.ts";
-import type { Placement } from "./quick-layout.ts";
 
 type LayOut = (subgraph: Design) => Promise<Placement>;
 

@@ -4,8 +4,8 @@ import type { Annotation, Design, Position } from "./document.ts";
 import { itemBoxesOf, itemsInFrame } from "./frame-contents.ts";
 import { type Box, overlaps } from "./geometry/box.ts";
 import { boundingBoxOf } from "./geometry/scene.ts";
+import type { Placement } from "./layout/grid-layout.ts";
 import { absolutePosition } from "./queries.ts";
-import type { Placement } from "./quick-layout.ts";
 
 type IsContainer = (kind: string) => boolean;
 

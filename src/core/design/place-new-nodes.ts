@@ -7,8 +7,8 @@ import { gridLayout, type Placement } from "./layout/grid-layout.ts";
 import { type IsContainer, shownSize, sizeAround } from "./layout/shown-size.ts";
 import { containerPadding, emptyContainerSize } from "./node-sizes.ts";
 import { type LevelLink, placeInLevel } from "./place-in-container.ts";
+import { subtreesOf } from "./place-missing.ts";
 import { defaultViewport } from "./placement-cost.ts";
-import { subtreesOf } from "./quick-layout.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
 export interface PlacementArea {

@@ -4,8 +4,10 @@ import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { absolutePosition } from "#src/core/design/queries.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { withLayout } from "#src/io/with-layout.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 
 const shop: Design = {
   ...design("client 100/s -> api -> cache(hitRatio 0.9)", "zone: api cache"),
@@ -117,4 +119,14 @@ describe("adding many components to a nonempty design", () => {
     session.redo();
     expect(state().design).toEqual(laidOut);
   });
+});
+
+it("lays out a sketch that's pasted into an empty design like a file, in one undo step", () => {
+  const text = "users -> web api -> order api -> tax api -> tax cache, rate cache";
+  const { session, state } = openSession(emptyDesign());
+  session.addFromText(parseTextSyntax(text));
+  session.undo();
+  expect(state().design.nodes.size).toBe(0);
+  session.redo();
+  expect(state().design.nodes).toEqual(withLayout(sketchFrom(text)).nodes);
 });

@@ -1,6 +1,7 @@
 import { isLinkedToRequirements, linkedRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { tableNames } from "#src/core/design/change.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
+import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { updateContainment } from "#src/core/design/commands/update-containment.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
@@ -15,12 +16,12 @@ import { nextId } from "#src/core/design/ids.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { numberDuplicateNames } from "#src/core/design/names.ts";
+import { placeMissing } from "#src/core/design/place-missing.ts";
 import { absolutePosition, anchorIdOf, undeletableItems } from "#src/core/design/queries.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { prepareForAutoLayout } from "#src/io/text-syntax/open-text.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { describeItems } from "./describe-items.ts";
 import type { EditController } from "./edit-controller.ts";
@@ -170,15 +171,21 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     addFromText(parsedText, area) {
       const { design, selectedNodes: selected } = current();
       const maxNodes = limits.nodes;
-      const plan = planText(parsedText, { ...area, design, selected, maxNodes });
+      const isWholeDesign = design.nodes.size + design.annotations.size === 0 && parsedText.nodes.length > 1;
+      const plan = planText(parsedText, { ...area, design, selected, maxNodes, isWholeDesign });
       if (plan.isEmpty) return null;
-      const isFirst = design.nodes.size === 0;
-      const drawn = isFirst ? { ...plan.drawn, nodes: prepareForAutoLayout(plan.drawn.nodes) } : plan.drawn;
       insertCount += 1;
       const operationId = `drawing ${insertCount}`;
-      if (!options.runInOperation(operationId, plan.undoLabel, upsertRecords, { records: drawn, kinds })) return null;
+      if (!options.runInOperation(operationId, plan.undoLabel, upsertRecords, { records: plan.drawn, kinds }))
+        return null;
+      if (isWholeDesign)
+        options.runInOperation(
+          operationId,
+          plan.undoLabel,
+          moveNodes,
+          placeMissing(current().design, kinds.isContainer),
+        );
       selectNew(design);
-      options.layOut();
       return new Set(plan.mentions.map(({ node }) => node)).size;
     },
     duplicateSelection(move) {

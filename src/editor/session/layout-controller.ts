@@ -1,8 +1,8 @@
 import { computeAutoLayout } from "#src/core/design/auto-layout.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { defaultLayoutTarget } from "#src/core/design/node-sizes.ts";
+import { placeMissing } from "#src/core/design/place-missing.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { placeMissing } from "#src/core/design/quick-layout.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { LayoutView } from "./ports.ts";

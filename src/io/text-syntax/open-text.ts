@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { DesignNode, ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
+import type { ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -38,16 +38,6 @@ export function openText(name: string, text: string): DesignReadResult {
 export function titleFromFileName(name: string): string {
   const title = name.replace(/(?:\.line)?\.\w+$/, "").slice(0, limits.labelLength);
   return title === "" || title === "-" ? emptyDesign().name : title;
-}
-
-/** Up to this many components are placed incrementally. Larger imports look better with auto layout. */
-const maxIncrementalNodes = 12;
-
-export const needsAutoLayout = (nodes: readonly DesignNode[]): boolean => nodes.length > maxIncrementalNodes;
-
-/** Removes the positions from a large import, so that auto layout places all its nodes. */
-export function prepareForAutoLayout(nodes: readonly DesignNode[]): readonly DesignNode[] {
-  return needsAutoLayout(nodes) ? nodes.map(({ position: _, ...node }) => node) : nodes;
 }
 
 function toDocumentWarning({ at, text: message }: ParseWarning, text: string): DocumentWarning {

@@ -1,9 +1,9 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import type { Annotation, Design, DesignImage, DesignNode, Position } from "../document.ts";
 import { emptyContainerSize, nodeSize } from "../node-sizes.ts";
+import { placeMissing } from "../place-missing.ts";
 import { withPlacements } from "../placements.ts";
 import { absolutePosition } from "../queries.ts";
-import { placeMissing } from "../quick-layout.ts";
 import { annotationSize } from "./annotation-text.ts";
 import type { Box } from "./box.ts";
 import { collapsedSize, collapsedViewOf } from "./collapsed-view.ts";

@@ -7,8 +7,6 @@ import { emptyContainerSize, rowGap } from "./node-sizes.ts";
 import { needsLayout } from "./queries.ts";
 import { resolveOverlaps } from "./resolve-overlaps.ts";
 
-export type { Placement };
-
 /** Returns a design with only the given nodes, which move to the top level, and their descendants. */
 export function subtreesOf(design: Design, roots: readonly DesignNode[]): Design {
   const childrenById = groupBy(design.nodes.values(), ({ parent }) => parent);

@@ -3,8 +3,8 @@ import { moveNodes } from "./commands/move-nodes.ts";
 import type { Design, DesignNode } from "./document.ts";
 import { emptyDesign } from "./empty-design.ts";
 import { containerPadding, nodeSize } from "./node-sizes.ts";
+import { placeMissing } from "./place-missing.ts";
 import { needsLayout } from "./queries.ts";
-import { placeMissing } from "./quick-layout.ts";
 
 function designOf(nodes: readonly DesignNode[], edges: readonly (readonly [string, string])[]): Design {
   return {
