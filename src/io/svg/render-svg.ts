@@ -90,6 +90,8 @@ export interface RenderOptions extends AppearanceOptions {
   readonly withSource: boolean;
   /** Draws compact cards and omits connection labels and annotations, for diagrams that are scaled far down. */
   readonly isOverview?: boolean;
+  /** The scale at which the diagram will be shown. Defaults to 1. */
+  readonly zoom?: number;
   /** Replaces the text of these connections, by ID. */
   readonly edgeTexts?: ReadonlyMap<string, EdgeText>;
   /** Draws every component, even those in collapsed groups. */
@@ -175,7 +177,7 @@ export function drawDiagram(
   design: Design,
   catalog: Catalog,
   report: DiagramMetrics | null,
-  options: Omit<RenderOptions, "withSource" | "title" | "hasLegend"> & { readonly zoom?: number },
+  options: Omit<RenderOptions, "withSource" | "title" | "hasLegend">,
 ): DrawnDiagram {
   const { theme, background, isOverview = false, zoom = 1 } = options;
   const level = isOverview ? "small" : detailLevelAt(zoom);
