@@ -39,7 +39,7 @@ test("auto layout can be canceled, and fits 29 legible names beside the pane", a
   await expect.poll(() => legibleNames(page)).toHaveLength(29);
 });
 
-test("auto layout fits 60 legible names at 1920×1080 with the pane closed @prove", async ({ page }) => {
+test("auto layout fits 60 legible names at 1920×1080 with the pane closed", { tag: "@prove" }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openHome(page);
   await dropFile(page, "shop.line.txt", generateSketch(1, 60));
