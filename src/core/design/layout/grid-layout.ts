@@ -22,7 +22,7 @@ export interface GridOptions {
   readonly isContainer: IsContainer;
   /** The available space, in px. */
   readonly target?: Size | undefined;
-  /** The boxes of the nodes in the drawing that they were imported from, by ID. Their arrangement is preserved. */
+  /** The boxes of the nodes in the diagram that they were imported from, by ID. Their arrangement is preserved. */
   readonly sourceBoxes?: ReadonlyMap<string, Box> | undefined;
 }
 
