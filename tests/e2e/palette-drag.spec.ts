@@ -1,6 +1,6 @@
 import type { Locator } from "@playwright/test";
-import { boxOf, componentNodes, openEmptyDesign } from "./support/canvas.ts";
-import { componentNode } from "./support/editor.ts";
+import { boxOf, componentNodes, openEmptyDesign, settledBoxOf } from "./support/canvas.ts";
+import { componentNode, storedDesigns } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
 test("components can be dragged from the palette and then selected", async ({ page }) => {
@@ -56,5 +56,18 @@ test("components can be dragged from the palette and then selected", async ({ pa
     await expect(selected).toHaveCount(2);
     await componentNode(page, "Client").click();
     await expect(selected).toHaveText([/Client/]);
+  });
+
+  await test.step("a component that is dropped on a group joins it", async () => {
+    await button(palette, "More components").click();
+    await startDrag(button(list, "Region"), 650, 540);
+    await page.mouse.up();
+    await page.keyboard.press("Escape");
+    const { x, y, width, height } = await settledBoxOf(page.locator(".react-flow__node-container"));
+    await startDrag(button(palette, "Cache"), x + width / 2, y + height / 2);
+    await page.mouse.up();
+    await expect
+      .poll(async () => (await storedDesigns(page))[0]?.text)
+      .toMatch(/"kind": ?"cache"[^{}]*"parent": ?"region/);
   });
 });

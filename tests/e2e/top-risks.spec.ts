@@ -86,3 +86,19 @@ test("the version history lists new risks and the change that caused them", { ta
   const newRisk = rows.filter({ hasText: /^New.*Links DB is overloaded/ });
   await expect(newRisk).toContainText("Removed: Link cache");
 });
+
+test("the top risks say that they're computing until the first analysis arrives", { tag: "@prove" }, async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const NativeWorker = Worker;
+    window.Worker = class extends NativeWorker {
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
+        if (String(url).includes("analysis.worker")) this.postMessage = () => {};
+      }
+    };
+  });
+  await openTemplate(page);
+  await expect(page.getByText("Computing risks…")).toBeVisible();
+});
