@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { readPdf, stripWhitespace } from "../slow/read-pdf.ts";
-import { metricTile } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -15,8 +14,9 @@ test("a large diagram prints on a landscape page after the verdict", { tag: "@pr
     "food.plimsoll.json",
     readFileSync(new URL("../support/realistic/designs/food.plimsoll.json", import.meta.url)),
   );
-  await expect(metricTile(page, "Availability")).toContainText("%", { timeout: 60_000 });
-  await page.keyboard.press("ControlOrMeta+p");
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("tab", { name: /^Report/ }).click();
+  await page.getByRole("button", { name: "Print or save as PDF" }).click({ timeout: 60_000 });
   await expect(page.locator("body")).toHaveAttribute("data-printed", { timeout: 120_000 });
   const { pdf, pages } = await readPdf(await page.pdf({ preferCSSPageSize: true, path: info.outputPath("food.pdf") }));
   const widths = await Promise.all(
@@ -27,5 +27,5 @@ test("a large diagram prints on a landscape page after the verdict", { tag: "@pr
   const [first, second] = pages.map(stripWhitespace);
   expect(first).toMatch(/PASS.*singlepointsoffailure.*Trackorder.*Topactions/);
   expect(second).toMatch(/us-east-1.*Elasticsearch/);
-  await expect(page.locator("dialog:modal")).toHaveAccessibleName("Print Food delivery");
+  await expect(page.locator("dialog:modal").last()).toHaveAccessibleName("Print Food delivery");
 });

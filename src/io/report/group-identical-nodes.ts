@@ -24,15 +24,13 @@ export function groupIdenticalNodes<Row extends { readonly id: string; readonly 
 /** Matches the suffix that numbers sibling components: "Links 2 of 4", "Web server B". */
 const siblingSuffix = /[\s#_-]+(?:\d+(?: of \d+)?|[A-Z])$/;
 
-export const familyOf = (name: string): string => name.replace(siblingSuffix, "");
-
 /**
  * Formats a list of names, merging numbered siblings: "DNS, 4 × Links, and Cache". If there are more than `maxEntries`,
  * the rest become "N others".
  */
 export function formatNameList(names: readonly string[], maxEntries = 4): string {
   const families = groupSimilarRows(
-    names.map((name) => ({ name, family: familyOf(name) })),
+    names.map((name) => ({ name, family: name.replace(siblingSuffix, "") })),
     ["name"],
   );
   const entries = families.map(({ row, all }) => (all.length === 1 ? row.name : `${all.length} × ${row.family}`));

@@ -17,11 +17,11 @@ import { sumBy, unique } from "#src/core/util/collections.ts";
 import { formatMoney, formatNumber, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { type Blocks, type Cell, caption, heading, list, sizedTable, table, text } from "../document.ts";
-import { familyOf, groupIdenticalNodes } from "../group-identical-nodes.ts";
+import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
 
 /**
- * Sums the cost of identical siblings, most expensive first. Names a resource if it accounts for more than half of
+ * Sums the cost of identical components, most expensive first. Names a resource if it accounts for more than half of
  * the cost.
  */
 export function costGroups({ design, report }: Pick<ReportContext, "design" | "report">) {
@@ -29,7 +29,7 @@ export function costGroups({ design, report }: Pick<ReportContext, "design" | "r
     const resource =
       costsByResource({ cost: { lines } }).find((each) => each.monthlyCost > monthlyCost / 2)?.resource ?? null;
     const mainResource = resource === null ? "" : inSentence(resources[resource].title);
-    return { id, name, family: familyOf(name), kind: design.nodes.get(id)?.kind, monthlyCost, mostly: mainResource };
+    return { id, name, kind: design.nodes.get(id)?.kind, monthlyCost, mostly: mainResource };
   });
   return groupIdenticalNodes(rows)
     .map(({ name, count, row: { monthlyCost, mostly: mainResource } }) => ({
@@ -40,6 +40,9 @@ export function costGroups({ design, report }: Pick<ReportContext, "design" | "r
     }))
     .toSorted((one, other) => other.cost - one.cost);
 }
+
+/** Uses whole dollars, as the Cost tab does. */
+const formatCost = (cost: number): string => formatMoney(cost >= 1 ? Math.round(cost) : cost);
 
 /** Breaks the monthly total down by component. One row sums the least expensive ones. */
 export function costSection({ design, report }: ReportContext, limit: RowLimit): Blocks {
@@ -52,7 +55,7 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
   const rest = groups.slice(shown.length);
   const row = (name: string, cost: number, mainResource = ""): readonly Cell[] => [
     name,
-    formatMoney(cost >= 1 ? Math.round(cost) : cost),
+    formatCost(cost),
     {
       text: cost < monthlyTotal / 100 ? "<1%" : formatPercent(Math.round((100 * cost) / monthlyTotal) / 100),
       meter: cost / monthlyTotal,
@@ -63,13 +66,15 @@ export function costSection({ design, report }: ReportContext, limit: RowLimit):
     heading(2, "Cost"),
     ...sizedTable(
       [
-        ["Component", 220],
+        ["Component", 235],
         ["Monthly cost", 65, "number"],
         ["Percent of total", 95, "number"],
-        ["Main cost driver", 130],
+        ["Main cost driver", 115],
       ],
       [
-        ...shown.map(({ name, cost, mostly: mainResource }) => row(name, cost, mainResource)),
+        ...shown.map(({ name, count, cost, mostly: mainResource }) =>
+          row(count === 1 ? name : `${name} (${formatCost(cost / count)} each)`, cost, mainResource),
+        ),
         ...(rest.length === 0
           ? []
           : [
