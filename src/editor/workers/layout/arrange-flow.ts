@@ -28,6 +28,8 @@ export interface Link {
 
 interface FlowOptions {
   readonly space: Size;
+  /** Up to this width, the diagram fits with full cards, so a narrower one gains nothing. */
+  readonly freeWidth: number;
   readonly gaps: Gaps;
   readonly runElk: RunElk;
 }
@@ -39,7 +41,7 @@ const laneHeight = 12;
 export async function arrangeFlow(
   items: readonly Item[],
   allLinks: readonly Link[],
-  { space, gaps, runElk }: FlowOptions,
+  { space, freeWidth, gaps, runElk }: FlowOptions,
 ): Promise<Block> {
   const owners = ownersOf(items);
   const { links, arcs } = orientLinks(items, allLinks, owners);
@@ -75,9 +77,11 @@ export async function arrangeFlow(
   const isWholeDiagram = allLinks.every(({ source, target }) => owners.has(source) && owners.has(target));
   const spare =
     isWholeDiagram && Number.isFinite(space.width)
-      ? space.width * Math.min(1, height / space.height) - sum(minGaps) - sum(columns.map(columnWidth))
+      ? Math.max(freeWidth, space.width * Math.min(1, height / space.height)) -
+        sum(minGaps) -
+        sum(columns.map(columnWidth))
       : 0;
-  const roomyGap = Math.min(columnGap, gaps.column + Math.floor(spare / columns.length));
+  const roomyGap = Math.min(columnGap, gaps.column + Math.floor(spare / Math.max(1, columns.length - 1)));
   const corners = new Map<Block, Position>();
   let left = 0;
   for (const [index, column] of columns.entries()) {

@@ -61,7 +61,7 @@ export async function chooseLayout(
     for (const style of styles.map((partial) => ({ ...partial, isVertical }))) {
       const candidate = rate(await layeredLayout(design, target, style, runElk), style);
       candidates.push(candidate);
-      if (style.spacing === "roomy" && candidate.zoom >= cardScales.whole.minZoom) break;
+      if (style.zoom === 0 && candidate.zoom >= cardScales.whole.minZoom) break;
     }
     if (!isVertical) {
       const grid = rate(

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { cardScales } from "#src/core/appearance/card-layout.ts";
 import { strokeStyleOf } from "#src/core/appearance/edge-appearance.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { Box, Size } from "#src/core/design/geometry/box.ts";
@@ -57,6 +58,7 @@ export async function layeredLayout(
         }
       : block;
   const gaps = spacing === "roomy" ? { column: columnGap, row: rowGap } : tightGaps;
+  const freeWidth = Math.floor(turnSize(target).width / cardScales.whole.minZoom);
   const children = groupBy(design.nodes.values(), ({ parent }) => parent);
   const overhangs = noteOverhangs(design, isContainer);
   const links = [...design.edges.values()].map((edge): Link => {
@@ -116,7 +118,7 @@ export async function layeredLayout(
       blocks.push(
         turn(
           (set.length === 1 ? set[0] : undefined) ??
-            (await arrangeFlow(set, links, { space: flowSpace, gaps, runElk })),
+            (await arrangeFlow(set, links, { space: flowSpace, freeWidth, gaps, runElk })),
         ),
       );
     return turn(pack(blocks, links, zoom === 0 ? target : turnSize(space), gaps));
