@@ -9,6 +9,7 @@ import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { blastRadiusAppearance } from "./blast-radius-appearance.ts";
 import {
+  barAt,
   type CardAppearance,
   cardAppearance,
   formatCardMetric,
@@ -113,6 +114,15 @@ describe("metrics", () => {
     expect(textOf(source)).toBe("Client | 5 req/s | 1 journey");
     expect([queue?.throughput?.label, worker?.throughput?.label]).toEqual(["msg/s", "msg/s"]);
     expect(textOf(provider)).toBe("Third-party API | 5 req/s | 99.9% SLA");
+  });
+
+  test("a provider with a quota has a bar only where its SLA is hidden", () => {
+    const [, , provider] = cardsOf(
+      50,
+      { ...api, settings: { capacityPerSecond: 60 } },
+      { id: "pay", kind: "payment-provider" },
+    );
+    expect(provider && [barAt(provider, "medium"), barAt(provider, "small")?.state]).toEqual([null, "ok"]);
   });
 
   test.each([

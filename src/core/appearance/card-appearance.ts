@@ -42,6 +42,8 @@ export interface CardAppearance {
   /** Utilization, or a metric that says more about this component, such as its SLA or error rate. */
   readonly status: CardMetric | null;
   readonly bar: Bar | null;
+  /** A provider's utilization. It appears only on a card without text, where it can't be mistaken for the SLA. */
+  readonly providerBar?: Bar | null;
   /** If set, the full card shows these and `status` instead of `throughput` and `bar`. */
   readonly shardBars: readonly Bar[] | null;
 }
@@ -59,7 +61,11 @@ const blockedValue = "Blocked";
 /** The space beside `blockedValue` on a full card. */
 const blockerWidth = 120;
 
-export const noMetrics = { throughput: null, status: null, bar: null, shardBars: null } as const;
+export const noMetrics = { throughput: null, status: null, bar: null, providerBar: null, shardBars: null } as const;
+
+export function barAt({ bar, providerBar = null }: CardAppearance, level: NodeDetailLevel): Bar | null {
+  return hasMetricText(level) ? bar : (bar ?? providerBar);
+}
 
 /** Returns a card without metrics. It has a caption only if the design sets more than one machine. */
 export function sketchAppearance(node: DesignNode, kind: ComponentKind): CardAppearance {
@@ -108,8 +114,10 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
     };
   }
   // A provider's capacity is unknown, so its utilization matters only if it limits the design.
-  if (kind.role === "external" && state === "ok" && !isBottleneck)
-    return { ...card, throughput, status: slaMetric(node, kind) };
+  if (kind.role === "external" && state === "ok" && !isBottleneck) {
+    const providerBar = metrics.capacityPerSecond === null ? null : utilizationBar(metrics.demandUtilization, state);
+    return { ...card, throughput, status: slaMetric(node, kind), providerBar };
+  }
   if (metrics.capacityPerSecond === null) return { ...card, throughput, status: { value: "", label: "no limit" } };
   const loaded = withUtilization({ ...card, throughput }, metrics.demandUtilization, state);
   const shards = reportFacts?.shards;

@@ -105,3 +105,10 @@ test("the miss label follows an outage of the cache, but not sampling noise", ()
   };
   expect([0.77, 0.41, 0].map(labelAt)).toEqual(["on cache miss", "60% misses", "100% misses"]);
 });
+
+test.each([
+  ["search 3%", "search 3%"],
+  ["search 13%", "search 13%, 3% of requests"],
+])("a connection named %s states its percentage once", (name, label) => {
+  expect(appearanceOf(designAt(10, [{}, { name, settings: { calls: 0.03 } }]), "ask").label).toBe(label);
+});

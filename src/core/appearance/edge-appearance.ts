@@ -97,7 +97,8 @@ export function withHitRatio(label: string, hitRatio: number | null): string {
 
 function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeRouting | undefined): string {
   const settings = edgeSettingsOf(edge);
-  const labels: string[] = [edge.name ?? ""];
+  const name = edge.name ?? "";
+  const labels: string[] = [];
   if (report !== undefined)
     labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
   if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
@@ -115,7 +116,12 @@ function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeR
     labels.push(formatQuantity(settings.retries, "retry", "retries"));
   if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
   if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
-  return labels.filter((label) => label !== "").join(", ");
+  return [name, ...labels.filter((label) => !isStatedIn(name, label))].filter((label) => label !== "").join(", ");
+}
+
+/** A name such as "search 3%" already says "3% of requests". */
+function isStatedIn(name: string, label: string): boolean {
+  return ` ${name.toLowerCase().replaceAll(", ", " ")} `.includes(` ${label.replace(/ of requests$/, "")} `);
 }
 
 function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting): string {

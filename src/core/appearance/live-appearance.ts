@@ -43,9 +43,10 @@ export function liveAppearance(
   if (errorRate >= minErrorRate && state !== "over")
     return { ...base, status: { value: formatPercent(errorRate, { digits: 2 }), label: "errors", state: "over" } };
   const hasOtherStatus = card.status !== null && card.bar === null;
-  if (offeredUtilization === null || (hasOtherStatus && state === "ok"))
-    return { ...base, status: hasOtherStatus ? card.status : null };
+  if (offeredUtilization === null) return { ...base, status: hasOtherStatus ? card.status : null };
   const loaded = withUtilization(base, offeredUtilization, state);
+  if (hasOtherStatus && state === "ok")
+    return { ...base, status: card.status, providerBar: card.providerBar ? loaded.bar : null };
   if (shards === undefined || card.shardBars === null || loaded.status === null) return loaded;
   const status = { ...loaded.status, prefix: card.status?.prefix ?? "" };
   return { ...loaded, status, shardBars: liveShardBars(shards, live) };

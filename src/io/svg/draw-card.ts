@@ -1,4 +1,4 @@
-import { type CardAppearance, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
+import { barAt, type CardAppearance, tagAppearance, tagOf } from "#src/core/appearance/card-appearance.ts";
 import { type CardIcon, riskIcons, tagIcons } from "#src/core/appearance/card-icons.ts";
 import {
   captionFontSize,
@@ -38,7 +38,7 @@ export function drawCard(box: Box, drawn: DrawnCard, options: CardOptions, palet
   const { card, group } = drawn;
   const { level, severity, journeyRole } = options;
   const isSketch = options.isSketch && group === undefined;
-  const isNameOnly = isSketch || (!hasMetricText(level) && card.bar === null && group === undefined);
+  const isNameOnly = isSketch || (!hasMetricText(level) && barAt(card, level) === null && group === undefined);
   const header = { ...box, height: isNameOnly ? box.height : cardScales[level].headerHeight + 1 };
   const bodyPalette = journeyRole === "off-path" ? { ...palette, ink: palette.muted } : palette;
   return [
@@ -62,10 +62,11 @@ function drawBody(box: Box, { card, group }: DrawnCard, level: NodeDetailLevel, 
   }
   const x = box.x + metricsLayout.inset;
   const y = box.y + box.height - 4 - (74 - cardScales[level].headerHeight) / 2;
+  const bar = barAt(card, level);
   const track = { x, y, width: box.width - 2 * metricsLayout.inset, height: 6 };
   return (
     (group === undefined ? "" : svgText(x, box.y + 93, card.caption, { size: 20, ink: palette.muted })) +
-    (card.bar === null ? "" : drawBar(track, card.bar, palette))
+    (bar === null ? "" : drawBar(track, bar, palette))
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ReactElement } from "react";
-import { type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
+import { barAt, type CardAppearance, type CardMetric, compactMetricOf } from "#src/core/appearance/card-appearance.ts";
 import { hasMetricText, type NodeDetailLevel } from "#src/core/appearance/card-layout.ts";
 import { type Bar, shardBarWidth } from "#src/core/appearance/shard-bars.ts";
 import { classNames } from "#src/editor/widgets/class-names.ts";
@@ -13,7 +13,8 @@ interface CardMetricsProps {
 }
 
 export function CardMetrics({ card, level, hasRisk }: CardMetricsProps): ReactElement {
-  const { throughput, status, bar, shardBars } = card;
+  const { throughput, status, shardBars } = card;
+  const bar = barAt(card, level);
   if (level !== "whole") {
     return (
       <div className={classNames(styles["compact"], hasMetricText(level) && hasRisk && styles["besideRisk"])}>

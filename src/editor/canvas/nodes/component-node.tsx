@@ -1,7 +1,7 @@
 import type { NodeProps } from "@xyflow/react";
 import { memo, type ReactElement, type ReactNode } from "react";
 import { catalog } from "#library/catalog.ts";
-import { tagAppearance } from "#src/core/appearance/card-appearance.ts";
+import { barAt, tagAppearance } from "#src/core/appearance/card-appearance.ts";
 import { hasMetricText } from "#src/core/appearance/card-layout.ts";
 import { sheetCount } from "#src/core/appearance/node-appearance.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
@@ -115,7 +115,7 @@ function Card({ sources, size, isExpanded, severity, note, isRenaming, className
   const level = textLevelOf(size);
   const tag = tagAppearance(card, level);
   const hasFace = size !== "far" && !isExpanded;
-  const isNameOnly = isSketch || (!hasMetricText(level) && card.bar === null);
+  const isNameOnly = isSketch || (!hasMetricText(level) && barAt(card, level) === null);
   return (
     <div
       className={classNames(
