@@ -1,10 +1,9 @@
-import { Maximize } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { MobileTabBar } from "#src/editor/analysis-pane/mobile-tab-bar.tsx";
 import { MetricTiles } from "#src/editor/analysis-pane/overview/metric-tiles.tsx";
-import { ActionButton } from "#src/editor/canvas/canvas-controls.tsx";
+import { FitButton } from "#src/editor/canvas/canvas-controls.tsx";
 import { exportActions } from "#src/editor/export/export-actions.ts";
 import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor/session/actions.ts";
 import { smallTouchScreenQuery } from "#src/editor/shared/pane-layout.ts";
@@ -42,7 +41,7 @@ const touchSlots: EditorSlots = {
   touchBar: (
     <>
       <div className={styles["fit"]} data-floating>
-        <ActionButton id="fit" icon={<Maximize />} />
+        <FitButton />
       </div>
       <MobileTabBar />
     </>

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
+import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
 import { boxOf, componentNodes, settledBoxOf } from "./support/canvas.ts";
 import { legibleNames } from "./support/card-names.ts";
@@ -11,49 +12,49 @@ const food = readFileSync(new URL("../support/realistic/designs/food.plimsoll.js
 
 test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true, isMobile: true });
 
-for (const { width, height, tag } of [
-  { width: 390, height: 844, tag: [] },
-  { width: 360, height: 640, tag: ["@prove"] },
-  { width: 844, height: 390, tag: ["@prove"] },
-]) {
-  test(`a share link at ${width}×${height} shows four tiles and a legible diagram`, { tag }, async ({ page }) => {
-    await page.setViewportSize({ width, height });
-    await page.goto(`/#/shared/d1.${deflateRawSync(food).toString("base64url")}`);
-    const tiles = page.getByRole("region", { name: "Summary" }).getByRole("button");
-    await expect(tiles).toHaveText([/\d req\/s/, /p99 latency \d/, /\d%/, /\$\d/], { timeout: 30_000 });
-    for (const tile of await tiles.all()) await expect(tile).toBeInViewport({ ratio: 1 });
-    await expect.poll(() => legibleNames(page)).toEqual(expect.arrayContaining(["Customer app", "Courier app", "CDN"]));
-    await expect(page.getByRole("toolbar", { name: "Add a component" })).toHaveCount(0);
-    await expect(page.getByRole("button", { name: "Undo" })).toHaveCount(0);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+async function checkShareLink(page: Page, width: number, height: number) {
+  await page.setViewportSize({ width, height });
+  await page.goto(`/#/shared/d1.${deflateRawSync(food).toString("base64url")}`);
+  const tiles = page.getByRole("region", { name: "Summary" }).getByRole("button");
+  await expect(tiles).toHaveText([/\d req\/s/, /p99 latency \d/, /\d%/, /\$\d/], { timeout: 30_000 });
+  for (const tile of await tiles.all()) await expect(tile).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => legibleNames(page)).toEqual(expect.arrayContaining(["Customer app", "Courier app", "CDN"]));
+  await expect(page.getByRole("toolbar", { name: "Add a component" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Undo" })).toHaveCount(0);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
 
-    const touch = await createTouchInput(page, { secondsApart: 0.2 });
-    const card = componentNode(page, "Load balancer");
-    await test.step("one finger pans, even from a card, and two fingers zoom", async () => {
-      const before = await settledBoxOf(card);
-      const [x, y] = [before.x + 20, before.y + 10];
-      await touch("touchStart", { x, y });
-      for (const moved of [30, 60, 100]) await touch("touchMove", { x: x - moved, y });
-      await touch("touchEnd");
-      await expect.poll(async () => (await boxOf(card)).x).toBeCloseTo(before.x - 100, -1);
-      const fingers = (span: number) => [-span, span].map((offset) => ({ x: x - 100 + offset, y }));
-      await touch("touchStart", ...fingers(40));
-      for (const span of [60, 80]) await touch("touchMove", ...fingers(span));
-      await touch("touchEnd");
-      await expect.poll(async () => (await boxOf(card)).width / before.width).toBeCloseTo(2, 1);
-    });
-
-    await card.tap();
-    const selection = page.getByRole("toolbar", { name: "Actions for Load balancer" });
-    await expect(selection.getByRole("definition")).toHaveText([/\d%/, /\d/, /\d/, /\$\d/]);
-    await expectAccessible(page, "a share link on a phone");
-
-    await page.getByRole("button", { name: "Zoom to fit" }).tap();
-    await expect(componentNodes(page)).toHaveCount(29);
-    await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
-    await expect(page.getByRole("tab", { name: "Cost", selected: true })).toBeInViewport();
-    await page.getByRole("button", { name: "Close analysis pane" }).tap();
-    await tiles.first().tap();
-    await expect(page.getByText(/^The peak request rate/)).toBeVisible();
+  const touch = await createTouchInput(page, { secondsApart: 0.2 });
+  const card = componentNode(page, "Load balancer");
+  await test.step("one finger pans, even from a card, and two fingers zoom", async () => {
+    const before = await settledBoxOf(card);
+    const [x, y] = [before.x + 20, before.y + 10];
+    await touch("touchStart", { x, y });
+    for (const moved of [30, 60, 100]) await touch("touchMove", { x: x - moved, y });
+    await touch("touchEnd");
+    await expect.poll(async () => (await boxOf(card)).x).toBeCloseTo(before.x - 100, -1);
+    const fingers = (span: number) => [-span, span].map((offset) => ({ x: x - 100 + offset, y }));
+    await touch("touchStart", ...fingers(40));
+    for (const span of [60, 80]) await touch("touchMove", ...fingers(span));
+    await touch("touchEnd");
+    await expect.poll(async () => (await boxOf(card)).width / before.width).toBeCloseTo(2, 1);
   });
+
+  await card.tap();
+  const selection = page.getByRole("toolbar", { name: "Actions for Load balancer" });
+  await expect(selection.getByRole("definition")).toHaveText([/\d%/, /\d/, /\d/, /\$\d/]);
+  await expectAccessible(page, "a share link on a phone");
+
+  await page.getByRole("button", { name: "Zoom to fit" }).tap();
+  await expect(componentNodes(page)).toHaveCount(29);
+  await page.getByRole("navigation", { name: "Analysis tabs" }).getByRole("button", { name: "Cost" }).tap();
+  await expect(page.getByRole("tab", { name: "Cost", selected: true })).toBeInViewport();
+  await page.getByRole("button", { name: "Close analysis pane" }).tap();
+  await tiles.first().tap();
+  await expect(page.getByText(/^The peak request rate/)).toBeVisible();
 }
+
+test("a share link on a phone shows four tiles and a legible diagram", ({ page }) => checkShareLink(page, 390, 844));
+
+test("a share link works on a small phone", { tag: "@prove" }, ({ page }) => checkShareLink(page, 360, 640));
+
+test("a share link works in landscape", { tag: "@prove" }, ({ page }) => checkShareLink(page, 844, 390));

@@ -20,7 +20,7 @@ export function CanvasControls() {
         {percent}%
       </button>
       <ActionButton id="zoom-in" icon={<Plus />} />
-      <ActionButton id="fit" icon={<Maximize />} className={styles["fit"]} />
+      <FitButton className={styles["fit"]} />
     </div>
   );
 }
@@ -48,4 +48,8 @@ export function ActionButton({ id, icon, className }: ActionButtonProps) {
       onClick={() => disabledReason === null && action.run()}
     />
   );
+}
+
+export function FitButton({ className }: Pick<ActionButtonProps, "className">) {
+  return <ActionButton id="fit" icon={<Maximize />} className={className} />;
 }
