@@ -14,7 +14,7 @@ export interface JourneyStep {
   readonly addedMs: number | null;
   /** The step's own mean latency, if a slower parallel step hides it. `addedMs` is then 0. */
   readonly hiddenMs: number | null;
-  /** The step's offset in a waterfall chart. */
+  /** The step's offset in a waterfall chart. Steps that share a number start together. */
   readonly startMs: number;
 }
 
@@ -59,7 +59,7 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
         visits: latency?.visits ?? null,
         addedMs: latency?.addedMs ?? null,
         hiddenMs,
-        startMs: hiddenMs === null ? elapsedMs : groupStartMs,
+        startMs: groupStartMs,
       });
       elapsedMs += latency?.addedMs ?? 0;
     }
