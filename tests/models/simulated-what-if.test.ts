@@ -142,6 +142,16 @@ describe("the time series", () => {
     expectNear(meanOf(db.map(({ offeredUtilization }) => offeredUtilization)), 1.5, 0.15);
   });
 
+  it.each([60, 150])("measures %i req/s at a provider against its quota of 100", (ratePerSecond) => {
+    const text: DesignText = {
+      nodes: [client, ["pay", "payment-provider", { rateLimitPerSecond: 100, burst: 100 }]],
+      edges: [["client", "pay"]],
+      ratePerSecond,
+    };
+    const points = nodeSeries(simulate(text, { seconds: 200 }).report.series, "pay");
+    expectNear(meanOf(points.map(({ offeredUtilization }) => offeredUtilization)), ratePerSecond / 100, tolerance);
+  });
+
   it("counts requests and calls across the end of the warm-up", () => {
     const { series } = simulate(shop, { warmUpSeconds: 2.5 }).report;
     // Three standard errors of 1,000 Poisson arrivals are 10%.

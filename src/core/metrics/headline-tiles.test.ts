@@ -151,6 +151,8 @@ test("shows a simulation's backlog as a failure, even without errors", () => {
     "2 s | missed | order, SLO 200 ms",
     "27% | missed | Requests are queueing",
   ]);
+  const journeys = new Map([["order", { ...total, successRate: 1, status: "ok" as const }]]);
+  expect(liveTiles(design, report, "order", { total, journeys }).availability).toEqual(tiles.availability);
 });
 
 describe("bottlenecks", () => {

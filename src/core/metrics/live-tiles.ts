@@ -14,7 +14,7 @@ export function liveTiles(
   selectedJourneyId: string | null,
   live: Pick<LiveState, "total" | "journeys">,
 ): Omit<MetricTiles, "cost"> {
-  const { total, journeys } = live;
+  const { total } = live;
   return {
     throughput: {
       label: "Throughput",
@@ -23,7 +23,7 @@ export function liveTiles(
       detail: `${formatRateOf(total.offeredPerSecond)} offered`,
     },
     latency: latencyTile(design, selectedOrWorstJourney(report, selectedJourneyId, "latency")?.id ?? "", live),
-    availability: successTile(journeys.get(selectedJourneyId ?? "") ?? total),
+    availability: successTile(total),
   };
 }
 

@@ -196,7 +196,7 @@ export interface SeriesPoint {
     readonly queueLength: number;
     /** Busy servers divided by active servers. */
     readonly utilization: number;
-    /** Demand divided by capacity at the busiest instance, above 1 if overloaded. Null without active servers. */
+    /** Demand divided by the busiest instance's capacity, or by a provider's quota. Null without active servers. */
     readonly offeredUtilization: number | null;
     readonly servers: number;
     readonly instancesUp: number;

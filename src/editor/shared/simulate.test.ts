@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { withLayout } from "#src/io/with-layout.ts";
 import { followSession } from "#tests/support/editor/session.ts";
 import { seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -7,7 +8,7 @@ import { simulationBlockerSlice } from "../ui-store/simulation-setup.ts";
 import { uiStore } from "../ui-store/ui-store.ts";
 import { recover, shownRun, simulate, simulateOutage } from "./simulate.ts";
 
-const design = sketchFrom("users 100/s -> api -> postgres");
+const design = withLayout(sketchFrom("users 100/s -> api -> postgres"));
 const [, api = "", db = ""] = design.nodes.keys();
 
 function open() {

@@ -1,3 +1,4 @@
+import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import {
   type FailureCause,
   failureCauses,
@@ -93,9 +94,11 @@ interface NodeStations {
   readonly queues: readonly number[];
   /** The busiest instance's configured traffic relative to the mean, such as for a hot shard. */
   readonly imbalance: number;
+  /** A provider's quota, which is its capacity for this design. Infinite for other nodes. */
+  readonly ratePerSecond: number;
 }
 
-function stationsByNode({ model, resolved, stationOfNode }: CompiledDesign): readonly NodeStations[] {
+function stationsByNode({ model, resolved, stationOfNode, rateLimits }: CompiledDesign): readonly NodeStations[] {
   const queues = resolved.nodes.map((): number[] => []);
   model.stations.forEach(({ node, edge }, station) => {
     if (edge === null) queues[node]?.push(station);
@@ -104,7 +107,10 @@ function stationsByNode({ model, resolved, stationOfNode }: CompiledDesign): rea
     const servers = stationOfNode[node] ?? null;
     const station = model.stations[servers ?? -1];
     const imbalance = station === undefined || station.autoscaling !== undefined ? 1 : busiestOverMean(station);
-    return { servers, queues: stations, imbalance };
+    const limit = resolved.nodes[node]?.kind.role === "external" ? rateLimits.get(node) : undefined;
+    const limiter = limit?.type === "limiter" ? model.limiters[limit.limiter] : undefined;
+    const ratePerSecond = limiter === undefined ? Number.POSITIVE_INFINITY : limitPerSecond(limiter);
+    return { servers, queues: stations, imbalance, ratePerSecond };
   });
 }
 
@@ -134,13 +140,15 @@ function nodePoint(
   // The measured imbalance includes sampling noise, and the configured one ignores that a hot shard can be down.
   const imbalance = Math.max(1, Math.min(nodeStations?.imbalance ?? 1, atServers("imbalance")));
   const [completed, failed] = [atNode("completed"), atNode("failed")];
+  const arrivalsPerSecond = (atNode("arrivals") * 1000) / widthMs;
+  const limitUtilization = nodeStations === undefined ? 0 : arrivalsPerSecond / nodeStations.ratePerSecond;
   return {
     id,
-    arrivalsPerSecond: (atNode("arrivals") * 1000) / widthMs,
+    arrivalsPerSecond,
     errorRate: failed === 0 ? 0 : failed / (completed + failed),
     queueLength: (nodeStations?.queues ?? []).reduce((sum, station) => sum + atStation(station, "waiting"), 0),
     utilization,
-    offeredUtilization: servers > 0 ? utilization * excess * imbalance : null,
+    offeredUtilization: servers > 0 ? Math.max(utilization * excess * imbalance, limitUtilization) : null,
     servers,
     instancesUp: atNode("instancesUp"),
     instancesDown: atNode("instancesDown"),
