@@ -116,7 +116,7 @@ describe("metrics", () => {
     expect(textOf(provider)).toBe("Third-party API | 5 req/s | 99.9% SLA");
   });
 
-  test("a provider with a quota has a bar only where its SLA is hidden", () => {
+  test("a provider has a bar only where its SLA is hidden", () => {
     const [, , provider] = cardsOf(
       50,
       { ...api, settings: { capacityPerSecond: 60 } },

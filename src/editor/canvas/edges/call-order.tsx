@@ -6,6 +6,7 @@ import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { followPointer } from "#src/editor/widgets/follow-pointer.ts";
 import { useCanvas } from "../canvas-context.ts";
@@ -28,7 +29,9 @@ export function CallOrder() {
     () => (source === null || design === null ? [] : numberCalls(design, source)),
     [source, design],
   );
-  return numbers.length === 0 ? null : <CallNumbers numbers={numbers} />;
+  // A highlighted journey has its own step numbers.
+  const hasSteps = useJourneyRole(source ?? "") !== null;
+  return numbers.length === 0 || hasSteps ? null : <CallNumbers numbers={numbers} />;
 }
 
 function CallNumbers({ numbers }: { readonly numbers: readonly NumberedCall[] }) {

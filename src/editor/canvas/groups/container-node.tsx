@@ -53,6 +53,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
   // The rename field stays legible at any zoom.
   const editorSize = useCanvas((state) => (isRenaming ? 12 * state.unitsPerPixel : 0));
   const fontSize = Math.max(editorSize, fitTitleSize(width ?? 0, name, titleSizes[level]));
+  const toggleInset = hasMetricText(level) || descendantCount === 0 ? 0 : 16;
   const className = classNames(
     styles["container"],
     !hasMetricText(level) && styles["thickBorder"],
@@ -74,7 +75,7 @@ export const ContainerNode = memo(function ContainerNode({ data, selected, width
         </svg>
         <div
           className={classNames(styles["title"], !hasMetricText(level) && styles["largeTitle"])}
-          style={{ fontSize, left: titleShift, maxWidth: `calc(100% - ${titleShift}px + 2px)` }}
+          style={{ fontSize, left: titleShift, maxWidth: `calc(100% - ${titleShift + toggleInset}px + 2px)` }}
         >
           {Icon === undefined || hasNoTitle ? null : <Icon />}
           {isRenaming ? (
