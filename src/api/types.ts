@@ -35,7 +35,7 @@ export declare function calibrate(design: Design, options?: CalibrateOptions): C
 /** Reads the runs in a load test result, like `readings --json`. Throws a `DesignError` if it isn't one. */
 export declare function readLoadTest(content: string | Uint8Array): readonly LoadTestRun[];
 /**
- * Generates a report of up to four pages, or with every detail if `full` is true. `date` is in YYYY-MM-DD format and
+ * Generates a short report, or one with every detail if `full` is true. `date` is in YYYY-MM-DD format and
  * defaults to today. `paper` applies when HTML is printed, and defaults to "a4".
  */
 export declare function report(

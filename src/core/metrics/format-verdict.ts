@@ -140,9 +140,11 @@ const limitNames = { quota: "quota", estimate: "estimated limit", configured: "r
 
 function formatExceededLimit(
   design: Design,
-  { id, rateLimit, demandPerSecond, limitBasis = "quota" }: NodeHeadline,
+  { id, rateLimit, arrivalsPerSecond, demandPerSecond, limitBasis = "quota" }: NodeHeadline,
 ): string {
-  return `${nodeName(design, id)} gets ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} is ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
+  // An overloaded caller holds back part of the demand, and the card shows only what arrives.
+  const verb = arrivalsPerSecond < 0.99 * demandPerSecond ? "would get" : "gets";
+  return `${nodeName(design, id)} ${verb} ${formatRateOf(demandPerSecond)}, and its ${limitNames[limitBasis]} is ${formatRateOf(rateLimit?.ratePerSecond ?? null)}`;
 }
 
 /** Returns a sentence about the most throttled component, or null if there is none. */

@@ -50,7 +50,8 @@ export function exportActions(session: Session): readonly Action[] {
       group: "design",
       shortcuts: ["Ctrl+P"],
       keywords: ["export", "report", "paper"],
-      disabledReason: requireAnalysis,
+      // Printing waits for the rest of the analysis, so it's available as soon as the tiles are.
+      disabledReason: (state) => (state.headline !== null && state.redaction === null ? null : requireAnalysis(state)),
       run: () => void run((exporters) => exporters.printReport(session)),
     },
     {

@@ -145,7 +145,7 @@ export function describeScalingPlan({ steps, load, stop }: ScalingPlan): string 
   const caveat = steps.some(({ change }) => change.type === "review-slo") ? " Not every SLO can be met." : "";
   return stop === null
     ? `Reaches ${formatMultiple(load)} peak load with ${changes}${cost}.${caveat}`
-    : `Reaches only ${formatMultiple(stop.load)} of the planned ${formatMultiple(load)} peak load, with ${changes}${cost}.${caveat}`;
+    : `Reaches only ${formatMultiple(stop.load)} peak load on the way to ${formatMultiple(load)}, with ${changes}${cost}.${caveat}`;
 }
 
 export interface StopText {

@@ -79,7 +79,7 @@ const builtInTabs: readonly ShareTab[] = [
     Icon: Image,
     Page: ImageTab,
   },
-  { id: "report", title: "Report", description: "Four pages to forward", Icon: FileText, Page: ReportTab },
+  { id: "report", title: "Report", description: "A few pages to forward", Icon: FileText, Page: ReportTab },
   { id: "file", title: "Design file", description: "Editable JSON or text syntax", Icon: File, Page: FileTab },
   {
     id: "tools",

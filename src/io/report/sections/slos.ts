@@ -68,7 +68,7 @@ function sloRow({ design }: ReportContext, row: RankedJourney): readonly Cell[] 
   const predicted = (slo: SloResult): Cell =>
     slo.met || !isEvaluated(slo) ? formatSloValues(slo).actual : { text: formatSloValues(slo).actual, tone: "missed" };
   const { p99 } = journey.latencyMs;
-  const p99Text = p99 !== null ? `p99 ${formatDurationMs(p99)}` : journey.saturated ? "unbounded" : NO_VALUE;
+  const p99Text = p99 !== null ? `p99: ${formatDurationMs(p99)}` : journey.saturated ? "unbounded" : NO_VALUE;
   return [
     journeyName(design, journey.id),
     formatRateOf(journey.offeredPerSecond),

@@ -27,6 +27,11 @@ export const thirdPartyDownRule: FailureRule<object> = {
     // Divide out the requests that this service fails, to get the journey's availability if it never failed.
     const availabilityWithout = Math.min(1, worst.availability / (1 - errorRateOf(worst) * (1 - availability)));
     const minutesPerYear = (1 - availability) * minutesPerAverageYear;
+    const [withIt, withoutIt] = [formatAvailability(worst.availability), formatAvailability(availabilityWithout)];
+    const comparison =
+      withIt === withoutIt
+        ? ""
+        : `${worst.name} has ${withIt} availability, and would have ${withoutIt} without this dependency. `;
     return {
       title: `${failedJourneys.map(({ name }) => name).join(", ")} ${failedJourneys.length === 1 ? "fails" : "fail"} whenever ${node.name} is down`,
       nodes: unprotectedPaths.map(({ from }) => from.id),
@@ -41,7 +46,7 @@ export const thirdPartyDownRule: FailureRule<object> = {
         availabilityWithoutIt: availabilityWithout,
         availabilityOfService: availability,
       },
-      impact: `${worst.name} has ${formatAvailability(worst.availability)} availability, and would have ${formatAvailability(availabilityWithout)} without this dependency. ${node.name} can be down for ${formatDurationMs(minutesPerYear * 60_000)} per year, and only its provider can fix it.`,
+      impact: `${comparison}${node.name} can be down for ${formatDurationMs(minutesPerYear * 60_000)} per year, and only its provider can fix it.`,
       detection: `${node.name} error rate above ${formatPercent(0.05)} for one minute. Provider status pages update later.`,
       response: "Stop calling the service, serve a degraded response, and notify users.",
       prevention: `${node.readsPerSecond > 0 ? "Serve a fallback, such as the last cached response" : "Queue the calls until the service recovers"}, or add a second provider. A circuit breaker avoids wasted calls during the outage.`,
