@@ -116,11 +116,11 @@ function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeR
     labels.push(formatQuantity(settings.retries, "retry", "retries"));
   if (settings.connectionPool !== undefined) labels.push(`pool ${settings.connectionPool}`);
   if (settings.circuitBreaker !== undefined && settings.circuitBreaker !== false) labels.push("breaker");
-  return [name, ...labels.filter((label) => !isStatedIn(name, label))].filter((label) => label !== "").join(", ");
+  return [name, ...labels.filter((label) => !isPartOfName(name, label))].filter((label) => label !== "").join(", ");
 }
 
 /** A name such as "search 3%" already says "3% of requests". */
-function isStatedIn(name: string, label: string): boolean {
+function isPartOfName(name: string, label: string): boolean {
   return ` ${name.toLowerCase().replaceAll(", ", " ")} `.includes(` ${label.replace(/ of requests$/, "")} `);
 }
 
