@@ -38,7 +38,8 @@ function defaultLayout(): PaneLayout {
   return {
     right: window.innerWidth >= wideWindowWidth ? 480 : 404,
     // Use the full height on phones. On tablets, keep the canvas visible.
-    low: window.innerWidth < 700 || window.innerHeight < 500 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
+    low:
+      window.innerWidth < 700 || window.innerHeight < 500 ? bottomPaneBounds.max : Math.round(window.innerHeight * 0.6),
     isLeftFolded: false,
     isRightFolded: true,
   };
