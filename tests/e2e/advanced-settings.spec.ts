@@ -90,7 +90,10 @@ test("the inspector sets work per journey, optional dependencies, and shared CPU
     await openInspectorGroup(page, "Entities");
     await expect(page.getByLabel("New entity")).toHaveValue("Coupon");
     await componentNode(page, "Carts").press("Delete");
-    await runCommand(page, "schema");
+    await page.keyboard.press("Control+k");
+    await page.keyboard.type("schema");
+    await expect(page.getByRole("dialog").getByRole("option").first()).not.toContainText("plain box");
+    await page.keyboard.press("Enter");
     await expect(inspectorPane(page).getByRole("list", { name: "Entities" })).toHaveText("CartKey: userId · items");
   });
 });
