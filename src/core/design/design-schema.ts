@@ -25,6 +25,7 @@ import { limits } from "./limits.ts";
 import { journeyMeasurementsSchema, nodeMeasurementsSchema } from "./measurements.ts";
 import { type Prices, pricedResources, priceListNames } from "./prices.ts";
 import { requirementsSchema } from "./requirements.ts";
+import { routeSchema } from "./route.ts";
 import {
   choice,
   coordinate,
@@ -87,6 +88,7 @@ export const journeySchema = recordOf({
   consistency: v.exactOptional(choice(["strong", "read-your-writes", "eventual"])),
   priority: v.exactOptional(choice(priorities)),
   keywords: v.exactOptional(listOf(label, 200)),
+  route: v.exactOptional(routeSchema),
   quota: v.exactOptional(quotaSchema),
   ranges: v.exactOptional(recordOf({ ratePerSecond: v.exactOptional(settingRange) })),
   guessed: v.exactOptional(rulesByName),

@@ -4,6 +4,7 @@ import type { FailureAnswers } from "./failure-answers.ts";
 import type { Measurement } from "./measurements.ts";
 import type { Prices } from "./prices.ts";
 import type { requirementsSchema } from "./requirements.ts";
+import type { Route } from "./route.ts";
 import type { Traits } from "./traits.ts";
 
 export const colors = ["yellow", "green", "violet", "grey"] as const;
@@ -117,6 +118,7 @@ export interface Journey {
   readonly priority?: Priority;
   /** Words or component type IDs that suggest where the requests go. Inference routes the journey by them. */
   readonly keywords?: readonly string[];
+  readonly route?: Route;
   /**
    * A per-user rate limit, enforced by the first gateway or rate limiter on the path. Applies only to journeys with a
    * rate.

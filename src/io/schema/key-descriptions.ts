@@ -131,6 +131,17 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "Availability SLO: the fraction of requests that must succeed, such as 0.999. Default: requirements.availabilityTarget.",
   "journeys.consistency": "Consistency level that the journey's reads require. Default: eventual.",
   "journeys.priority": "Queue priority at components that use priority scheduling. Default: normal.",
+  "journeys.route": "The journey's calls, by caller. A node that isn't listed follows its edges' settings.",
+  "journeys.route.caller": "ID of the calling node.",
+  "journeys.route.calls": "The caller's calls, in order. Replication and fallbacks still follow their edges.",
+  "journeys.route.calls.edge": "ID of an edge that starts at the caller. It can appear more than once.",
+  "journeys.route.calls.label": "The call's name in the sequence diagram.",
+  "journeys.route.calls.calls":
+    "Calls per request. Below 1, it's a probability, or a router target's share. Defaults to 1.",
+  "journeys.route.calls.operation": "Defaults to the operation of the incoming request.",
+  "journeys.route.calls.condition": "By default, a data store is read on a miss if the caller also reads a cache.",
+  "journeys.route.calls.of": "ID of the cache that the condition refers to.",
+  "journeys.route.calls.parallel": "Adjacent calls with the same number run in parallel.",
   "journeys.keywords":
     "Words or component type IDs that suggest where the requests go. Inference routes the journey by them.",
   "journeys.quota":

@@ -1,0 +1,75 @@
+import * as v from "valibot";
+import { limits } from "./limits.ts";
+import { choice, idSchema, integerIn, label, listOf, positive, recordOf } from "./schema-builders.ts";
+
+/** One call in a route. Its fields replace the connection's `calls`, `order`, `operation`, and `condition`. */
+export interface RouteCall {
+  /** ID of a connection that starts at the caller. */
+  readonly edge: string;
+  readonly label?: string;
+  /**
+   * Mean calls per request, or the probability of a call if it's below 1. Defaults to 1. Among a router's targets, a
+   * value below 1 is the target's share of the requests.
+   */
+  readonly calls?: number;
+  /** Defaults to the operation of the incoming request. */
+  readonly operation?: "read" | "write";
+  /** By default, a read of a data store runs on a miss if the caller also reads a cache. */
+  readonly condition?: "always" | "hit" | "miss";
+  /** ID of the cache that `hit` or `miss` refers to. Defaults to the nearest cache in the list. */
+  readonly of?: string;
+  /** Adjacent calls with the same group number run in parallel. */
+  readonly parallel?: number;
+}
+
+export interface RouteEntry {
+  /** ID of a node. It appears once in a route. */
+  readonly caller: string;
+  /** The caller's calls for the journey, in order. Replication and fallbacks still follow their connections. */
+  readonly calls: readonly RouteCall[];
+}
+
+/** A journey's calls, by caller. A component that isn't listed follows its connections' settings. */
+export type Route = readonly RouteEntry[];
+
+const callSchema = recordOf({
+  edge: idSchema,
+  label: v.exactOptional(label),
+  calls: v.exactOptional(positive),
+  operation: v.exactOptional(choice(["read", "write"])),
+  condition: v.exactOptional(choice(["always", "hit", "miss"])),
+  of: v.exactOptional(idSchema),
+  parallel: v.exactOptional(integerIn({ least: 1 })),
+});
+
+export const routeSchema = listOf(
+  recordOf({ caller: idSchema, calls: listOf(callSchema, limits.edges) }),
+  limits.nodes,
+) satisfies v.GenericSchema<unknown, Route>;
+
+interface HasRoute {
+  readonly route?: Route;
+}
+
+/** Returns the calls that a journey's route lists for a component, or null if it doesn't list that component. */
+export function listedCalls({ route }: HasRoute, callerId: string): readonly RouteCall[] | null {
+  return route?.find(({ caller }) => caller === callerId)?.calls ?? null;
+}
+
+/** Replaces a caller's calls, without validation. Null removes the caller from the route. */
+export function withListedCalls<Item extends HasRoute>(
+  journey: Item,
+  caller: string,
+  calls: readonly RouteCall[] | null,
+): Item {
+  const before = journey.route ?? [];
+  const index = before.findIndex((entry) => entry.caller === caller);
+  const route = before.toSpliced(
+    index === -1 ? before.length : index,
+    1,
+    ...(calls === null ? [] : [{ caller, calls }]),
+  );
+  const changed = { ...journey, route };
+  if (route.length === 0) Reflect.deleteProperty(changed, "route");
+  return changed;
+}

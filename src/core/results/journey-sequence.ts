@@ -1,0 +1,52 @@
+/** A call's time, without the calls that its target makes. */
+export interface CallLatency {
+  /** The call's part of the journey's mean latency. It's 0 if it's async, or if a slower parallel call hides it. */
+  readonly addedMs: number;
+  /** The mean time of one call. */
+  readonly eachMs: number;
+}
+
+export interface SequenceCall {
+  readonly type: "call";
+  /** IDs from the design. A database's own replicas appear as the database. */
+  readonly edge: string;
+  readonly caller: string;
+  readonly target: string;
+  /** The index in the caller's list from `journeyCallsOf`. Null for replication and fallbacks, which routes don't list. */
+  readonly callIndex: number | null;
+  /** The caller waits for a `sync` call, and for the broker's acknowledgment of a `publish` call. */
+  readonly mode: "sync" | "publish" | "async" | "replication";
+  readonly operation: "read" | "write";
+  readonly condition: "always" | "hit" | "miss" | "fallback";
+  /** Mean calls each time that the condition holds. */
+  readonly calls: number;
+  /** Mean calls per request of the journey. */
+  readonly visits: number;
+  /** Null if the design isn't solved, or if the latency is unbounded. */
+  readonly latency: CallLatency | null;
+  /** The target's calls. Empty if they're omitted, and `latency` then includes them. */
+  readonly items: readonly SequenceItem[];
+  /** Why the target's calls are omitted: they appear earlier, they form a loop, or the sequence is too long. */
+  readonly omitted?: "repeat" | "loop" | "limit";
+}
+
+/** Branches that all run at once, or of which a request takes one. */
+export interface SequenceGroup {
+  readonly type: "parallel" | "alternatives";
+  readonly branches: readonly {
+    /** The fraction of requests that take an alternative. It's 1 for a parallel branch. */
+    readonly share: number;
+    readonly items: readonly SequenceItem[];
+  }[];
+}
+
+export type SequenceItem = SequenceCall | SequenceGroup;
+
+/** A journey's calls as a tree, in call order. Views read names and labels from the design. */
+export interface JourneySequence {
+  readonly journey: string;
+  readonly source: string;
+  readonly items: readonly SequenceItem[];
+  /** The sum of every call's `addedMs`. Null if the design isn't solved, or if the latency is unbounded. */
+  readonly meanMs: number | null;
+}
