@@ -37,6 +37,8 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
   "separate-cache": ({ source, target }) =>
     `the name of the cache that ${source} calls suggests it doesn't cache ${target}`,
+  route: ({ source, target }) =>
+    `a route sends one journey to ${target}, and ${source} has other services for the rest`,
   keyword: ({ source }) => `the journeys were matched to the names of the components that ${source} calls`,
   "journey-name": ({ source, target }) => `journey names match ${target} or another service that ${source} calls`,
   "service-name": ({ source, target }) =>

@@ -16,7 +16,7 @@ import {
   type SingleRate,
   withMixes,
 } from "./rules/read-write-split.ts";
-import { createSketch, type SketchEdge } from "./sketch.ts";
+import { createSketch, guess, retract, type SketchEdge } from "./sketch.ts";
 
 /**
  * Recomputes all inferred settings. It changes only unset or guessed values, and only in records that have `guessed`.
@@ -61,13 +61,14 @@ export function inferTraffic(design: Design): Design {
 
 /** Returns a function that undoes all guesses made after this call. */
 function checkpoint(edges: readonly SketchEdge[]): () => void {
-  const counts = edges.map(({ rules }) => rules.size);
+  const saved = edges.map((edge) => ({
+    edge,
+    guesses: [...edge.rules].map(([key, rule]) => ({ key, rule, value: edge.values.get(key) ?? null })),
+  }));
   return () => {
-    for (const [index, { values, rules }] of edges.entries()) {
-      for (const key of [...rules.keys()].slice(counts[index])) {
-        values.delete(key);
-        rules.delete(key);
-      }
+    for (const { edge, guesses } of saved) {
+      retract(edge, ...edge.rules.keys());
+      for (const { key, value, rule } of guesses) guess(edge, key, value, rule);
     }
   };
 }

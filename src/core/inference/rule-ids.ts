@@ -13,6 +13,7 @@ export type EdgeRule =
   | "entry"
   | "primary"
   | "separate-cache"
+  | "route"
   | "keyword"
   | "journey-name"
   | "service-name"

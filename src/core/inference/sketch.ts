@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "./rule-ids.ts";
 import { type Tokens, tokenize } from "./tokens.ts";
 
@@ -19,6 +20,8 @@ export interface SketchNode {
   /** True if the type was inferred from the node's connections instead of its name. */
   isTypedByPosition: boolean;
   readonly hasJourney: boolean;
+  /** The calls that routes list for the node, by journey ID. */
+  readonly listed: Map<string, readonly RouteCall[]>;
   /** The node's calls. Display-only edges are removed from `outgoing` and `incoming`. */
   outgoing: SketchEdge[];
   incoming: SketchEdge[];
@@ -29,6 +32,8 @@ export interface SketchEdge {
   readonly source: SketchNode;
   readonly target: SketchNode;
   readonly label: Tokens;
+  /** True if a route lists the edge, which makes it an ordinary call. */
+  readonly isListed: boolean;
   /** The user's settings and the guesses so far, including `drawnOnly`. */
   readonly values: Map<string, JsonValue>;
   readonly rules: Map<string, EdgeRule>;
@@ -45,9 +50,17 @@ export function createSketch({ nodes, edges }: Design, journeys: readonly Journe
       role: roleOf(record.kind),
       isTypedByPosition: false,
       hasJourney: sources.has(record.id),
+      listed: new Map(),
       outgoing: [],
       incoming: [],
     });
+  }
+  const listedEdges = new Set<string>();
+  for (const { id, route = [] } of journeys) {
+    for (const { caller, calls } of route) {
+      sketchNodes.get(caller)?.listed.set(id, calls);
+      for (const { edge } of calls) listedEdges.add(edge);
+    }
   }
   const sketchEdges: SketchEdge[] = [];
   for (const record of edges.values()) {
@@ -56,7 +69,7 @@ export function createSketch({ nodes, edges }: Design, journeys: readonly Journe
     const values = new Map(Object.entries(userSettings(record)));
     if (record.drawnOnly !== undefined && !isGuessed(record, "drawnOnly")) values.set("drawnOnly", record.drawnOnly);
     const label = tokenize(record.literalName === true ? "" : (record.name ?? ""));
-    const edge = { record, source, target, label, values, rules: new Map() };
+    const edge = { record, source, target, label, isListed: listedEdges.has(record.id), values, rules: new Map() };
     sketchEdges.push(edge);
     if (!isCall(edge)) continue;
     source.outgoing.push(edge);
@@ -83,16 +96,22 @@ export function canGuess({ record, values }: SketchEdge, key: string): boolean {
  */
 export function guess(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
   if (!canGuess(edge, key)) return false;
+  if (edge.isListed && (key === "mode" ? value === "replication" : key === "condition" && value === "fallback"))
+    return false;
   edge.values.set(key, value);
   edge.rules.set(key, rule);
   return true;
 }
 
+/** Removes guessed values. The user's values stay. */
+export function retract({ values, rules }: SketchEdge, ...keys: readonly string[]): void {
+  for (const key of keys) if (rules.delete(key)) values.delete(key);
+}
+
 /** Marks an edge as `drawnOnly` and clears its other guesses, because it carries no traffic. */
 export function guessDrawnOnly(edge: SketchEdge, rule: EdgeRule): void {
-  if (!canGuess(edge, "drawnOnly")) return;
-  for (const key of edge.rules.keys()) edge.values.delete(key);
-  edge.rules.clear();
+  if (edge.isListed || !canGuess(edge, "drawnOnly")) return;
+  retract(edge, ...edge.rules.keys());
   guess(edge, "drawnOnly", true, rule);
 }
 

@@ -137,6 +137,8 @@ export function createEditController(options: EditControllerOptions): EditContro
       else history.replaceNewest({ ...previousStep, change: mergedChange, mergeKey, atMs });
     }
     commitChange(design, difference, "user");
+    if (isJourneyRename(edit) && difference.edges !== undefined)
+      notify("info", "The new name changed which services the journeys are guessed to use. To choose, set Handled by.");
     return null;
   }
 
@@ -227,6 +229,13 @@ export function createEditController(options: EditControllerOptions): EditContro
     },
     leaveField,
   };
+}
+
+function isJourneyRename({ edges, journeys }: Change): boolean {
+  return (
+    edges === undefined &&
+    (journeys?.records ?? []).some(({ before, after }) => before && after && before.name !== after.name)
+  );
 }
 
 function affectsTraffic({ nodes, edges, journeys }: Change): boolean {

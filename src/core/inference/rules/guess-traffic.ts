@@ -12,9 +12,10 @@ import {
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { guessByKeywords, hasKeywords } from "./keyword-routing.ts";
-import { carries, type Flow, type History, restrict, type Visit } from "./node-traffic.ts";
+import { type Flow, type History, isOrdinaryCall, operationsOn, restrict, type Visit } from "./node-traffic.ts";
 import { guessRouting, guessSplits } from "./routing.ts";
 import { guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
+import { dropOverriddenGuesses, guessAroundRoutes } from "./stated-routes.ts";
 import { guessTargetGroups } from "./target-groups.ts";
 
 interface Arrivals extends History {
@@ -69,14 +70,12 @@ export function guessTraffic(
       for (const { journey } of visit.flows) needWrites.add(journey);
     }
     for (const edge of node.outgoing) {
-      const operation = edge.values.get("operation");
-      const flows = visit.flows
-        .filter((flow) => carries(edge, flow))
-        .map((flow) =>
-          operation === "read" || operation === "write" ? (flowsOf.get(flow.journey)?.[operation] ?? flow) : flow,
-        );
+      const flows: Flow[] = [];
+      for (const flow of visit.flows)
+        for (const operation of operationsOn(edge, flow)) flows.push(flowsOf.get(flow.journey)?.[operation] ?? flow);
       if (flows.length > 0) arrive(edge.target, flows, historyAfter(visit, edge));
     }
+    dropOverriddenGuesses(visit);
   }
   return needWrites;
 }
@@ -87,10 +86,7 @@ function isWrite({ operation }: Flow): boolean {
 
 function createVisit(node: SketchNode, { flows: arrived, isBatched, isAlert, isSampled }: Arrivals): Visit {
   const flows = [...arrived];
-  const calls = node.outgoing.filter(
-    (edge) =>
-      !isReplication(edge) && edge.values.get("condition") !== "fallback" && edge.target.kind !== "dead-letter-queue",
-  );
+  const calls = node.outgoing.filter(isOrdinaryCall);
   return {
     isBatched,
     isAlert,
@@ -125,6 +121,7 @@ function guessCalls(visit: Visit): void {
   guessRouting(visit, isByKeywords);
   for (const edge of visit.calls) guessSideCall(visit, edge);
   if (isByKeywords) guessByKeywords(visit);
+  guessAroundRoutes(visit);
   for (const edge of visit.calls) {
     guessEvent(visit, edge);
     guessBatch(visit, edge);

@@ -1,5 +1,4 @@
 import type { Journey } from "#src/core/design/document.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { descending, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import {
   forwards,
@@ -7,12 +6,13 @@ import {
   isService,
   isStore,
   isTelemetrySink,
+  retract,
   type SketchEdge,
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
 import { baseName, hasAny, stemsOf, type Tokens } from "../tokens.ts";
-import { carries, type Flow, type Visit } from "./node-traffic.ts";
+import { carries, type Flow, limitToJourneys, type Visit } from "./node-traffic.ts";
 import { genericTokens, isEntry, operationInName } from "./routing.ts";
 import { isSideEffect } from "./side-calls.ts";
 
@@ -30,10 +30,7 @@ export function guessByKeywords(visit: Visit): void {
   for (const edge of edges) {
     // A service's side effect stays limited to writes, unless a read needs it.
     const isClaimed = visit.flows.some((flow) => flow.operation === "read" && needsSideEffect(visit, flow, edge));
-    if (edge.rules.get("condition") === "side-effect" && (forwards(node) || isClaimed)) {
-      edge.values.delete("condition");
-      edge.rules.delete("condition");
-    }
+    if (edge.rules.get("condition") === "side-effect" && (forwards(node) || isClaimed)) retract(edge, "condition");
   }
   const chosen = new Map(
     visit.flows.map((flow) => [flow, forwards(node) ? chooseBranches(visit, flow, edges) : chooseCalls(visit, flow)]),
@@ -41,17 +38,8 @@ export function guessByKeywords(visit: Visit): void {
   for (const edge of edges) {
     const carried = visit.flows.filter((flow) => carries(edge, flow));
     const users = carried.filter((flow) => chosen.get(flow)?.includes(edge));
-    if (users.length < carried.length) limitToJourneys(edge, users);
+    if (users.length < carried.length) limitToJourneys(edge, users, "keyword");
   }
-}
-
-function limitToJourneys({ record, values, rules }: SketchEdge, flows: readonly Flow[]): void {
-  const isUserSet = (values.has("calls") && !rules.has("calls")) || record.ranges?.["calls"] !== undefined;
-  if (record.guessed === undefined || isUserSet) return;
-  const calls = values.get("calls") ?? 1;
-  const countOf = (id: string): number => Number(isPlainRecord(calls) ? calls[id] : calls);
-  values.set("calls", Object.fromEntries(flows.map(({ journey: { id } }) => [id, countOf(id)])));
-  rules.set("calls", "keyword");
 }
 
 const stemsByJourney = new WeakMap<Journey, Tokens>();

@@ -1,8 +1,10 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import { guess, isReplication, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { followsCache } from "./guess-from-labels.ts";
+import { hasStatedShare } from "./weighted-calls.ts";
 
 export type Operation = "read" | "write";
 
@@ -30,6 +32,29 @@ export interface Visit extends History {
   readonly calls: readonly SketchEdge[];
 }
 
+/** Returns the calls that the journey's route makes over an edge, or null if the edge's settings decide. */
+export function listedOn(edge: SketchEdge, { journey }: Flow): readonly RouteCall[] | null {
+  const listed = edge.source.listed.get(journey.id);
+  if (listed === undefined || !isOrdinaryCall(edge)) return null;
+  return listed.filter((call) => call.edge === edge.record.id);
+}
+
+export function isOrdinaryCall(edge: SketchEdge): boolean {
+  return (
+    !isReplication(edge) && edge.values.get("condition") !== "fallback" && edge.target.kind !== "dead-letter-queue"
+  );
+}
+
+/** Returns the operations that a flow sends over an edge, by its route or else by the edge's settings. */
+export function operationsOn(edge: SketchEdge, flow: Flow): readonly Operation[] {
+  const listed = listedOn(edge, flow);
+  if (listed !== null) return listed.map(({ operation = flow.operation }) => operation);
+  if (!carries(edge, flow)) return [];
+  const operation = edge.values.get("operation");
+  return [operation === "read" || operation === "write" ? operation : flow.operation];
+}
+
+/** Ignores routes, so that listing a caller for one journey doesn't change what the rules guess for the others. */
 export function carries(edge: SketchEdge, { journey, operation }: Flow): boolean {
   const [calls, condition] = [edge.values.get("calls"), edge.values.get("condition")];
   if (calls === 0 || (isPlainRecord(calls) && !Object.hasOwn(calls, journey.id))) return false;
@@ -46,6 +71,7 @@ export function isUndecided({ record, values }: SketchEdge): boolean {
 /** Restricts an edge to reads or to writes, if both reach it. */
 export function restrict(visit: Visit, edge: SketchEdge, operation: Operation, rule: EdgeRule): void {
   if (!visit.hasReads || !visit.hasWrites || !isUndecided(edge)) return;
+  if (rule !== "label" && hasStatedShare(edge)) return;
   const isOnMiss =
     edge.source.role === "cache"
       ? edge.source.kind !== "reverse-proxy"
@@ -62,4 +88,14 @@ export function restrict(visit: Visit, edge: SketchEdge, operation: Operation, r
 
 export function guessJourneys(edge: SketchEdge, flows: readonly Flow[], rule: EdgeRule): void {
   guess(edge, "calls", Object.fromEntries(flows.map(({ journey }) => [journey.id, 1])), rule);
+}
+
+/** Limits an edge to some journeys, and keeps any call counts that were guessed for them. */
+export function limitToJourneys({ record, values, rules }: SketchEdge, flows: readonly Flow[], rule: EdgeRule): void {
+  const isUserSet = (values.has("calls") && !rules.has("calls")) || record.ranges?.["calls"] !== undefined;
+  if (record.guessed === undefined || isUserSet) return;
+  const calls = values.get("calls") ?? 1;
+  const countOf = (id: string): number => Number(isPlainRecord(calls) ? calls[id] : calls);
+  values.set("calls", Object.fromEntries(flows.map(({ journey: { id } }) => [id, countOf(id)])));
+  rules.set("calls", rule);
 }

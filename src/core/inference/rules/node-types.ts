@@ -16,7 +16,7 @@ export function guessTypesByName({ nodes }: Sketch): void {
   const guessable = [...nodes.values()].filter(({ record }) => isGuessed(record, "kind"));
   for (const node of guessable) {
     // A generic box can't have an instance count, so an unrecognized node that sets one becomes a service.
-    if (!setType(node, namedKind(node.record) ?? unknown, false)) setType(node, "service", true);
+    if (!setType(node, namedKind(node.record) ?? routedKind(node) ?? unknown, false)) setType(node, "service", true);
   }
   for (const node of guessable) {
     if (node.hasJourney && sendsOnly(node)) setType(node, "client", node.kind !== "client");
@@ -54,6 +54,12 @@ export function guessTypesByPosition({ nodes }: Sketch): void {
   for (const node of guessable) if (isExternalApi(node)) setType(node, "external-api", true);
 }
 
+/** A route's meaning depends on which components are routers, caches, and so on, so a name without a type keeps that. */
+function routedKind({ record, listed, incoming }: SketchNode): string | null {
+  const isRouted = listed.size > 0 || incoming.some(({ isListed }) => isListed);
+  return isRouted && record.guessed?.["kind"] === "name" && roleOf(record.kind) !== "server" ? record.kind : null;
+}
+
 const namedKinds = new WeakMap<DesignNode, string | null>();
 
 function namedKind(record: DesignNode): string | null {
@@ -69,15 +75,23 @@ function namedKind(record: DesignNode): string | null {
   return namedKinds.get(record) ?? null;
 }
 
-/** Returns false, and changes nothing, if the user's settings are invalid for the new type. */
+/** Returns false, and changes nothing, if the user's settings or routes are invalid for the new type. */
 function setType(node: SketchNode, kind: string, isByPosition: boolean): boolean {
   const { record } = node;
+  const role = roleOf(kind);
+  // A listed call can't become a push to a client, or replication.
+  if (
+    node.incoming.some(
+      ({ isListed, source }) => isListed && (role === "source" || (role === "replica" && isStore(source))),
+    )
+  )
+    return false;
   const settings = kind === record.kind ? {} : userSettings(record);
   const hasRanges = kind !== record.kind && record.ranges !== undefined;
   if (hasRanges || (Object.keys(settings).length > 0 && kindDirectory.checkSettings(kind, settings).length > 0))
     return false;
   node.kind = kind;
-  node.role = roleOf(kind);
+  node.role = role;
   node.isTypedByPosition = isByPosition;
   return true;
 }

@@ -24,7 +24,7 @@ export interface SingleRate {
 }
 
 /**
- * Finds the request rates that have no explicit read/write mix. If the user edited or removed one journey of an
+ * Finds the request rates that have no explicit read/write mix. If the user edited, renamed, or removed one journey of an
  * inferred read/write pair, the other becomes explicit.
  */
 export function findSingleRates(design: Design): {
@@ -35,8 +35,12 @@ export function findSingleRates(design: Design): {
   const marked = (rule: string): readonly Journey[] => all.filter(({ guessed }) => guessed?.["operation"] === rule);
   const writeJourneys = new Set(marked(writeShareRule));
   const named = referencedJourneyIds(design);
-  const isIntact = (writeJourney: Journey): boolean =>
-    isGuessed(writeJourney, "ratePerSecond") && hasPlainRate(writeJourney) && !named.has(writeJourney.id);
+  const isIntact = (journey: Journey, writeJourney: Journey): boolean =>
+    isGuessed(writeJourney, "ratePerSecond") &&
+    hasPlainRate(writeJourney) &&
+    writeJourney.name === writeJourneyName(journey) &&
+    !named.has(writeJourney.id);
+  const routedSources = new Set(all.flatMap(({ source, route }) => (route === undefined ? [] : source)));
   const reserved = new Set<string>();
   const rates: SingleRate[] = [];
   for (const journey of marked(singleRateRule)) {
@@ -44,8 +48,8 @@ export function findSingleRates(design: Design): {
       ? [...writeJourneys].find(({ source }) => source === journey.source)
       : null;
     const isSecond = rates.some((rate) => rate.journey.source === journey.source);
-    if (writeJourney === undefined || isSecond || !hasPlainRate(journey)) continue;
-    if (writeJourney === null ? !canSplit(design, journey, reserved.size) : !isIntact(writeJourney)) continue;
+    if (writeJourney === undefined || isSecond || !hasPlainRate(journey) || routedSources.has(journey.source)) continue;
+    if (writeJourney === null ? !canSplit(design, journey, reserved.size) : !isIntact(journey, writeJourney)) continue;
     const writeJourneyId = writeJourney?.id ?? nextId(design, `${journey.source}-writes`, reserved);
     if (writeJourney === null) reserved.add(writeJourneyId);
     else writeJourneys.delete(writeJourney);
@@ -134,7 +138,7 @@ function nameFor({ name }: Journey, mix: Mix): Pick<Journey, "name"> {
 }
 
 function writeJourneyName({ name }: Journey): string {
-  return name === undefined || name === "Reads"
+  return name === undefined || name === "Reads" || name === "Writes"
     ? "Writes"
     : `${name.replace(suffix, "").slice(0, limits.labelLength - 8)}: writes`;
 }

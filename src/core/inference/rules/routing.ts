@@ -16,7 +16,7 @@ import {
 } from "../sketch.ts";
 import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
 import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./node-traffic.ts";
-import { isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
+import { hasStatedShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit, hasKeywords: boolean): void {
@@ -25,7 +25,7 @@ export function guessRouting(visit: Visit, hasKeywords: boolean): void {
   guessPrimaries(visit);
   guessSeparateCaches(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
-  if (hasKeywords || services.length < 2) return;
+  if (hasKeywords || services.length < 2 || services.some(hasStatedShare)) return;
   guessByJourneyName(visit, services);
   guessByServiceName(visit, services);
 }
@@ -52,7 +52,7 @@ function guessEntries(visit: Visit): void {
   for (const edge of buckets ?? []) restrict(visit, edge, "write", "entry");
   for (const cdn of cdns ?? []) {
     // Limit the CDN to reads even if there are none, so that an upload isn't stored once per entry point.
-    if (hasWrites && isUndecided(cdn)) guess(cdn, "condition", "read", "entry");
+    if (hasWrites && isUndecided(cdn) && !hasStatedShare(cdn)) guess(cdn, "condition", "read", "entry");
     for (const edge of backends) {
       if (cdn.target.outgoing.some(({ target }) => target === edge.target)) restrict(visit, edge, "write", "entry");
       else if (backends.length === 1 && isUndecided(edge)) guess(edge, "condition", "always", "entry");
@@ -135,7 +135,7 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
 }
 
 /** Returns the services whose names best match the journey's name. Returns an empty array if all services tie. */
-function servicesNamedBy({ name = "" }: Journey, services: readonly SketchEdge[]): readonly SketchEdge[] {
+export function servicesNamedBy({ name = "" }: Journey, services: readonly SketchEdge[]): readonly SketchEdge[] {
   // Ignore generated names such as "Users: reads", which don't refer to a user service.
   const wanted = /: (?:reads|writes)$/.test(name)
     ? []

@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
-import { isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
 export function weightedCalls({ role, kind, record, outgoing }: SketchNode): readonly SketchEdge[] {
@@ -30,4 +31,22 @@ export function competingCalls(edge: SketchEdge): readonly SketchEdge[] {
   const competes = (other: SketchEdge): boolean =>
     other.target.role === edge.target.role || !(isAdmissionCall(edge) || isAdmissionCall(other));
   return calls.filter((other) => other !== edge && competes(other));
+}
+
+/**
+ * Whether the user's percentages decide the edge's share of a router's or client's requests. A guess that limits any of
+ * those targets to some requests would change every share.
+ */
+export function hasStatedShare(edge: SketchEdge): boolean {
+  const shareOf = ({ values, rules }: SketchEdge, key = "weight"): number => {
+    const value = values.get(key);
+    return typeof value === "number" && value < 1 && (rules.get(key) ?? "label") === "label" ? value : 0;
+  };
+  if (!forwards(edge.source)) return false;
+  if (shareOf(edge, "calls") > 0) return true;
+  const total = sumBy(edge.source.outgoing, (other) => shareOf(other));
+  if (total === 0) return false;
+  const targets = weightedCalls(edge.source).filter((other) => !isAdmissionCall(other));
+  // Percentages that add up to 100% without some target divide only one service's requests, as a canary's do.
+  return targets.includes(edge) && (total < 0.999 || targets.every(({ values }) => values.has("weight")));
 }

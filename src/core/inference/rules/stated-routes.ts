@@ -1,0 +1,58 @@
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { forwards, isService, retract, type SketchEdge } from "../sketch.ts";
+import { carries, type Flow, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import { isEntry, servicesNamedBy } from "./routing.ts";
+import { serviceName } from "./target-groups.ts";
+import { hasStatedShare } from "./weighted-calls.ts";
+
+/**
+ * If a route sends a journey to one service of a router, guesses that the other journeys use the other services. A
+ * route that only repeats the guess adds no information, so it moves nothing.
+ */
+export function guessAroundRoutes({ node, flows, calls }: Visit): void {
+  if (node.listed.size === 0 || !forwards(node)) return;
+  const backends = calls.filter((edge) => (isService(edge.target) || isEntry(edge.target)) && !hasStatedShare(edge));
+  const serviceOf = ({ target }: SketchEdge): string => serviceName(target.name);
+  const taken = new Set<string>();
+  for (const flow of flows) {
+    const [service, other] = new Set(backends.filter((edge) => listedOn(edge, flow)?.length).map(serviceOf));
+    if (service === undefined || other !== undefined) continue;
+    if (backends.some((edge) => carries(edge, flow) && serviceOf(edge) !== service)) taken.add(service);
+  }
+  if (taken.size === 0) return;
+  const choose = (flow: Flow): readonly SketchEdge[] => {
+    const usable = backends.filter((edge) => carries(edge, flow));
+    if (node.listed.has(flow.journey.id)) return usable;
+    const named = servicesNamedBy(flow.journey, usable);
+    const free = usable.filter((edge) => !taken.has(serviceOf(edge)) || named.includes(edge));
+    // If every service is taken, the journey stays where it was.
+    const previous = usable.filter(({ record: { settings, guessed } }) => {
+      const counts = settings?.["calls"];
+      return guessed?.["calls"] !== "route" || (isPlainRecord(counts) && Object.hasOwn(counts, flow.journey.id));
+    });
+    return [free, previous].find((edges) => edges.length > 0) ?? usable;
+  };
+  const chosen = new Map(flows.map((flow) => [flow, choose(flow)]));
+  for (const edge of backends) {
+    const users = flows.filter((flow) => chosen.get(flow)?.includes(edge));
+    if (flows.some((flow) => carries(edge, flow) && !users.includes(flow))) limitToJourneys(edge, users, "route");
+  }
+}
+
+/** Removes the guesses that routes override, so that the user isn't asked about them. */
+export function dropOverriddenGuesses({ node, flows, calls }: Visit): void {
+  if (node.listed.size === 0) return;
+  const open = flows.filter(({ journey }) => !node.listed.has(journey.id));
+  for (const edge of calls) {
+    if (open.length === 0) retract(edge, "calls", "condition");
+    if (!open.some((flow) => carries(edge, flow))) {
+      retract(edge, "operation");
+      if (edge.values.get("weight") === 1) retract(edge, "weight");
+    }
+    const counts = edge.values.get("calls");
+    if (!edge.rules.has("calls") || !isPlainRecord(counts)) continue;
+    // A chip names these journeys, so they must agree with the routes.
+    const users = flows.filter((flow) => listedOn(edge, flow)?.length ?? Object.hasOwn(counts, flow.journey.id));
+    edge.values.set("calls", Object.fromEntries(users.map(({ journey: { id } }) => [id, Number(counts[id] ?? 1)])));
+  }
+}
