@@ -38,3 +38,6 @@ export function summarizeNames(names: readonly string[]): string {
   if (names.length > 2) return `${first} and ${names.length - 1} others`;
   return second === undefined ? first : `${first} and ${second}`;
 }
+
+/** Removes the suffix that numbers sibling components: "Links 2 of 4", "Web server B". */
+export const familyName = (name: string): string => name.replace(/[\s#_-]+(?:\d+(?: of \d+)?|[A-Z])$/, "");

@@ -1,5 +1,5 @@
 import { sumBy } from "#src/core/util/collections.ts";
-import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
+import { familyName, groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
 /** Components with identical metrics, merged into one table row such as "4 × Links". */
@@ -21,16 +21,13 @@ export function groupIdenticalNodes<Row extends { readonly id: string; readonly 
   }));
 }
 
-/** Matches the suffix that numbers sibling components: "Links 2 of 4", "Web server B". */
-const siblingSuffix = /[\s#_-]+(?:\d+(?: of \d+)?|[A-Z])$/;
-
 /**
  * Formats a list of names, merging numbered siblings: "DNS, 4 × Links, and Cache". If there are more than `maxEntries`,
  * the rest become "N others".
  */
 export function formatNameList(names: readonly string[], maxEntries = 4): string {
   const families = groupSimilarRows(
-    names.map((name) => ({ name, family: name.replace(siblingSuffix, "") })),
+    names.map((name) => ({ name, family: familyName(name) })),
     ["name"],
   );
   const entries = families.map(({ row, all }) => (all.length === 1 ? row.name : `${all.length} × ${row.family}`));

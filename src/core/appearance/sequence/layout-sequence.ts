@@ -1,0 +1,269 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { Box } from "#src/core/design/geometry/box.ts";
+import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { breakPolicies, wrapParagraph } from "#src/core/design/geometry/wrap-text.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { type FrameContent, listRows, type RowContent, type RowList, type Span } from "./list-rows.ts";
+import { bottomOf, placeRow, rightOf, textBlock } from "./place-row.ts";
+import { type RowLatencies, rowLatencies } from "./row-latencies.ts";
+import { participantName } from "./row-text.ts";
+import {
+  type Participant,
+  type RowLatency,
+  type SequenceFrame,
+  type SequenceLayout,
+  type SequenceOptions,
+  type SequenceRow,
+  sequenceFonts,
+  sequenceLineHeight,
+  type TextBlock,
+} from "./sequence-layout.ts";
+
+const latencyWidth = 156;
+const margin = 12;
+const cardGap = { min: 4, usual: 28, max: 110 } as const;
+const minDiagramWidth = 320;
+const noLatencies: RowLatencies = { latencies: [], total: null, note: "" };
+
+const covers = ({ start, end }: Span, index: number): boolean => start <= index && index < end;
+
+/** Lays out a sequence diagram for the editor, images, and reports. */
+export function layoutSequence(design: Design, sequence: JourneySequence, options: SequenceOptions): SequenceLayout {
+  const list = listRows(design, sequence, options);
+  const { isEditable = false, range = { start: 0, end: list.rows.length } } = options;
+  const shown = list.rows.slice(range.start, range.end);
+  const hasColumn = options.showMetrics && shown.length > 0 && sequence.meanMs !== null;
+  const times = options.showMetrics ? rowLatencies(list.rows, sequence.meanMs) : noLatencies;
+  const columnWidth = hasColumn ? latencyWidth : 0;
+  const numberWidth = Math.max(24, ...shown.map(({ number }) => textWidth(number, sequenceFonts.title.size, 600) + 12));
+  const numberX = (isEditable ? 22 : margin) + numberWidth / 2;
+  const left = numberX + numberWidth / 2 + 4;
+
+  const syncCount = list.rows.filter((row) => !row.isAfterResponse).length;
+  const requests = list.rows.filter((row) => row.parentKey === null && !row.isAfterResponse);
+  const request = covers(range, syncCount - 1)
+    ? requests.findLast(({ step }) => step.call.condition !== "fallback")
+    : undefined;
+  const groups = [
+    ...(range.start === 0 || request !== undefined ? [[sequence.source]] : []),
+    ...shown.flatMap(({ from, to }) => [from, to]),
+    ...(request === undefined ? [] : [request.to]),
+  ];
+  const order = list.rows.flatMap(({ from, to }) => [from.join(), to.join()]);
+  groups.sort((first, second) => order.indexOf(first.join()) - order.indexOf(second.join()));
+  const available = options.width === undefined ? null : options.width - columnWidth - margin;
+  const byKey = placeParticipants(design, groups, left, available);
+  const participants = [...byKey.values()];
+  const headerHeight = Math.max(...participants.map(({ box }) => bottomOf(box))) + 10;
+  const right = Math.max(available ?? minDiagramWidth, ...participants.map(({ box }) => rightOf(box)));
+  const xOf = (nodeIds: readonly string[]): number => byKey.get(nodeIds.join())?.x ?? Number.NaN;
+
+  const stack = new RowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
+  stack.addRows(range.start, Math.min(range.end, syncCount));
+  const handler = (requests.length === 1 && request?.to) || [sequence.source];
+  const addCall = isEditable ? { x: xOf(handler), y: stack.advance(32) + 17, callerId: handler[0] ?? "" } : null;
+  const response = request === undefined ? null : placeResponse(xOf(request.to), xOf(request.from), stack.advance(38));
+  const afterY = shown.some((row) => row.isAfterResponse) ? stack.advance(34) + 6 : null;
+  stack.addRows(Math.max(range.start, syncCount), range.end);
+  const bottom = stack.advance(8) + 8;
+
+  const latencyX = Math.ceil(Math.max(right + margin, ...stack.contentBoxes().map((box) => rightOf(box) + 4)) - 1e-6);
+  const width = latencyX + columnWidth;
+  const noteText =
+    shown.length === 0 ? "This journey makes no calls." : range.end === list.rows.length ? times.note : "";
+  const note =
+    noteText === "" ? null : textBlock(noteText, sequenceFonts.chip, margin + 4, bottom + 8, latencyX - 3 * margin);
+  const requestIndex = request === undefined ? -1 : list.rows.indexOf(request);
+  const spans = [
+    ...list.activations.filter(({ start }) => start !== requestIndex),
+    { start: requestIndex, end: syncCount },
+  ];
+  const activations = spans.flatMap(({ start, end }) => {
+    const participant = byKey.get(list.rows[start]?.to.join() ?? "");
+    if (participant === undefined || start >= range.end || end <= range.start) return [];
+    const y = (stack.rows.get(start)?.arrow.y ?? headerHeight + 4) - 4;
+    const endY = (start === requestIndex ? response : stack.rows.get(end - 1))?.arrow.y ?? bottom - 6;
+    return { participant, box: { x: participant.x - 3.5, y, width: 7, height: endY + 6 - y } };
+  });
+  const afterTitle = syncCount === 0 ? "Async" : "After the response";
+  return {
+    width,
+    height: note === null ? bottom : bottomOf(note.box) + 8,
+    headerHeight,
+    numberX,
+    latencyX,
+    isEditable,
+    participants,
+    rows: [...stack.rows.values()].map((row) => ({ ...row, box: { ...row.box, width } })),
+    frames: stack.frames.toReversed(),
+    activations,
+    addCall,
+    response,
+    total: hasColumn ? times.total : null,
+    after:
+      afterY === null
+        ? null
+        : {
+            box: { x: 0, y: afterY, width, height: bottom - afterY },
+            title: textBlock(afterTitle, sequenceFonts.title, margin + 4, afterY + 9),
+          },
+    note,
+  };
+}
+
+function placeResponse(fromX: number, toX: number, top: number): SequenceLayout["response"] {
+  const x = fromX - 8 - textWidth("Response", sequenceFonts.label.size);
+  return { arrow: { fromX, toX, y: top + 26 }, labelBlock: textBlock("Response", sequenceFonts.label, x, top + 6) };
+}
+
+/** Finds the narrowest card that fits a name on two lines. Longer names get more lines. */
+function wrapName(name: string): TextBlock {
+  const font = sequenceFonts.name;
+  const fits = (width: number): boolean => {
+    const lines = wrapParagraph(name, font, () => width, breakPolicies[width < 84 ? "atBlanks" : "atSigns"]);
+    return lines.length <= 2 && lines.every((line) => textWidth(line, font.size, font.weight) <= width);
+  };
+  return textBlock(name, font, 0, 0, [52, 60, 68, 76, 84, 96, 112].find(fits) ?? 132);
+}
+
+function placeParticipants(
+  design: Design,
+  groups: readonly (readonly string[])[],
+  left: number,
+  right: number | null,
+): ReadonlyMap<string, Participant> {
+  const cards = [...new Map(groups.map((ids) => [ids.join(), ids])).values()].map((nodeIds) => {
+    const name = participantName(design, nodeIds);
+    const { lines, box } = wrapName(name);
+    return { nodeIds, name, lines, width: 2 * Math.ceil(Math.max(58, box.width + 8) / 2) };
+  });
+  const height = 32 + sequenceLineHeight * Math.max(...cards.map(({ lines }) => lines.length));
+  const spare = right === null ? cardGap.usual : (right - left - sumBy(cards, ({ width }) => width)) / cards.length;
+  const gap = Math.floor(Math.max(cardGap.min, Math.min(cardGap.max, spare)));
+  let x = Math.ceil(left) + 0.5;
+  return new Map(
+    cards.map(({ width, ...card }) => {
+      const box = { x, y: 10.5, width, height };
+      x += width + gap;
+      return [card.nodeIds.join(), { ...card, box, x: box.x + width / 2 }];
+    }),
+  );
+}
+
+interface Columns {
+  readonly left: number;
+  readonly right: number;
+  readonly xOf: (nodeIds: readonly string[]) => number;
+  readonly isEditable: boolean;
+  readonly range: Span;
+}
+
+/** Stacks rows and their frames from top to bottom. */
+class RowStack {
+  readonly rows = new Map<number, SequenceRow>();
+  /** Inner frames come first. */
+  readonly frames: SequenceFrame[] = [];
+  readonly #branches = new Map<FrameContent, { readonly y: number; readonly title: TextBlock | null }[]>();
+  readonly #design: Design;
+  readonly #list: RowList;
+  readonly #times: RowLatencies;
+  readonly #columns: Columns;
+  #y: number;
+
+  constructor(design: Design, list: RowList, times: RowLatencies, columns: Columns, top: number) {
+    this.#design = design;
+    this.#list = list;
+    this.#times = times;
+    this.#columns = columns;
+    this.#y = top;
+  }
+
+  /** Reserves a height and returns its top. */
+  advance(height: number): number {
+    this.#y += height;
+    return this.#y - height;
+  }
+
+  addRows(start: number, end: number): void {
+    for (const [index, row] of [...this.#list.rows.entries()].slice(start, end)) {
+      const frames = this.#list.frames.filter((frame) => covers(frame, index));
+      for (const frame of frames.toReversed()) this.#openBranch(frame, row, index);
+      this.#addRow(row, index, frames);
+      for (const frame of frames) if (index === Math.min(frame.end, end) - 1) this.#closeFrame(frame);
+    }
+  }
+
+  contentBoxes(): readonly Box[] {
+    const rowBoxes = [...this.rows.values()].flatMap(({ labelBlock, chips, arrow: { fromX, toX, y } }) => [
+      ...[labelBlock, ...chips].map(({ box }) => box),
+      { x: Math.min(fromX, toX) - 10, y, width: Math.abs(toX - fromX) + 20, height: 0 },
+    ]);
+    return [...rowBoxes, ...this.frames.map(({ box }) => box)];
+  }
+
+  #openBranch(frame: FrameContent, row: RowContent, index: number): void {
+    const isFirst = index === Math.max(frame.start, this.#columns.range.start);
+    const branch = frame.branches.find((each) => covers(each, index));
+    if (branch === undefined || (!isFirst && branch.start !== index)) return;
+    const text = branch.title || (isFirst ? (frame.branches[0]?.title ?? "") : "");
+    const y = this.advance(text === "" ? 3 : 20) + 2;
+    const title = text === "" ? null : textBlock(text, sequenceFonts.title, this.#columns.xOf(row.from) + 10, y + 5);
+    appendTo(this.#branches, frame, { y, title });
+  }
+
+  #closeFrame(frame: FrameContent): void {
+    const branches = this.#branches.get(frame) ?? [];
+    const [y = 0, ...dividers] = branches.map((branch) => branch.y);
+    const titles = branches.flatMap(({ title }) => title ?? []);
+    const boxes = [...this.contentBoxes().filter((box) => box.y > y), ...titles.map(({ box }) => box)];
+    const x = Math.max(this.#columns.left - 2, Math.min(...boxes.map((box) => box.x)) - 6);
+    const box = { x, y, width: Math.max(...boxes.map(rightOf)) + 6 - x, height: this.advance(6) + 2 - y };
+    this.frames.push({ type: frame.type, box, titles, dividers });
+  }
+
+  #addRow(row: RowContent, index: number, frames: readonly FrameContent[]): void {
+    const { left, right, xOf, isEditable } = this.#columns;
+    const { step, hops, parentKey, number, label, isAfterResponse } = row;
+    const active = this.#list.activations.filter((span) => covers(span, index));
+    const activeXs = active.map(({ start }) => xOf(this.#list.rows[start]?.to ?? []));
+    const sides = { left: left + 6 * frames.length, right: right + 6 - 6 * frames.length };
+    const placed = placeRow(
+      row,
+      { ...sides, top: this.#y, fromX: xOf(row.from), toX: xOf(row.to), activeXs },
+      isEditable,
+    );
+    const height = Math.max(placed.arrow.y + 11, ...placed.chips.map(({ box }) => bottomOf(box) + 2)) - this.#y;
+    const latency = this.#times.latencies[index] ?? null;
+    const context = frames.map(({ branches }) => branches.find((each) => covers(each, index))?.title || "In parallel");
+    this.rows.set(index, {
+      ...placed,
+      key: step.key,
+      parentKey,
+      number,
+      call: step.call,
+      copies: step.copies,
+      hops: hops.map(({ call }) => call),
+      label,
+      spokenText: describeRow(this.#design, row, context, latency),
+      isAfterResponse,
+      latency,
+      box: { x: 0, y: this.advance(height), width: 0, height },
+    });
+  }
+}
+
+function describeRow(design: Design, row: RowContent, context: readonly string[], latency: RowLatency | null): string {
+  const [from, to] = [row.from, row.to].map((ids) => participantName(design, ids));
+  return [
+    `Step ${row.number}: ${row.label}`,
+    `${from} to ${to}`,
+    ...context.map((title) => title.toLowerCase()),
+    ...[...row.conditions, ...row.details].map(({ text }) => text),
+    row.isAfterResponse && "async",
+    latency && `${latency.isInTotal ? "adds" : "takes"} ${latency.text.replace("+", "")} ms`,
+    latency?.isSlowest && "slowest",
+  ]
+    .filter(Boolean)
+    .join(", ");
+}

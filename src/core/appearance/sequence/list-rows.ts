@@ -1,0 +1,197 @@
+import { catalog } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { callLabel, routeLabel } from "#src/core/metrics/call-label.ts";
+import {
+  allSteps,
+  isAsyncStep,
+  type Step,
+  type StepGroup,
+  type StepItem,
+  sequenceSteps,
+  targetsOf,
+} from "#src/core/metrics/sequence-steps.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { formatPercent, toSingleLine } from "#src/core/util/format.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { type ChipContent, conditionChips, isOnce, participantName } from "./row-text.ts";
+import type { SequenceOptions } from "./sequence-layout.ts";
+
+/** A row before it has a position. */
+export interface RowContent {
+  readonly step: Step;
+  readonly hops: readonly Step[];
+  readonly parentKey: string | null;
+  readonly number: string;
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+  readonly label: string;
+  /** Chips for the caller's side of the arrow. */
+  readonly conditions: readonly ChipContent[];
+  /** Chips for the target's side. */
+  readonly details: readonly ChipContent[];
+  readonly isAfterResponse: boolean;
+  readonly startMs: number;
+  readonly addedMs: number;
+  /** The time of one call, including the calls that the row folds. */
+  readonly eachMs: number | null;
+}
+
+/** Row indexes. `end` is exclusive. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface FrameContent extends Span {
+  readonly type: StepGroup["type"];
+  readonly branches: readonly (Span & { readonly title: string })[];
+}
+
+export interface RowList {
+  readonly rows: readonly RowContent[];
+  /** Inner frames come first. */
+  readonly frames: readonly FrameContent[];
+  /** Each starts with a call, and contains the calls that its target makes. */
+  readonly activations: readonly Span[];
+}
+
+interface Scope {
+  readonly parentKey: string | null;
+  readonly isAfterResponse: boolean;
+  /** True within an expanded "via" chip. */
+  readonly isUnfolded?: boolean;
+}
+
+/** Flattens a sequence into its visible rows. */
+export function listRows(design: Design, sequence: JourneySequence, options: SequenceOptions): RowList {
+  const { before, after, numbers } = sequenceSteps(sequence);
+  const steps = allSteps([...before, ...after]);
+  const rows: RowContent[] = [];
+  const frames: FrameContent[] = [];
+  const activations: Span[] = [];
+  const toggleOf = (toggle: string) => ({ toggle, isExpanded: options.expanded?.has(toggle) === true });
+  const ownerOf = ({ key }: Step) => steps.find((each) => each.key === key.slice(0, key.lastIndexOf("/")));
+
+  const addItems = (items: readonly StepItem[], scope: Scope, startMs: number): void => {
+    let elapsedMs = startMs;
+    for (const item of items) {
+      if (item.type === "step") addStep(item, scope, elapsedMs);
+      else addGroup(item, scope, elapsedMs);
+      elapsedMs += addedMsOf([item]);
+    }
+  };
+
+  const addGroup = ({ type, branches }: StepGroup, scope: Scope, startMs: number): void => {
+    const start = rows.length;
+    let elapsedMs = startMs;
+    const spans = branches.map(({ share, items }, index) => {
+      const first = rows.length;
+      addItems(items, scope, type === "parallel" ? startMs : elapsedMs);
+      elapsedMs += addedMsOf(items);
+      const percentage = options.showMetrics ? ` (${formatPercent(share, { digits: 2 })})` : "";
+      const titles = type === "parallel" ? ["In parallel", ""] : [`Either${percentage}`, `Or${percentage}`];
+      return { start: first, end: rows.length, title: titles[Math.min(index, 1)] ?? "" };
+    });
+    frames.push({ type, start, end: rows.length, branches: spans });
+  };
+
+  const addStep = (step: Step, { parentKey, isAfterResponse, isUnfolded }: Scope, startMs: number): void => {
+    const path = passThroughSteps(design, step);
+    const [via, calls] = [toggleOf(`via ${step.key}`), toggleOf(`calls ${step.key}`)];
+    const hops = isUnfolded || via.isExpanded ? [step] : path;
+    const last = hops.at(-1) ?? step;
+    const isAsyncRoot = isAfterResponse && parentKey === null;
+    const callCount = isAsyncRoot && options.showAsyncCalls !== true ? allSteps(last.items).length : 0;
+    const isFolded = callCount > 0 && !calls.isExpanded && !via.isExpanded;
+    const names = path.slice(0, -1).map((hop) => participantName(design, targetsOf(hop)));
+    const owner = ownerOf(step);
+    const start = rows.length;
+    // The source has no row, so the first row includes its time.
+    const addedMs =
+      sumBy(hops, (hop) => hop.addedMs) + (start === 0 && !isAfterResponse ? (sequence.sourceMs ?? 0) : 0);
+    const eachMs = isFolded ? durationOf(step) : sumBy(hops, ownMsOf);
+    rows.push({
+      step,
+      hops,
+      parentKey: parentKey ?? rows.find((row) => row.hops.at(-1) === owner)?.step.key ?? null,
+      number: (last === step ? [step] : [step, last]).map(({ key }) => numbers.get(key)).join("–"),
+      from: owner === undefined ? [step.call.caller] : targetsOf(owner),
+      to: targetsOf(last),
+      label: toSingleLine(labelOf(design, sequence, hops, last)),
+      conditions: conditionChips(design, sequence.journey, hops, isAsyncRoot, options),
+      details: [
+        ...(names.length === 0 || isUnfolded ? [] : [{ text: `via ${names.join(", ")}`, ...via }]),
+        ...[describeSpread(last), describeOmission(last, steps, numbers)].flatMap((text) => (text ? { text } : [])),
+        ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "call"), ...calls }]),
+      ],
+      isAfterResponse,
+      startMs,
+      addedMs,
+      eachMs: Number.isFinite(eachMs) ? eachMs : null,
+    });
+    const scope = { parentKey: step.key, isAfterResponse, isUnfolded: hops.length < path.length };
+    if (!isFolded) addItems(last.items, scope, startMs + addedMs);
+    if (rows.length > start + 1) activations.push({ start, end: rows.length });
+  };
+
+  addItems(before, { parentKey: null, isAfterResponse: false }, 0);
+  addItems(after, { parentKey: null, isAfterResponse: true }, 0);
+  return { rows, frames, activations };
+}
+
+const addedMsOf = (items: readonly StepItem[]): number => sumBy(allSteps(items), ({ addedMs }) => addedMs);
+const ownMsOf = ({ call }: Step): number => call.latency?.eachMs ?? Number.POSITIVE_INFINITY;
+
+/** The mean time of one call with everything that it waits for. Parallel calls count as their slowest branch. */
+function durationOf(step: Step): number {
+  const timeOf = (item: StepItem): number => {
+    if (item.type === "step") {
+      const visits = item.visits / (item.spread === "parallel" ? targetsOf(item).length : 1);
+      return isAsyncStep(item) || visits === 0 ? 0 : (visits / step.visits) * durationOf(item);
+    }
+    const times = item.branches.map(({ items }) => sumBy(items, timeOf));
+    return item.type === "parallel" ? Math.max(...times) : sumBy(times, (time) => time);
+  };
+  return ownMsOf(step) + sumBy(step.items, timeOf);
+}
+
+/** Follows a call through the routers and proxies that only forward it. */
+function passThroughSteps(design: Design, step: Step): readonly Step[] {
+  const role = kindOfNode(design, catalog, step.call.target)?.role;
+  const [next, ...others] = step.items;
+  if ((role !== "router" && role !== "cache") || next?.type !== "step" || others.length > 0) return [step];
+  const isForwarded = next.call.condition === "always" && isOnce(next.call.calls * next.share) && !isAsyncStep(next);
+  return isForwarded ? [step, ...passThroughSteps(design, next)] : [step];
+}
+
+function labelOf(
+  design: Design,
+  { journey, source, items }: JourneySequence,
+  hops: readonly Step[],
+  last: Step,
+): string {
+  const caller = hops[0]?.call.caller ?? source;
+  const labels = [
+    ...hops.map(({ call }) => routeLabel(design, journey, call)),
+    ...hops.map(({ call }) => design.edges.get(call.edge)?.name).reverse(),
+    items.length === 1 && items[0] === hops[0]?.call ? journeyName(design, journey) : "",
+  ];
+  return labels.find(Boolean) ?? callLabel(design, journey, { ...last.call, caller, callIndex: null });
+}
+
+function describeSpread(step: Step): string {
+  const count = targetsOf(step).length;
+  if (count === 1 || step.spread === undefined) return "";
+  return step.spread === "parallel" ? `all ${count} in parallel` : `1 of ${count}`;
+}
+
+function describeOmission({ call }: Step, steps: readonly Step[], numbers: ReadonlyMap<string, string>): string {
+  if (call.omitted === undefined) return "";
+  const shown = steps.filter((step) => step.call.items.length > 0 && targetsOf(step).includes(call.target));
+  const first = shown.find((step) => step.call.operation === call.operation) ?? shown[0];
+  if (call.omitted === "limit" || first === undefined) return "more calls not shown";
+  return `${call.omitted === "loop" ? "loops back to" : "continues as in"} step ${numbers.get(first.key)}`;
+}

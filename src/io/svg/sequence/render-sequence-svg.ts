@@ -1,0 +1,45 @@
+import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { embedInSvg } from "../../embedded-design.ts";
+import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
+import { palettes } from "../palette.ts";
+import type { RenderOptions } from "../render-svg.ts";
+import { svgRoot } from "../svg-root.ts";
+import { escapeXml, svgRect } from "../svg-text.ts";
+import { drawSequence } from "./draw-sequence.ts";
+
+export interface SequenceImageOptions
+  extends Pick<RenderOptions, "theme" | "background" | "title" | "logos" | "withSource"> {
+  /** The image's accessible name. */
+  readonly name: string;
+  readonly margin?: number;
+}
+
+/** Renders a sequence diagram as one SVG file. */
+export function renderSequenceSvg(design: Design, layout: SequenceLayout, options: SequenceImageOptions): string {
+  const { theme, background, title = "", margin = 24 } = options;
+  const palette = palettes[theme];
+  const backdrop = background === "white" ? { ...palettes.light, canvas: "#ffffff" } : palette;
+  const panel = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const { svg: heading, bounds } = drawTitleAndLegend(panel, title, [], backdrop);
+  const view = {
+    x: -margin,
+    y: bounds.y - margin,
+    width: bounds.width + 2 * margin,
+    height: bounds.height + 2 * margin,
+  };
+  const { logos, grid, header, body, latencyHeader, latency } = drawSequence(design, layout, options);
+  const svg = [
+    svgRoot(view, options.name),
+    `<desc>${escapeXml(layout.rows.map(({ spokenText }) => `${spokenText}.`).join(" "))}</desc>`,
+    `<defs>${logos}</defs>`,
+    background === "transparent" ? "" : svgRect(view, 0, `fill="${backdrop.canvas}"`),
+    heading,
+    svgRect(panel, 6, `fill="${palette.panel}"`),
+    grid + header + latencyHeader + body + latency,
+    svgRect(panel, 6, `fill="none" stroke="${palette.containerLine}"`),
+    "</svg>",
+  ].join("\n");
+  return `${options.withSource ? embedInSvg(svg, printDesignFile(design)) : svg}\n`;
+}
