@@ -50,12 +50,23 @@ export class EdgePlanner {
       return this.#drawMembers({ ...planned, source: target, target: source });
     }
     if (meaning !== "both") return this.#drawMembers(planned);
+    if (this.#isMutualReplication(planned)) {
+      const forward = { ...planned, meaning: "copies" } as const;
+      return [...this.#drawMembers(forward), ...this.#drawMembers({ ...forward, source: target, target: source })];
+    }
     // In a two-way arrow, the client is the caller regardless of the order of the names.
     const isReversed = this.#role(target) === "source" && this.#role(source) !== "source";
     const [caller, callee] = isReversed ? [target, source] : [source, target];
     const ids = this.#drawMembers({ ...planned, source: caller, target: callee });
     this.#drawMembers({ meaning: "shows", source: callee, target: caller, at });
     return ids;
+  }
+
+  #isMutualReplication({ source, target, label = "", isLiteral, flow }: PlannedEdge): boolean {
+    const [from, to] = [this.#kind(source), this.#kind(target)];
+    const isStated = flow?.settings["mode"] === "replication" || (!isLiteral && /replicat|mirror/i.test(label));
+    const arePeers = from === to && this.#role(source) === "store";
+    return (isStated || arePeers) && canReplicate(from, to) && canReplicate(to, from);
   }
 
   /** Sets the user's values on a connection. */

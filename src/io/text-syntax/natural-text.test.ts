@@ -57,6 +57,14 @@ describe("natural text", () => {
     ["api -> stripe 99.95% with 3 retries", "API -> Stripe 99.95% SLA: retries 3"],
     ["api timeout 500ms -> redis, postgres", "API -> Redis: timeout 500ms, PostgreSQL: timeout 500ms"],
     ["lb -> blue api 90%, green api 10%", "Load balancer -> Blue API: 90%, Green API: 10%"],
+    ["api -> (redis, orders (worker)): on read", "API -> Redis: on read, Orders (worker): on read"],
+    ["(web, mobile) -> api", "Web -> API\nMobile -> API"],
+    ["api -> (redis: get, postgres) x2", "API -> Redis x2: get, PostgreSQL x2"],
+    ["queue -> encoder x50 2 min; encoder -> s3", "Queue -> Encoder x50 120000 ms -> S3"],
+    ["api 500us -> stripe: timeout 1m", "API 0.5 ms -> Stripe: timeout 60s"],
+    ["frontend -> pg; lb -> frontend x6", "Frontend (service) x6 -> PostgreSQL\nLoad balancer -> Frontend"],
+    ["lb -> frontend 40ms -> pg", "Load balancer -> Frontend (service) 40 ms -> PostgreSQL"],
+    ["foo x3; foo 95% hit rate", "Foo x3 95% hit rate"],
     ["postgres => 2 read replicas", "PostgreSQL => Read replicas x2"],
   ])("reads %j", (text, written) => {
     const { design, warnings } = applyTextSyntax(text);
@@ -128,6 +136,7 @@ describe("natural text", () => {
     ["api (8 cores) x2", "8 cores"],
     ["orders (postgres 2 TB)", "2 TB"],
     ["api cpu 70%", "70%"],
+    ["api x4 8 cores 20ms", "8 cores"],
     ["404 handler", "404"],
   ])("marks the unknown amount in %j", (text, amount) => {
     expect(parseTextSyntax(text).warnings.map(({ at }) => text.slice(at.from, at.to))).toEqual([amount]);
@@ -142,6 +151,10 @@ describe("natural text", () => {
     ["users p99 < 200ms", "Add a rate"],
     ["stripe timeout 2s", "nothing calls"],
     ["api -> db: batch 0", "out of range"],
+    ["api -> db: query 20 ms", "“20 ms” is only a label"],
+    ["api -> db: gzip 70% compression", "“70%” is only a label"],
+    ["kafka 7 days", "no unlabeled duration"],
+    ["api x2; api x3", "replaces an earlier one"],
     ["users -> api: 100 rps", "only a label"],
   ])("warns that %j sets nothing", (text, warning) => {
     expect(applyTextSyntax(text).warnings).toEqual([expect.stringContaining(warning)]);
@@ -213,6 +226,12 @@ describe("connection keywords", () => {
     ["api -> stripe: on write, timeout 2s, 3 retries", ["api>stripe condition=write retries=3 timeoutMs=2000"]],
     ["api -> stripe: timeout 1s, retry 3x", ["api>stripe retries=3 timeoutMs=1000"]],
     ["api -> stripe: charge: 10%", ['api>stripe "charge" calls=0.1']],
+    ["api -> stripe: get quote timeout 2s 3 retries", ['api>stripe "get quote" retries=3 timeoutMs=2000']],
+    ["api -> stripe: get quote (timeout 2s, 3 retries)", ['api>stripe "get quote" retries=3 timeoutMs=2000']],
+    ["api -> stripe: timeout 2s get x2 quotes", ['api>stripe "get quotes" calls=2 timeoutMs=2000']],
+    ["api -> stripe: charge 3%, on write", ['api>stripe "charge" calls=0.03 condition=write']],
+    ["api -> db: mark as read, s3: build x86", ['api>database "mark as read"', 'api>amazon-s3 "build x86"']],
+    ["db a <-> db b", ["db-a>db-b mode=replication", "db-b>db-a mode=replication"]],
     ["api -> stripe: 10% of orders", ['api>stripe "10% of orders"']],
     ["api -> db: on read x3, db: on write", ["api>database calls=3 condition=read", "api>database condition=write"]],
     ["lb -> api: 90%, worker: 10%", ["load-balancer>api weight=0.9", "load-balancer>worker weight=0.1"]],
@@ -268,6 +287,7 @@ describe("a connection with a group", () => {
       ["load-balancer>api-1", "load-balancer>api-2"],
       "to Pool applies to 2 members",
     ],
+    ["lb -> pool; pool { api }", ["load-balancer>api"], "to Pool applies to API"],
     ["pool { redis, api 1, api 2 } -> pg", ["api-1>postgresql", "api-2>postgresql"], "from Pool applies to 2 members"],
     ["lb -> pool { b api <- a api }", ["a-api>b-api", "load-balancer>a-api"], "to Pool applies to "],
   ])("reaches the members in %j", (text, edges, expectedWarning) => {

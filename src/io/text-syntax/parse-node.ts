@@ -4,6 +4,7 @@ import { Cursor } from "./cursor.ts";
 import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { mergeAmounts, readAmounts, readCountBefore } from "./read-amounts.ts";
+import { wordEnds } from "./read-suffixes.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
 import { findUnknownAmount } from "./unknown-amount.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
@@ -18,7 +19,8 @@ interface NodeParseResult {
 }
 
 interface ParseContext {
-  readonly isInList: boolean;
+  /** The bracket that ends the enclosing list, if any. */
+  readonly listEnd: string | undefined;
   readonly isSentence: boolean;
   /**
    * True if the text after a comma can be more settings instead of a new component, as in "postgres with 8 shards, 2
@@ -40,8 +42,8 @@ function withoutMarkup(name: string): string {
   return inner ?? inAngles ?? name;
 }
 
-function endsName(cursor: Cursor, { isInList, isSentence }: ParseContext): boolean {
-  if (isInList && cursor.text.charAt(cursor.offset) === "]") return true;
+function endsName(cursor: Cursor, { listEnd, isSentence }: ParseContext): boolean {
+  if (cursor.text.charAt(cursor.offset) === listEnd) return true;
   return matchVerb(cursor) !== null || (isSentence && cursor.matchSticky(conjunction) !== null);
 }
 
@@ -93,7 +95,7 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
   if (inQuotes === null && decodeLineBreaks(rawText).trim() === "") return null;
 
   const followsName = inQuotes !== null || (context?.continuesAmounts ?? true);
-  const trailing = readAmounts(rawText, followsName);
+  const trailing = readTrailingAmounts(rawText, followsName, from);
   const parenthesized = pair === null ? null : parseParentheses(text, pair, from + trailing.rest);
   const named = parenthesized === null ? null : readAmounts(rawText.slice(0, parenthesized.open - from), followsName);
   const rest = named?.rest ?? trailing.rest;
@@ -116,12 +118,28 @@ export function takeNode(cursor: Cursor, context: ParseContext | null): NodePars
     },
     amounts,
     warnings: [
+      ...trailing.warnings,
       ...findUnknownAmount(rawText.slice(nameFrom, rest), from + nameFrom),
       ...(parenthesized?.kind === undefined || parenthesized.isPreset
         ? []
         : findUnknownAmount(parenthesized.kind.text, parenthesized.kind.at.from)),
     ],
   };
+}
+
+/** Reads past an unknown amount, so that "8 cores" in "api x4 8 cores" doesn't make "x4" part of the name. */
+function readTrailingAmounts(text: string, followsName: boolean, offset: number) {
+  const last = readAmounts(text, followsName);
+  const name = text.slice(0, last.rest);
+  for (const end of /\d/.test(name) ? wordEnds(name) : []) {
+    const tail = name.slice(end, end + 200);
+    if (tail.includes(")")) break;
+    const warnings = findUnknownAmount(tail, offset + end);
+    const { amounts, rest } = readAmounts(name.slice(0, end), followsName);
+    if (warnings.length > 0 && rest > 0 && rest < end)
+      return { amounts: mergeAmounts(amounts, last.amounts), rest, warnings };
+  }
+  return { ...last, warnings: [] };
 }
 
 /**

@@ -1,3 +1,5 @@
+import { catalog } from "#library/catalog.ts";
+import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
@@ -18,7 +20,9 @@ import { type ArrowToken, Chain } from "./statement-chain.ts";
 import { type Token, takeToken } from "./tokens.ts";
 import { conjunction, matchVerb } from "./verbs.ts";
 
-const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]])/y;
+const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
+/** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */
+const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}\)){1,200},[^()\n]{0,200}))/y;
 
 /** The parser's state inside one pair of braces, or at the top level. */
 interface Scope {
@@ -47,7 +51,8 @@ class TextSyntaxParser {
   #isAfterComma = false;
   /** True if the statement has a verb, in which case "and" separates names. */
   #isSentence = false;
-  #listDepth = 0;
+  /** The closing brackets of the open lists, innermost last. */
+  #listEnds: string[] = [];
   #listStart = 0;
   /** The number of components in the bracketed list that was just parsed. */
   #closedListSize = 0;
@@ -80,11 +85,10 @@ class TextSyntaxParser {
     switch (token.is) {
       case "row":
         this.#adjacentNode = undefined;
-        // A list can span lines.
-        if (this.#listDepth > 0 && this.#cursor.next("]") < this.#cursor.next("[")) break;
+        if (this.#listContinues()) break;
         this.#endChain();
         this.#lastNodeInLine = undefined;
-        this.#listDepth = 0;
+        this.#listEnds = [];
         break;
       case ";":
         this.#endChain();
@@ -123,7 +127,7 @@ class TextSyntaxParser {
     const follows = this.#isAfterComma || this.#closedListSize > 0;
     const hasLayout = (previous?.shards ?? previous?.partitions ?? previous?.replicas) !== undefined;
     const read = takeNode(this.#cursor, {
-      isInList: this.#listDepth > 0,
+      listEnd: this.#listEnds.at(-1),
       isSentence: this.#isSentence,
       continuesAmounts: follows && hasLayout,
     });
@@ -162,13 +166,27 @@ class TextSyntaxParser {
   #bracket(): boolean {
     const cursor = this.#cursor;
     const found = cursor.matchSticky(bracket);
-    const isOpening = found?.[1] === "[";
-    if (found === null || (!isOpening && this.#listDepth === 0)) return false;
+    if (found === null) return false;
+    const ends = this.#listEnds;
+    if (found[1] === "[" || (found[1] === "(" && this.#startsRoundList())) {
+      if (ends.length === 0) this.#listStart = this.#nodes.length;
+      ends.push(found[1] === "[" ? "]" : ")");
+    } else if (found[1] === ends.at(-1)) ends.pop();
+    else return false;
     cursor.offset += found[0].length;
-    if (isOpening && this.#listDepth === 0) this.#listStart = this.#nodes.length;
-    this.#listDepth += isOpening ? 1 : -1;
-    this.#closedListSize = this.#listDepth === 0 ? this.#nodes.length - this.#listStart : 0;
+    this.#closedListSize = ends.length === 0 ? this.#nodes.length - this.#listStart : 0;
     return true;
+  }
+
+  #startsRoundList(): boolean {
+    const found = this.#adjacentNode === undefined ? this.#cursor.matchSticky(roundList) : null;
+    return found !== null && findPresets(catalog.values(), found[1] ?? "").length === 0;
+  }
+
+  /** A list can span lines if it's closed before the next one opens. */
+  #listContinues(): boolean {
+    const end = this.#listEnds.at(-1);
+    return end !== undefined && this.#cursor.next(end) < this.#cursor.next(end === "]" ? "[" : "(");
   }
 
   #verb(): boolean {
@@ -245,7 +263,7 @@ class TextSyntaxParser {
   #label(): void {
     const cursor = this.#cursor;
     const { chain } = this.#scope;
-    const label = takeLabel(cursor, this.#listDepth > 0);
+    const label = takeLabel(cursor, this.#listEnds.at(-1));
     const { at, text, amounts } = label;
     if (text === "") return;
     const isOnConnection = chain.hasArrow || /[<←]/.test(cursor.text.charAt(cursor.offset));
@@ -255,6 +273,9 @@ class TextSyntaxParser {
     }
     if (amounts?.rates !== undefined) {
       this.#warnings.push({ at, text: `“${text}” is only a label. To set a rate, write it after the client's name.` });
+    } else if (isOnConnection && label.unapplied !== undefined) {
+      const advice = "To keep it without this warning, put the label in quotes.";
+      this.#warnings.push({ at, text: `“${label.unapplied}” is only a label, and sets nothing. ${advice}` });
     }
     if (!chain.label(label, Math.max(1, this.#closedListSize))) this.#addNote(at, text, this.#lastNodeInLine);
   }

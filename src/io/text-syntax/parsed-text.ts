@@ -28,7 +28,7 @@ export interface ParsedRate {
 export interface Amounts {
   readonly instances?: number;
   readonly latencyMs?: number;
-  /** Set if `latencyMs` was typed in seconds with no label. On a cache, that's a TTL. */
+  /** Set if `latencyMs` was typed in seconds or a longer unit, with no label. On a cache, that's a TTL. */
   readonly mayBeTtl?: true;
   /** Request rates. Each one defines a journey. */
   readonly rates?: readonly ParsedRate[];
@@ -78,11 +78,6 @@ export interface ParsedNode extends Amounts {
    * the text, even those with the same name.
    */
   readonly imported?: Pick<DesignNode, "kind" | "product" | "settings" | "reason" | "guessed" | "from">;
-  /**
-   * True if an arrow points at this component. If it also has an instance count, a name such as "app" means a service,
-   * not a client.
-   */
-  readonly isServing?: boolean;
   /** The text in parentheses after the name. */
   readonly typeText?: { readonly at: TextRange; readonly text: string };
   /** The index in `nodes` of the enclosing group. */

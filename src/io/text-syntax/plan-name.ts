@@ -8,7 +8,9 @@ import { NodeNameIndex } from "./node-name-index.ts";
 import { parseNameField } from "./parse-node.ts";
 import type { ParseWarning } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
-import { planNode, undecided } from "./plan-node.ts";
+import { undecided } from "./plan-node.ts";
+import { planNodes } from "./plan-nodes.ts";
+import { planRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
 
 /** The changes that result from editing a component's name field. */
@@ -42,13 +44,13 @@ export function planName(design: Design, id: string, text: string): NamePlan {
     isGroup: false,
     ...(isType && { typeText }),
   };
-  planNode(
-    component,
-    null,
+  planNodes(
+    { nodes: [component], arrows: [] },
     draft,
     new NodeNameIndex([currentName === node.name ? node : { ...node, name: currentName }], new Set([id])),
     warn,
-  );
+  ).finish();
+  planRates(draft.nodes.get(id) ?? node, component, draft, warn);
   planConnections({ nodes: [component], arrows: [], notes: [], warnings: [] }, [id], new Set(), draft, warn);
   planSlos([component], [id], draft, warn);
   return { name, drawn: draft.changes(), warnings };

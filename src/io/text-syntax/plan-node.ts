@@ -16,8 +16,7 @@ import type { Draft } from "./design-draft.ts";
 import { suggestPresetId, typeInParentheses } from "./name-qualifiers.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, ParseWarning } from "./parsed-text.ts";
-import { planRates } from "./plan-rates.ts";
-import { withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
+import { withoutGuessedSettings } from "./plan-settings.ts";
 
 export const undecided = "undecided";
 
@@ -31,14 +30,14 @@ interface ResolvedName {
   readonly product?: string | undefined;
 }
 
-/** Resolves a parsed component to a node, either by updating an existing node or by adding a new one. */
+/** Finds or adds the node for one mention, without its amounts. Also returns the preset that the mention names. */
 export function planNode(
   component: ParsedNode,
   parentId: string | null,
   draft: Draft,
   nameIndex: NodeNameIndex,
   warn: (warn: ParseWarning) => void,
-): DesignNode {
+): { readonly id: string; readonly preset: Settings | null } {
   const resolved = resolveName(component, warn);
   if (resolved.name.length > limits.labelLength)
     warn({ at: component.at, text: `The name is shortened to ${limits.labelLength} characters.` });
@@ -65,12 +64,11 @@ export function planNode(
           warn,
         );
   const { preset = null, product } = node.kind === resolved.kind ? resolved : {};
-  const updated = withAmounts(product === undefined ? node : { ...node, product }, component, preset, warn);
+  const updated = product === undefined ? node : { ...node, product };
   draft.nodes.set(node.id, updated);
   nameIndex.add(updated);
   nameIndex.mentionedIds.add(node.id);
-  planRates(updated, component, draft, warn);
-  return updated;
+  return { id: node.id, preset };
 }
 
 /** Returns true if `id` is `other` or one of its descendants. */
@@ -147,11 +145,9 @@ function isTypeGuessed({ isQuoted }: ParsedNode, { isExplicit }: ResolvedName, c
   return !isExplicit && !isQuoted && !kindDirectory.isContainer(chosen);
 }
 
-function kindOfNew(component: ParsedNode, { kind, isExplicit }: ResolvedName): string {
+function kindOfNew(component: ParsedNode, { kind }: ResolvedName): string {
   if (component.isGroup) return kind !== null && kindDirectory.isContainer(kind) ? kind : "boundary";
   if (component.rates !== undefined && kindDirectory.isContainer(kind ?? "")) return "client";
-  const hasCount = (component.instances ?? component.replicas) !== undefined && component.rates === undefined;
-  if (hasCount && component.isServing === true && !isExplicit && kindDirectory.isSource(kind ?? "")) return "service";
   return kind ?? kindByAmounts(component) ?? undecided;
 }
 

@@ -67,13 +67,19 @@ function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): r
   if (isShardedByInstance) instances ??= shards * replicaCount;
   else if (replicaCount > Number(settings["instances"] ?? 1)) instances ??= replicaCount;
 
+  const isTtl = amounts.mayBeTtl === true && role === "cache";
+  // In "kafka 7 days" and "cron 5 min", the duration is a retention or an interval.
+  const isPeriod =
+    amounts.mayBeTtl === true && (amounts.latencyMs ?? 0) >= 60_000 && (isStateful || kind === "task-scheduler");
+  const durationKey = isTtl ? has("ttlMs") : isPeriod ? undefined : has("latencyMs");
+
   // The instance count is set first, because other settings are validated against it.
   return [
     [has("instances"), instances, "instance count"],
     ...assignments,
     [replicationFactorKey(kind), amounts.replicationFactor, "replication factor"],
     [has("standbys"), amounts.standbys, "standbys"],
-    [amounts.mayBeTtl === true && role === "cache" ? has("ttlMs") : has("latencyMs"), amounts.latencyMs, "latency"],
+    [durationKey, amounts.latencyMs, isPeriod ? "unlabeled duration" : "latency"],
     [has("hitRatio"), amounts.hitRatio, "hit ratio"],
     [has("memoryBytes", "memoryBytesPerInstance"), amounts.memoryBytes, "memory size"],
     [has("diskBytes"), amounts.diskBytes, "disk size"],

@@ -12,8 +12,9 @@ import { moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
-import { planNode } from "./plan-node.ts";
+import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
+import { planRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
 
 export interface PlanContext extends PlacementArea {
@@ -62,12 +63,10 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   const draft = new Draft(design);
 
   const nameIndex = new NodeNameIndex(design.nodes.values(), selected);
-  const ids: string[] = [];
-  const serving = findServing(parsed);
-  for (const [index, parsedNode] of parsed.nodes.slice(0, maxNodes).entries()) {
-    const component = serving.has(index) ? { ...parsedNode, isServing: true } : parsedNode;
-    const parentId = parsedNode.parentIndex === undefined ? null : (ids[parsedNode.parentIndex] ?? null);
-    ids.push(planNode(component, parentId, draft, nameIndex, warn).id);
+  const { ids, finish } = planNodes({ ...parsed, nodes: parsed.nodes.slice(0, maxNodes) }, draft, nameIndex, warn);
+  for (const [index, component] of parsed.nodes.entries()) {
+    const node = draft.nodes.get(ids[index] ?? "");
+    if (node !== undefined) planRates(node, component, draft, warn);
   }
   const firstSkipped = parsed.nodes[maxNodes];
   if (firstSkipped !== undefined) {
@@ -79,6 +78,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
     const text = `The limit is ${formatCount(limits.edges)} connections, so the rest are left out, starting with this arrow.`;
     truncations.push({ at: truncatedAt, text });
   }
+  finish();
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
 
@@ -106,17 +106,6 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
     mentions,
     warnings: [...truncations, ...warnings],
   };
-}
-
-/**
- * Returns the indexes of the components that serve requests: those that are called, unless the name is plural and the
- * component calls nothing. For example, "phones" only receive pushes, but an "app" serves requests.
- */
-function findServing({ nodes, arrows }: ParsedText): ReadonlySet<number> {
-  const calls = arrows.filter(({ meaning }) => meaning !== "shows" && meaning !== "both");
-  const calling = new Set(calls.flatMap(({ from }) => from ?? []).map(({ nodeIndex }) => nodeIndex));
-  const called = calls.flatMap(({ to }) => to ?? []).map(({ nodeIndex }) => nodeIndex);
-  return new Set(called.filter((index) => calling.has(index) || !/s$/i.test(nodes[index]?.name ?? "")));
 }
 
 /** Warns if a rate is set on a component that has callers, because the rate adds to their traffic. */

@@ -3,8 +3,9 @@ import type { Cursor } from "./cursor.ts";
 import type { Amounts, CallOptions, ParsedEndpoint, TextRange } from "./parsed-text.ts";
 import { decodeLineBreaks, takeQuoted } from "./quoted-text.ts";
 import { callSuffixes, decimal, percent, readAmounts, toRatio } from "./read-amounts.ts";
-import { readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
+import { readSuffixes, type Suffix, suffix, wordEnds } from "./read-suffixes.ts";
 import { skipBlanks, takeToken } from "./tokens.ts";
+import { findQuantity } from "./unknown-amount.ts";
 
 /** The parsed text after a colon. */
 export interface ParsedLabel {
@@ -13,6 +14,8 @@ export interface ParsedLabel {
   readonly end: Pick<ParsedEndpoint, "label" | "isLiteral" | "flow">;
   /** The parsed quantities if the label contains nothing else, as in "95% hit rate". Otherwise null. */
   readonly amounts: Amounts | null;
+  /** Text in the label that looks like a value, but sets nothing. */
+  readonly unapplied: string | undefined;
 }
 
 const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
@@ -54,30 +57,87 @@ export function parseCallOptions(text: string): CallOptions | null {
   };
 }
 
+/** In a label with one of these words, a percentage or a factor doesn't describe traffic. */
+const otherMeasure =
+  /\b(?:hits?|miss(?:es)?|sl[ao]|uptime|availability|cpu|errors?|replica\w*|faster|slower|compress\w*|x86|batch\w*|bulk)\b/i;
+
+/** Returns true if a phrase that parses as an option also means that option between these words of a label. */
+function isOption(option: object, before: string, after: string): boolean {
+  if ("timeoutMs" in option || "retries" in option) return true;
+  // Inference reads these from the label, because their meaning depends on the components: "replicate async".
+  if ("mode" in option || ("condition" in option && /hit|miss/.test(String(option.condition)))) return false;
+  if ("fraction" in option || "calls" in option)
+    return !otherMeasure.test(`${before} ${after}`) && !/^(?:of|per)\b/i.test(after);
+  return after === "" && !/\b(?:not|non|mark\w*)\b/i.test(before);
+}
+
+/** Moves the options in a label, such as "get quote timeout 2s", to the options that follow it. */
+function extractOptions(text: string, typed: CallOptions | null): { label: string; flow: CallOptions | null } {
+  let flow = typed;
+  const add = (phrase: string): boolean => {
+    const longer = parseCallOptions(`${phrase} ${flow?.text ?? ""}`);
+    flow = longer ?? flow;
+    return longer !== null;
+  };
+  let label = text.replace(/ ?\(([^()]{1,200})\)$/, (whole, inner: string) => (add(inner) ? "" : whole));
+  let limit = label.length;
+  for (const end of [limit, ...(/\d/.test(label) ? wordEnds(label) : [])]) {
+    if (end > limit) continue;
+    const [head, after] = [label.slice(0, end), label.slice(end).trim()];
+    const suffixes = callOptionSuffixes.map(
+      ({ pattern, read }): Suffix<object> => ({
+        pattern,
+        read: (groups, before) => {
+          const option = read(groups, before);
+          return option !== null && isOption(option, before, after) ? option : null;
+        },
+      }),
+    );
+    const { rest } = readSuffixes(head, suffixes);
+    if (rest === end || /\bx86$/i.test(head) || !add(head.slice(rest))) continue;
+    label = `${head.slice(0, rest).replace(/:$| -$/, "")} ${after}`.trim();
+    limit = rest;
+  }
+  return { label, flow };
+}
+
 /** Consumes call options, a label, or both: `on write`, `charge`, `charge: on write`, or `"charge" on write`. */
-export function takeLabel(cursor: Cursor, isInList: boolean): ParsedLabel {
+export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLabel {
   const { text } = cursor;
   skipBlanks(cursor);
   const from = cursor.offset;
   const inQuotes = takeQuoted(cursor);
   const start = cursor.offset;
-  const colon = skipLabel(cursor, isInList);
+  const flowStart = skipLabel(cursor, listEnd) ?? start;
   const unquoted = text.slice(start, cursor.offset).trimEnd();
-  const flowStart = colon ?? start;
-  const flow = takeCallOptions(cursor, flowStart, isInList);
-  const plain = flow === null ? unquoted : text.slice(start, Math.max(start, flowStart - 1)).trimEnd();
-  const label = inQuotes === null ? decodeLineBreaks(plain.replace(escaped, "$1$2")).trim() : inQuotes + plain;
+  const typed = parseCallOptions(text.slice(flowStart, cursor.offset));
+  const words = typed === null ? unquoted : text.slice(start, Math.max(start, flowStart - 1)).trimEnd();
+  const isVerbatim = inQuotes !== null || words.includes("\\");
+  const split = isVerbatim ? { label: words, flow: typed } : extractOptions(words, typed);
   const { amounts, rest } = readAmounts(unquoted, true);
+  const isAmounts = inQuotes === null && rest === 0;
+  // In "users: 1k/s, 99.9%", the text after the comma is another amount.
+  const flow = isAmounts && typed === null ? split.flow : takeMoreOptions(cursor, split.flow, listEnd);
+  const label = inQuotes === null ? decodeLineBreaks(split.label.replace(escaped, "$1$2")).trim() : inQuotes + words;
+  const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   return {
-    at: { from, to: from + text.slice(from, cursor.offset).trimEnd().length },
-    text: [label, flow?.text ?? ""].filter((words) => words !== "").join(": "),
+    at,
+    text: isVerbatim ? [label, flow?.text ?? ""].filter((part) => part !== "").join(": ") : text.slice(from, at.to),
     end: {
       ...(label !== "" && { label, ...(inQuotes !== null && { isLiteral: true }) }),
       ...(flow !== null && { flow }),
     },
-    amounts: inQuotes === null && rest === 0 ? amounts : null,
+    amounts: isAmounts ? amounts : null,
+    unapplied: isVerbatim ? undefined : findUnapplied(label),
   };
 }
+
+function findUnapplied(label: string): string | undefined {
+  const percentage = otherMeasure.test(label) ? /[\d.]{1,9}\s?%/.exec(label)?.[0] : undefined;
+  return findQuantity(label) ?? percentage ?? /\b(?:time-?out \d+|retry \d+|on hit)\b/i.exec(label)?.[0];
+}
+
+const parentheses = /\([^()\n\r;{}<>]{1,200}\)/y;
 
 /**
  * Matches backslash escapes. A leading backslash turns text such as "on write" into a label instead of a call option.
@@ -85,13 +145,14 @@ export function takeLabel(cursor: Cursor, isInList: boolean): ParsedLabel {
 const escaped = /^\\(\S)|\\([^\p{L}\p{N}\s])/gu;
 
 /** Advances to the next operator. Returns the offset after the last colon, or null if there's no colon. */
-function skipLabel(cursor: Cursor, isInList: boolean): number | null {
+function skipLabel(cursor: Cursor, listEnd: string | undefined): number | null {
   const { text } = cursor;
   let colon: number | null = null;
-  while (!cursor.isAtEnd && !(isInList && text.charAt(cursor.offset) === "]")) {
+  while (!cursor.isAtEnd && text.charAt(cursor.offset) !== listEnd) {
     const { offset } = cursor;
     const token = takeToken(cursor);
     if (token?.is === "label") colon = cursor.offset;
+    else if (text.charAt(offset) === "(") cursor.offset += cursor.matchSticky(parentheses)?.[0].length ?? 1;
     else if (token === null)
       cursor.offset += text.charAt(offset) === "\\" && /\S/.test(text.charAt(offset + 1)) ? 2 : 1;
     else {
@@ -107,13 +168,14 @@ function skipLabel(cursor: Cursor, isInList: boolean): number | null {
  * Call options continue after a comma, as in "on write, async". Each option can be set only once, which bounds the
  * loop.
  */
-function takeCallOptions(cursor: Cursor, from: number, isInList: boolean): CallOptions | null {
-  let flow = parseCallOptions(cursor.text.slice(from, cursor.offset));
-  while (flow !== null && cursor.text.charAt(cursor.offset) === ",") {
+function takeMoreOptions(cursor: Cursor, first: CallOptions | null, listEnd: string | undefined): CallOptions | null {
+  let flow = first;
+  while (cursor.text.charAt(cursor.offset) === ",") {
     const { offset } = cursor;
     cursor.offset += 1;
-    skipLabel(cursor, isInList);
-    const longer = parseCallOptions(cursor.text.slice(from, cursor.offset));
+    skipLabel(cursor, listEnd);
+    const more = cursor.text.slice(offset + 1, cursor.offset).trim();
+    const longer = more === "" ? null : parseCallOptions(flow === null ? more : `${flow.text}, ${more}`);
     if (longer === null) {
       cursor.offset = offset;
       break;

@@ -41,6 +41,11 @@ export function readSuffixes<Value>(
   return { values: values.reverse(), rest };
 }
 
+/** Returns the offsets where the words in the first 200 characters end, last first. */
+export function wordEnds(text: string): readonly number[] {
+  return [...text.slice(0, 200).matchAll(/[^\s,](?=,?\s)/g)].map(({ index }) => index + 1).reverse();
+}
+
 function lastPhrase<Value>(
   tail: string,
   isTruncated: boolean,

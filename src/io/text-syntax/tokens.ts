@@ -9,7 +9,7 @@ export type Token =
  * Matches an arrow, with one capture group per entry of `meanings`. Longer arrows come before their prefixes. Also
  * accepts the dashes and arrow characters that autocorrect substitutes for "--" and "->".
  */
-const arrows = /^(?:(<[-–—]+>|↔)|(<[-–—]+|←)|(-\.+->|~+>|⇢)|(==+>|-{2,}>?|[-–—]+>|→)|(=>|⇒)|(\.{2,}>|…\.?>|⋯>))/;
+const arrows = /^(?:(<[-–—=]+>|↔)|(<[-–—]+|←)|(-\.+->|~+>|⇢)|(==+>|-{2,}>?|[-–—]+>|→)|(=>|⇒)|(\.{2,}>|…\.?>|⋯>))/;
 
 const meanings = [
   { meaning: "both", isBackward: false },

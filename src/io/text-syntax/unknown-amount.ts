@@ -37,6 +37,13 @@ const measure = new RegExp(
   "iu",
 );
 
+const quantity = new RegExp(String.raw`${wordStart}${number}\s?(?!%)${unit}(?:\/\p{L}{1,12})?`, "iu");
+
+/** Returns the first duration, size, or rate in a text. */
+export function findQuantity(text: string): string | undefined {
+  return quantity.exec(text)?.[0];
+}
+
 /** Warns about the first number in a name that resembles an amount. `offset` is the name's position in the text. */
 export function findUnknownAmount(name: string, offset: number): readonly ParseWarning[] {
   const found = /\d/.test(name) ? measure.exec(name.trimEnd()) : null;

@@ -1,0 +1,109 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { DesignNode, Settings } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { appendTo } from "#src/core/util/collections.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import type { Draft } from "./design-draft.ts";
+import type { NodeNameIndex } from "./node-name-index.ts";
+import type { ParsedNode, ParsedText, ParseWarning } from "./parsed-text.ts";
+import { planNode, resolveNewNode } from "./plan-node.ts";
+import { withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
+import { mergeAmounts } from "./read-amounts.ts";
+
+interface PlannedNodes {
+  /** The node ID of each parsed component. */
+  readonly ids: readonly string[];
+  /** Call this once the connections exist. It retries the amounts that didn't fit the type that a name suggests. */
+  readonly finish: () => void;
+}
+
+/** Adds and updates the text's components. All mentions of a component count together, so their order doesn't matter. */
+export function planNodes(
+  { nodes, arrows }: Pick<ParsedText, "nodes" | "arrows">,
+  draft: Draft,
+  nameIndex: NodeNameIndex,
+  warn: (warning: ParseWarning) => void,
+): PlannedNodes {
+  const ids: string[] = [];
+  const mentions = new Map<string, ParsedNode[]>();
+  const presets = new Map<string, Settings>();
+  for (const component of withGroupReferences(nodes, draft)) {
+    const { id, preset } = planNode(component, ids[component.parentIndex ?? -1] ?? null, draft, nameIndex, warn);
+    ids.push(id);
+    appendTo(mentions, id, component);
+    if (preset !== null) presets.set(id, { ...preset, ...presets.get(id) });
+  }
+  const calls = arrows.filter(({ meaning }) => meaning !== "shows" && meaning !== "both");
+  const idsAt = (end: "from" | "to") =>
+    new Set(calls.flatMap((call) => call[end] ?? []).map(({ nodeIndex }) => ids[nodeIndex]));
+  const [calling, called] = [idsAt("from"), idsAt("to")];
+  const misfits: (readonly [DesignNode, ParsedNode])[] = [];
+  for (const [id, all] of mentions) {
+    let node = draft.nodes.get(id);
+    if (node === undefined) continue;
+    const merged = all.reduce((earlier, later) => mergeMentions(earlier, later, warn));
+    if (!draft.before.nodes.has(id) && isGuessed(node, "kind") && merged.imported === undefined) {
+      const kind = all.length === 1 ? node.kind : resolveNewNode(merged).kind;
+      // "Phones" only receive pushes, but an "app" that's called and has instances is a service.
+      const isServing = called.has(id) && (calling.has(id) || !/s$/i.test(merged.name));
+      const hasCount = (merged.instances ?? merged.replicas) !== undefined && merged.rates === undefined;
+      node = { ...node, kind: isServing && hasCount && kindDirectory.isSource(kind) ? "service" : kind };
+    }
+    const problems: ParseWarning[] = [];
+    draft.nodes.set(
+      id,
+      withAmounts(node, merged, presets.get(id) ?? null, (problem) => problems.push(problem)),
+    );
+    if (problems.length > 0) misfits.push([node, merged]);
+  }
+  const finish = (): void => {
+    if (misfits.length === 0) return;
+    const inferred = inferTraffic(draft.design).nodes;
+    for (const [node, amounts] of misfits) {
+      const { id, kind } = inferred.get(node.id) ?? node;
+      const retyped = kind === node.kind ? node : { ...withoutGuessedSettings(node), kind };
+      const updated = withAmounts(retyped, amounts, presets.get(id) ?? null, warn);
+      if (retyped !== node) draft.nodes.set(id, updated);
+    }
+  };
+  return { ids, finish };
+}
+
+const isAmount = ([key, value]: readonly [string, unknown]): boolean =>
+  typeof value === "number" && key !== "parentIndex";
+
+/** These amounts can describe one call, so they can differ between mentions. */
+const callAmounts: ReadonlySet<string> = new Set(["percentage", "timeoutMs", "retries"]);
+
+function mergeMentions(earlier: ParsedNode, later: ParsedNode, warn: (warning: ParseWarning) => void): ParsedNode {
+  const before = new Map<string, unknown>(Object.entries(earlier));
+  const amounts = Object.entries(later).filter(isAmount);
+  const replacesRate = later.rates?.some(({ operation, perSecond }) =>
+    earlier.rates?.some((rate) => rate.operation === operation && rate.perSecond !== perSecond),
+  );
+  if (replacesRate || amounts.some(([key, value]) => !callAmounts.has(key) && (before.get(key) ?? value) !== value))
+    warn({ at: later.at, text: `This value replaces an earlier one for “${later.name}”.` });
+  const { name, isQuoted } = earlier;
+  const at = amounts.length > 0 || later.replicas !== undefined ? later.at : earlier.at;
+  return { ...earlier, ...mergeAmounts(earlier, later), name, isQuoted, at };
+}
+
+/** Lets a line name a group before the line that has the group's braces. */
+function withGroupReferences(nodes: readonly ParsedNode[], { before }: Draft): readonly ParsedNode[] {
+  const keyOf = ({ name = "" }: { readonly name?: string }): string => normalizeForSearch(name);
+  const groups = new Map(
+    nodes.filter(({ isGroup, name }) => isGroup && name !== "").map((node) => [keyOf(node), node]),
+  );
+  if (groups.size === 0) return nodes;
+  // A component can have the same name as a group, as in "api { api }".
+  const isDistinct = (node: ParsedNode): boolean =>
+    node.isForcedNew ||
+    node.imported !== undefined ||
+    (!node.isGroup && (node.parentIndex ?? node.typeText ?? node.rates ?? node.instances) !== undefined);
+  for (const node of [...nodes.filter(isDistinct), ...before.nodes.values()]) groups.delete(keyOf(node));
+  return nodes.map((node) => {
+    const group = node.isGroup ? undefined : groups.get(keyOf(node));
+    return group === undefined ? node : { ...node, isGroup: true, ...(group.typeText && { typeText: group.typeText }) };
+  });
+}
