@@ -17,7 +17,7 @@ import { resolveCaches, withCacheContent } from "./resolve/resolve-caches.ts";
 import { resolveDesign } from "./resolve/resolve-design.ts";
 import { type Catalog, type ResolvedDesign, type ResolvedNode, resolveNodes } from "./resolve/resolved-design.ts";
 import type { ScenarioState } from "./scenario.ts";
-import { linkOneRound } from "./unbounded-loops.ts";
+import { findEndlessRoute, linkOneRound } from "./unbounded-loops.ts";
 
 export type { CompiledDesign };
 
@@ -48,7 +48,15 @@ function compileModeled(
   if (errors.length > 0) return fail(errors);
   const resolved = resolveCaches(declared, withNodes, (candidate) => readRates(link(candidate, state, solver)));
   const moved = withRehashedKeys(resolved, state);
-  return succeed(link(moved === null ? resolved : withNodes(moved), state, solver));
+  const compiled = link(moved === null ? resolved : withNodes(moved), state, solver);
+  // A loop that only a scenario makes infinite isn't an error in the route.
+  const isBaseline = state.design === design && state.down.size + state.cutEdges.size === 0;
+  const canLoop = isBaseline && (solver === "simulator" || compiled.unboundedLoops.length > 0);
+  const endless =
+    canLoop && resolved.edges.some(({ journeyCalls }) => journeyCalls !== undefined)
+      ? findEndlessRoute(new Linker(resolved, state, solver, new Loops(resolved)).link())
+      : null;
+  return endless === null ? succeed(compiled) : fail([endless]);
 }
 
 function link(resolved: ResolvedDesign, state: ScenarioState, solver: Solver): CompiledDesign {

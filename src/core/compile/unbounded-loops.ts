@@ -9,6 +9,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { nameOf } from "./resolve/display-names.ts";
+import { listedCallPath } from "./resolve/edge-errors.ts";
 import { Loops } from "./resolve/loops.ts";
 import type { ResolvedDesign, ResolvedEdge } from "./resolve/resolved-design.ts";
 
@@ -19,7 +20,7 @@ import type { ResolvedDesign, ResolvedEdge } from "./resolve/resolved-design.ts"
 export function linkOneRound(resolved: ResolvedDesign, link: (loops: Loops) => CompiledDesign): CompiledDesign {
   const loops = new Loops(resolved);
   const compiled = link(loops);
-  const closing = loops.hasCycle ? closingEdges(compiled.model) : new Set<number>();
+  const closing = loops.hasCycle ? new Set(closingHops(compiled.model).map(({ edge }) => edge)) : new Set<number>();
   if (closing.size === 0) return compiled;
   const byLoop = new Map<number, ResolvedEdge[]>();
   for (const edge of resolved.edges.filter(({ index }) => closing.has(index))) {
@@ -35,17 +36,37 @@ interface Hop {
   readonly target: number;
 }
 
+/** Returns an error for the first listed call that leads back to the start of an infinite loop, or null. */
+export function findEndlessRoute({ model, resolved }: CompiledDesign): Problem | null {
+  for (const [index, journey] of [...resolved.design.journeys.values()].entries()) {
+    if (journey.route === undefined) continue;
+    for (const hop of closingHops(model, index)) {
+      const edge = resolved.edges[hop.edge];
+      const callIndex = edge?.journeyCalls?.get(journey.id)?.[0]?.callIndex;
+      if (edge === undefined || callIndex === undefined) continue;
+      const [caller, target] = [nameOf(edge.source), nameOf(edge.target)];
+      return {
+        code: "unbounded-call-loop",
+        path: listedCallPath(resolved.design, journey.id, edge.source.node.id, callIndex),
+        message: `The route of ${journey.name ?? journey.id} never ends: ${caller} calls ${target}, which leads back to ${caller}.`,
+        expected: `a route without this call, a lower percentage, or the "Ends a loop" setting on its connection`,
+      };
+    }
+  }
+  return null;
+}
+
 /**
- * Returns the indices of the edges that lead back to the start of an infinite call loop (back edges in a depth-first
- * search).
+ * Returns the calls that lead back to the start of an infinite call loop (back edges in a depth-first search).
+ * @param journey The index of the only journey to check. Defaults to all journeys.
  */
-function closingEdges(model: AnalysisModel): ReadonlySet<number> {
+function closingHops(model: AnalysisModel, journey?: number): readonly Hop[] {
   const graph = buildRoutineGraph(model);
-  const hopsFrom = unboundedHops(model, graph);
-  const closing = new Set<number>();
+  const hopsFrom = unboundedHops(model, graph, journey);
+  const closing: Hop[] = [];
   if (hopsFrom.size === 0) return closing;
   const byDistance = reachableFrom(
-    model.journeys.map(({ routine }) => routine),
+    model.journeys.filter((_, index) => index === (journey ?? index)).map(({ routine }) => routine),
     (routine) => graph.callees[routine],
   );
   const nextHop = new Map<number, number>();
@@ -61,7 +82,7 @@ function closingEdges(model: AnalysisModel): ReadonlySet<number> {
         finished.add(node);
         path.pop();
       } else if (!nextHop.has(hop.target)) path.push(hop.target);
-      else if (!finished.has(hop.target)) closing.add(hop.edge);
+      else if (!finished.has(hop.target)) closing.push(hop);
     }
   }
   return closing;
@@ -71,11 +92,16 @@ function closingEdges(model: AnalysisModel): ReadonlySet<number> {
  * Returns, by calling node, the calls that are part of an infinite loop: one where each round triggers at least one
  * more on average.
  */
-function unboundedHops(model: AnalysisModel, graph: RoutineGraph): ReadonlyMap<number, readonly Hop[]> {
+function unboundedHops(
+  model: AnalysisModel,
+  graph: RoutineGraph,
+  journey?: number,
+): ReadonlyMap<number, readonly Hop[]> {
   const conditions = once(() => staticOutcomes(model, graph));
   const hopsFrom = new Map<number, Hop[]>();
   for (const members of graph.components) {
     if (!isCallLoop(members, graph)) continue;
+    if (journey !== undefined && model.routines[members[0] ?? -1]?.journey !== journey) continue;
     if (isLoopGainBelowOne(members, callMultiplicities(model, members, conditions()))) continue;
     const inside = new Set(members);
     for (const caller of members.flatMap((member) => model.routines[member] ?? [])) {

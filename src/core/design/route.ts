@@ -14,8 +14,11 @@ export interface RouteCall {
   readonly calls?: number;
   /** Defaults to the operation of the incoming request. */
   readonly operation?: "read" | "write";
-  /** By default, a read of a data store runs on a miss if the caller also reads a cache. */
-  readonly condition?: "always" | "hit" | "miss";
+  /**
+   * By default, a read of a data store runs on a miss if the caller also reads a cache. `read` and `write` are for a
+   * caller that gets both in one journey.
+   */
+  readonly condition?: "always" | "hit" | "miss" | "read" | "write";
   /** ID of the cache that `hit` or `miss` refers to. Defaults to the nearest cache in the list. */
   readonly of?: string;
   /** Adjacent calls with the same group number run in parallel. */
@@ -37,7 +40,7 @@ const callSchema = recordOf({
   label: v.exactOptional(label),
   calls: v.exactOptional(positive),
   operation: v.exactOptional(choice(["read", "write"])),
-  condition: v.exactOptional(choice(["always", "hit", "miss"])),
+  condition: v.exactOptional(choice(["always", "hit", "miss", "read", "write"])),
   of: v.exactOptional(idSchema),
   parallel: v.exactOptional(integerIn({ least: 1 })),
 });

@@ -1,5 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
-import { dependsOnCacheOutcome } from "../resolve/call-conditions.ts";
+import { dependsOnCacheOutcome, edgesForJourney } from "../resolve/call-conditions.ts";
 import { meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { withoutCaches } from "../resolve/calls-without-cache.ts";
@@ -53,11 +53,14 @@ function keepForStrandedJourneys(
 ): readonly ResolvedEdge[] {
   const stranded = journeysWithoutAlternative(design, edge, edges, isFailed);
   if (stranded.length === 0) return [];
+  const journeyCalls = edge.journeyCalls && new Map([...edge.journeyCalls].filter(([id]) => stranded.includes(id)));
   const coversAllJourneys = [...design.journeys.keys()].every(
     (id) => meanCalls(edge, id) === 0 || stranded.includes(id),
   );
   return [
-    coversAllJourneys ? edge : { ...edge, calls: Object.fromEntries(stranded.map((id) => [id, meanCalls(edge, id)])) },
+    coversAllJourneys
+      ? edge
+      : { ...edge, journeyCalls, calls: Object.fromEntries(stranded.map((id) => [id, meanCalls(edge, id)])) },
   ];
 }
 
@@ -68,15 +71,17 @@ export function journeysWithoutAlternative(
   edges: readonly ResolvedEdge[],
   isFailed: (edge: ResolvedEdge) => boolean,
 ): readonly string[] {
-  const alternatives = edges.filter(
-    (other) =>
-      other.copyGroup === edge.copyGroup && !isFailed(other) && (isRoutedByJourney(other) || !isRoutedByJourney(edge)),
-  );
+  const copies = edges.filter((other) => other.copyGroup === edge.copyGroup && !isFailed(other));
   return [...design.journeys.values()]
     .filter((journey) =>
       operationsAt(design, journey, edge.source.node.id).some((operation) => {
         const visit = { ...journey, operation };
-        return canRoute(edge, visit) && !alternatives.some((other) => canRoute(other, visit));
+        const alternatives = edgesForJourney(copies, journey.id).filter((other) => canRoute(other, visit));
+        return edgesForJourney([edge], journey.id).some(
+          (call) =>
+            canRoute(call, visit) &&
+            !alternatives.some((other) => isRoutedByJourney(other) || !isRoutedByJourney(call)),
+        );
       }),
     )
     .map(({ id }) => id);

@@ -203,14 +203,7 @@ export class Linker {
     const key = `${node.index}|${journey}|unreachable ${operation}`;
     const existing = this.routineIndex.get(key);
     if (existing !== undefined) return existing;
-    this.routines.push({
-      node: node.index,
-      edge: null,
-      journey,
-      operation,
-      outcome: null,
-      program: noResponse,
-    });
+    this.routines.push({ node: node.index, edge: null, journey, operation, outcome: null, program: noResponse });
     this.routineIndex.set(key, this.routines.length - 1);
     this.unreachableRoutines.add(this.routines.length - 1);
     return this.routines.length - 1;
@@ -377,13 +370,14 @@ export class Linker {
   }
 
   private callTo(edge: ResolvedEdge, routine: number, networkMs = edge.networkMs): number {
-    const key = `${edge.index}|${routine}`;
+    const key = `${edge.index}|${routine}|${edge.callIndex ?? ""}`;
     const existing = this.callIndex.get(key);
     if (existing !== undefined) return existing;
     const index = this.calls.length;
     this.callIndex.set(key, index);
     this.calls.push({
       edge: edge.index,
+      callIndex: edge.callIndex,
       routine,
       networkMs,
       payloadBytes: edge.payloadBytes * payloadsOf(this.routines[routine]),

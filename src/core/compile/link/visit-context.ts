@@ -1,5 +1,6 @@
 import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import type { MultiKeyLookup, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
+import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { createCallGroup } from "../resolve/call-group.ts";
 import {
   applicableEdges,
@@ -120,7 +121,8 @@ function routeToOne(routable: readonly ResolvedEdge[], policy: RoutingPolicy, pl
   const asyncEdges = group.edges.filter((edge) => !callerWaits(edge));
   const call = (edge: ResolvedEdge): Program => edgeProgram(edge, plan, true);
   const targets = routingTargets(group.edges, policy);
-  const declared = routingTargets(routableGroupOf(applicableEdges(plan.declaredEdges, plan)).edges, policy);
+  const declaredCalls = applicableEdges(edgesForJourney(plan.declaredEdges, plan.journeyId), plan);
+  const declared = routingTargets(routableGroupOf(declaredCalls).edges, policy);
   const toShard =
     plan.shards === null || policy === "by-journey" ? null : routeToShard(plan.shards, targets, policy, call);
   const route = toShard ?? routeToCopy(targets, policy, call, declared);
@@ -134,7 +136,10 @@ function routeToOne(routable: readonly ResolvedEdge[], policy: RoutingPolicy, pl
 
 function routableGroupOf(edges: readonly ResolvedEdge[]) {
   return createCallGroup(
-    edges.filter(({ condition }) => condition === "always" || condition === "read" || condition === "write"),
+    edges.filter(
+      ({ condition, callIndex }) =>
+        callIndex !== undefined || condition === "always" || condition === "read" || condition === "write",
+    ),
     edges.filter(({ condition }) => condition === "fallback"),
   );
 }

@@ -1,8 +1,11 @@
-import type { Design, Journey } from "#src/core/design/document.ts";
-import type { UnresolvedCall } from "./call-conditions.ts";
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import type { TargetsOf, UnresolvedCall } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import { callerWaits } from "./caller-waits.ts";
 import type { ResolvedNode } from "./resolved-design.ts";
+
+type Call = UnresolvedCall & { readonly edge: DesignEdge };
 
 /**
  * Returns the admission checks: the authentication and rate limit calls that a gateway or rate limiter makes before it
@@ -11,21 +14,11 @@ import type { ResolvedNode } from "./resolved-design.ts";
 export function findAdmissionChecks(
   design: Design,
   source: ResolvedNode,
-  calls: readonly UnresolvedCall[],
-  targetsOf: (node: ResolvedNode) => readonly ResolvedNode[],
+  calls: readonly Call[],
+  targetsOf: TargetsOf,
 ): readonly UnresolvedCall[] {
   if (source.expectations.admission !== "asks") return [];
-  const isAdmissionCall = ({ target }: UnresolvedCall): boolean => {
-    const ends = target.kind.role === "router" ? targetsOf(target) : [target];
-    return (
-      ends.length > 0 &&
-      ends.every(
-        (end) =>
-          end.expectations.admission === "answers" ||
-          (end.expectations.admission === "counts" && targetsOf(end).every(({ kind }) => kind.role === "replica")),
-      )
-    );
-  };
+  const isAdmissionCall = ({ target }: Call): boolean => isAdmissionTarget(target, targetsOf);
   const syncCalls = calls.filter(
     ({ mode, target, settings }) => settings.condition !== "fallback" && callerWaits({ source, target, mode }),
   );
@@ -44,10 +37,24 @@ export function findAdmissionChecks(
   });
 }
 
+export function isAdmissionTarget(target: ResolvedNode, targetsOf: TargetsOf): boolean {
+  const ends = target.kind.role === "router" ? targetsOf(target) : [target];
+  return (
+    ends.length > 0 &&
+    ends.every(
+      (end) =>
+        end.expectations.admission === "answers" ||
+        (end.expectations.admission === "counts" && targetsOf(end).every(({ kind }) => kind.role === "replica")),
+    )
+  );
+}
+
 function hasPerJourneyCalls({ settings }: UnresolvedCall): boolean {
   return typeof settings.calls === "object";
 }
 
-function isUsedByJourney({ settings: { calls = 1 } }: UnresolvedCall, { id }: Journey): boolean {
-  return meanCalls({ calls }, id) > 0;
+function isUsedByJourney({ edge, settings: { calls = 1 } }: Call, journey: Journey): boolean {
+  return (
+    listedCalls(journey, edge.source)?.some((call) => call.edge === edge.id) ?? meanCalls({ calls }, journey.id) > 0
+  );
 }

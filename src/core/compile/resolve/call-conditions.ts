@@ -1,18 +1,20 @@
 import type { Design } from "#src/core/design/document.ts";
 import type { EdgeSettings } from "#src/core/design/edge-settings.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { meanCalls } from "./call-plan.ts";
 import { readersAt, receivesOnlyWrites } from "./read-write-operations.ts";
-import type { CallCondition, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
+import type { CallCondition, JourneyCall, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** An outgoing call before its condition, such as "on cache miss", is inferred. */
 export interface UnresolvedCall {
   readonly target: ResolvedNode;
+  readonly cache: ResolvedNode | null;
   readonly settings: EdgeSettings;
   readonly mode: ResolvedEdge["mode"];
 }
 
 type InferredCondition = Pick<ResolvedEdge, "condition" | "of" | "conditionInferred" | "exceptions">;
-type TargetsOf = (node: ResolvedNode) => readonly ResolvedNode[];
+export type TargetsOf = (node: ResolvedNode) => readonly ResolvedNode[];
 
 export const always: CallCondition = { condition: "always", of: null };
 const noExceptions: ReadonlyMap<string, CallCondition> = new Map();
@@ -28,7 +30,7 @@ export function inferCallConditions(
   calls: readonly UnresolvedCall[],
   targetsOf: TargetsOf,
 ): (callIndex: number) => InferredCondition {
-  const lookups = new CacheAsideLookups(design, source, calls, targetsOf);
+  const lookups = new CacheAsideLookups(calls, targetsOf, () => readersAt(design, source.node.id));
   // If only write journeys reach this node, its cache applies only to calls that are explicitly reads.
   const readsWhileWriting =
     calls.some(({ settings }) => settings.operation === "read") && receivesOnlyWrites(design, source.node.id);
@@ -56,9 +58,47 @@ export function inferCallConditions(
   };
 }
 
+/**
+ * Returns a journey's calls over one caller's edges, whether a route or the connections' settings define them. An edge
+ * appears once per listed call. Without a route, an edge that the journey skips has 0 `meanCalls`.
+ */
 export function edgesForJourney(edges: readonly ResolvedEdge[], journeyId: string): readonly ResolvedEdge[] {
+  if (edges[0]?.journeyCalls !== undefined) {
+    const calls = edges.flatMap((edge) =>
+      (edge.journeyCalls?.get(journeyId) ?? []).map((call) => ({
+        ...edge,
+        ...call,
+        exceptions: noExceptions,
+        journeyCalls: undefined,
+      })),
+    );
+    return calls.some(({ callIndex }) => callIndex !== undefined) ? calls.sort(ascending(({ order }) => order)) : calls;
+  }
   if (edges.every(({ exceptions }) => exceptions.size === 0)) return edges;
   return edges.map((edge) => ({ ...edge, ...conditionFor(edge, journeyId), exceptions: noExceptions }));
+}
+
+export function journeyCallOf(call: ResolvedEdge): JourneyCall {
+  const { calls, operation, condition, of, conditionInferred, order, hasExplicitOrder } = call;
+  const { weight, hasShare, isAdmissionCheck, copyGroup, callIndex } = call;
+  return {
+    calls,
+    operation,
+    condition,
+    of,
+    conditionInferred,
+    order,
+    hasExplicitOrder,
+    weight,
+    hasShare,
+    isAdmissionCheck,
+    copyGroup,
+    callIndex,
+  };
+}
+
+export function isCacheCondition({ condition }: CallCondition): boolean {
+  return condition === "hit" || condition === "miss";
 }
 
 export function conditionFor(edge: ResolvedEdge, journeyId: string): CallCondition {
@@ -75,24 +115,24 @@ function missOf(cacheId: string | null): CallCondition {
 }
 
 /** Matches a node's cache-aside lookups to the data store calls that run only if a lookup misses. */
-class CacheAsideLookups {
+export class CacheAsideLookups {
   private readonly calls: readonly UnresolvedCall[];
   private readonly targetsOf: TargetsOf;
   /** Indices of the cache lookups in `calls`. */
-  private readonly cacheIndices: readonly number[];
+  readonly cacheIndices: readonly number[];
   /** IDs of the journeys that read at this node. */
   private readonly readers: readonly string[];
   private readonly allReadersCheckAllCaches: boolean;
   private storesRead: ReadonlySet<ResolvedNode> | null = null;
 
-  constructor(design: Design, source: ResolvedNode, calls: readonly UnresolvedCall[], targetsOf: TargetsOf) {
+  constructor(calls: readonly UnresolvedCall[], targetsOf: TargetsOf, findReaders: () => readonly string[]) {
     this.calls = calls;
     this.targetsOf = targetsOf;
     this.cacheIndices = calls.flatMap(({ target, mode }, callIndex) =>
       target.kind.role === "cache" && mode === "synchronous" && isCacheAside(target, targetsOf) ? [callIndex] : [],
     );
     const hasCache = this.cacheIndices.length > 0 || calls.some(({ settings }) => settings.of !== undefined);
-    this.readers = hasCache ? readersAt(design, source.node.id) : [];
+    this.readers = hasCache ? findReaders() : [];
     // If call counts aren't set per journey, all reading journeys behave the same, so check only the first.
     const readersOf = (call?: UnresolvedCall) =>
       typeof call?.settings.calls === "object" ? this.readers : this.readers.slice(0, 1);

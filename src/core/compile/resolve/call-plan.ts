@@ -106,7 +106,8 @@ export function applicableEdges(
     }
     if (operationOver(edge, context.operation) === "write") {
       if (edge.target.kind.role === "replica") return false;
-      if (edge.target.kind.role === "cache" && edge.target.expectations.writes === "around") return false;
+      const isListedWrite = edge.callIndex !== undefined && edge.operation === "write";
+      if (edge.target.kind.role === "cache" && edge.target.expectations.writes === "around") return isListedWrite;
     }
     return true;
   });

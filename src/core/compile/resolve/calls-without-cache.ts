@@ -1,6 +1,6 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { always, conditionFor, dependsOnCacheOutcome } from "./call-conditions.ts";
+import { always, conditionFor, dependsOnCacheOutcome, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
 
@@ -16,13 +16,24 @@ export function withoutCaches(
   siblings: readonly ResolvedEdge[],
   downCacheIds: ReadonlySet<string>,
 ): ResolvedEdge | null {
+  if (edge.journeyCalls !== undefined) {
+    const callsOf = (id: string) =>
+      edgesForJourney([edge], id).flatMap(
+        (call) => withoutCaches(design, call, edgesForJourney(siblings, id), downCacheIds) ?? [],
+      );
+    const journeyCalls = new Map([...edge.journeyCalls.keys()].map((id) => [id, callsOf(id).map(journeyCallOf)]));
+    const summary = withoutCaches(design, { ...edge, journeyCalls: undefined }, siblings, downCacheIds);
+    return { ...(summary ?? edge), journeyCalls };
+  }
   if (![...downCacheIds].some((id) => dependsOnCacheOutcome(edge, id))) return edge;
   const isCacheDown = ({ of }: CallCondition): boolean => of !== null && downCacheIds.has(of);
   if (edge.condition === "hit" && isCacheDown(edge)) return null;
   const calls = callsByJourney(design, ({ id, operation }) => {
     const condition = conditionFor(edge, id);
     if ((edge.operation ?? operation) === "write" || !isCacheDown(condition)) return meanCalls(edge, id);
-    const lookups = siblings.filter(({ target }) => target.node.id === condition.of);
+    const lookups = siblings.filter(
+      (other) => other.cache?.node.id === condition.of && (other.operation ?? other.condition) !== "write",
+    );
     return meanCalls(edge, id) * sumBy(lookups, (lookup) => meanCalls(lookup, id));
   });
   const defaultCondition = isCacheDown(edge) ? always : edge;

@@ -1,10 +1,15 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Program, RouteOption, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
-import type { ResolvedEdge } from "./resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
 import { shardsBehind } from "./shard-routes.ts";
 
 type Copies = readonly [ResolvedEdge, ...ResolvedEdge[]];
+
+/** Whether the node sends each request to one of its targets, as a router or a queue does. */
+export function picksOneTarget({ kind, expectations }: Pick<ResolvedNode, "kind" | "expectations">): boolean {
+  return (kind.role === "router" || kind.balancesTargets) && expectations.callsAllTargets !== true;
+}
 
 /** Sets `copyGroup` on one node's outgoing edges. All failover between targets depends on it. */
 export function withCopyGroups(edges: readonly ResolvedEdge[]): readonly ResolvedEdge[] {
@@ -13,7 +18,7 @@ export function withCopyGroups(edges: readonly ResolvedEdge[]): readonly Resolve
   const keyOf = ({ source, target, primary, targetGroup, isAdmissionCheck, condition, mode }: ResolvedEdge) => {
     if (condition === "fallback" || mode === "replication" || source.expectations.callsAllTargets === true) return null;
     // Other callers call each target, unless it has a group. A cache-aside lookup needs one specific cache.
-    const picksOne = source.kind.role === "router" || source.kind.balancesTargets;
+    const picksOne = picksOneTarget(source);
     if (!picksOne && (!targetGroup?.trim() || source.kind.role === "broker" || target.expectations.cacheAside === true))
       return null;
     if (isAdmissionCheck) return `check ${targetGroupKey(undefined, targetGroup, target.kind.id)}`;
@@ -30,7 +35,8 @@ export function withCopyGroups(edges: readonly ResolvedEdge[]): readonly Resolve
 }
 
 /** Whether the design lists the edge's journeys. A gateway then ignores its other edges for those journeys. */
-export function isRoutedByJourney({ source, edge }: ResolvedEdge): boolean {
+export function isRoutedByJourney({ source, edge, callIndex }: ResolvedEdge): boolean {
+  if (callIndex !== undefined) return false;
   return source.kind.role === "router" && !source.kind.balancesTargets && typeof edge.settings?.["calls"] === "object";
 }
 
@@ -102,13 +108,17 @@ export function mergeCopies(
   if (edges.every(({ copyGroup, index }) => copyGroup === index)) return edges;
   const timingOf = ({ condition, of }: ResolvedEdge): string =>
     condition === "hit" || condition === "miss" ? `${condition} ${of}` : "";
+  // A route can call the same copies again.
+  const roundOf = (call: ResolvedEdge): number =>
+    call.callIndex === undefined ? 0 : edges.filter(({ index }) => index === call.index).indexOf(call);
   return edges.flatMap((edge) => {
     const copies = edges.filter(
       (other) =>
         other.copyGroup === edge.copyGroup &&
         other.mode === edge.mode &&
         other.operation === edge.operation &&
-        timingOf(other) === timingOf(edge),
+        timingOf(other) === timingOf(edge) &&
+        roundOf(other) === roundOf(edge),
     );
     if (copies.length < 2) return [edge];
     if (copies[0] !== edge) return [];

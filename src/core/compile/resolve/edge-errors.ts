@@ -1,4 +1,4 @@
-import type { Problem } from "#src/core/design/document.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
 import { nameOf } from "./display-names.ts";
 import type { ResolvedDesign } from "./resolved-design.ts";
 
@@ -20,6 +20,33 @@ export function findEdgeErrors(resolved: ResolvedDesign): readonly Problem[] {
           message: `Can't connect "${node.node.id}" because its type (${node.kind.title.toLowerCase()}) is a container.`,
           expected: "a component that isn't a container",
         });
+      }
+    }
+    for (const [journeyId, calls] of edge.journeyCalls ?? []) {
+      for (const { callIndex, condition, of, operation } of calls) {
+        if (callIndex === undefined) continue;
+        const report = (field: string, message: string, expected: string): void => {
+          const callPath = listedCallPath(resolved.design, journeyId, edge.source.node.id, callIndex);
+          problems.push({ code: "bad-value", path: `${callPath}.${field}`, message, expected });
+        };
+        const [caller, target] = [nameOf(edge.source), nameOf(edge.target)];
+        if (condition === "hit" && of === null)
+          report(
+            "condition",
+            `${caller} calls ${target} only on a cache hit, but it doesn't read that cache in this journey.`,
+            "a call that reads the cache, or another condition",
+          );
+        if (
+          operation === "write" &&
+          edge.target.kind.role === "replica" &&
+          condition !== "read" &&
+          condition !== "write"
+        )
+          report(
+            "operation",
+            `${caller} can't write to ${target} because it's a read replica.`,
+            "a read, or a call to the primary",
+          );
       }
     }
     if (edge.condition === "hit" || edge.condition === "miss") {
@@ -49,4 +76,10 @@ export function findEdgeErrors(resolved: ResolvedDesign): readonly Problem[] {
     }
   }
   return problems;
+}
+
+/** Returns the JSON path of a call in a route. */
+export function listedCallPath({ journeys }: Design, journeyId: string, callerId: string, callIndex: number): string {
+  const entry = journeys.get(journeyId)?.route?.findIndex(({ caller }) => caller === callerId);
+  return `$.journeys[${[...journeys.keys()].indexOf(journeyId)}].route[${entry}].calls[${callIndex}]`;
 }

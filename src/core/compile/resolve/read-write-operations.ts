@@ -1,5 +1,6 @@
 import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { ResolvedEdge } from "./resolved-design.ts";
 
@@ -18,7 +19,7 @@ export function operationsAt(design: Design, journey: Journey, nodeId: string): 
   return mixedJourneys(design)?.get(journey.id)?.visits.get(nodeId) ?? [journey.operation ?? "read"];
 }
 
-/** Whether a node receives only writes. Always false if no edge sets an operation. */
+/** Whether a node receives only writes. Always false if no call sets an operation. */
 export function receivesOnlyWrites(design: Design, nodeId: string): boolean {
   const operationsByJourney = [...(mixedJourneys(design)?.values() ?? [])];
   return (
@@ -43,10 +44,14 @@ interface JourneyOperations {
 
 const operationsCache = new WeakMap<Design, ReadonlyMap<string, JourneyOperations> | null>();
 
-/** Returns the operations by journey ID, or null if no edge sets an operation. */
+/** Returns the operations by journey ID, or null if no call sets an operation. */
 function mixedJourneys(design: Design): ReadonlyMap<string, JourneyOperations> | null {
   return getOrCreate(operationsCache, design, () => {
-    const isMixed = [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined);
+    const isMixed =
+      [...design.edges.values()].some(({ settings }) => settings?.["operation"] !== undefined) ||
+      [...design.journeys.values()].some(({ route }) =>
+        route?.some(({ calls }) => calls.some((call) => "operation" in call)),
+      );
     return isMixed ? traceAllJourneys(design) : null;
   });
 }
@@ -65,12 +70,17 @@ function traceJourney(journey: Journey, outgoing: ReadonlyMap<string, readonly D
     const seen = visits.get(node) ?? [];
     if (seen.includes(visit)) continue;
     visits.set(node, [...seen, visit]);
+    const listed = listedCalls(journey, node);
     for (const edge of outgoing.get(node) ?? []) {
-      const { calls = 1, condition, operation = visit } = edgeSettingsOf(edge);
-      const isForOtherJourneys = typeof calls !== "number" && !Object.hasOwn(calls, journey.id);
-      if (isForOtherJourneys || condition === (visit === "read" ? "write" : "read")) continue;
-      if (operation === "read") reading.add(node);
-      pending.push({ node: edge.target, visit: operation });
+      const settings = edgeSettingsOf(edge);
+      const isListed = listed !== null && settings.condition !== "fallback" && settings.mode !== "replication";
+      const uses = isListed ? listed.filter((call) => call.edge === edge.id) : [settings];
+      for (const { calls = 1, condition, operation = visit } of uses) {
+        const isForOtherJourneys = typeof calls !== "number" && !Object.hasOwn(calls, journey.id);
+        if (isForOtherJourneys || condition === (visit === "read" ? "write" : "read")) continue;
+        if (operation === "read") reading.add(node);
+        pending.push({ node: edge.target, visit: operation });
+      }
     }
   }
   return { visits, reading };

@@ -4,9 +4,15 @@ import { appendTo } from "#src/core/util/collections.ts";
 import { replicationEdgesOf } from "./replica-sets.ts";
 import { primariesOfReplicas } from "./replica-topology.ts";
 import { resolveEdgesOf } from "./resolve-edges.ts";
+import { resolveRoutes } from "./resolve-routes.ts";
 import type { Catalog, ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-export function resolveDesign(design: Design, catalog: Catalog, nodes: readonly ResolvedNode[]): ResolvedDesign {
+export function resolveDesign(
+  design: Design,
+  catalog: Catalog,
+  nodes: readonly ResolvedNode[],
+  applyRoutes = resolveRoutes,
+): ResolvedDesign {
   const nodeById = new Map(nodes.map((node) => [node.node.id, node]));
   const all = [...design.edges.values(), ...replicationEdgesOf(nodes)];
   const bySource = new Map<string, { edge: DesignEdge; index: number; target: ResolvedNode }[]>();
@@ -18,7 +24,7 @@ export function resolveDesign(design: Design, catalog: Catalog, nodes: readonly 
   }
   const targetsOf = (node: ResolvedNode): readonly ResolvedNode[] =>
     (bySource.get(node.node.id) ?? []).map(({ target }) => target);
-  const outgoing = nodes.map((node) => {
+  const connections = nodes.map((node) => {
     const calls = (bySource.get(node.node.id) ?? []).map(({ edge, index, target }) => ({
       edge,
       index,
@@ -27,6 +33,7 @@ export function resolveDesign(design: Design, catalog: Catalog, nodes: readonly 
     }));
     return resolveEdgesOf(design, node, calls, targetsOf);
   });
+  const outgoing = applyRoutes({ design, nodeById, outgoing: connections });
   // Preallocate the array, because filling it out of order would make it sparse.
   const edges = new Array<ResolvedEdge>(all.length);
   for (const list of outgoing) for (const edge of list) edges[edge.index] = edge;

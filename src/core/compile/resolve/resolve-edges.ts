@@ -23,13 +23,14 @@ export function resolveEdgesOf(
   );
   const calls = edges.map(({ edge, index, target, primary }) => {
     const settings = edgeSettingsOf(edge);
-    return { edge, index, target, primary, settings, mode: inferMode(source, target, settings, isDestination) };
+    const cache = target.kind.role === "cache" ? target : null;
+    return { edge, index, target, primary, cache, settings, mode: inferMode(source, target, settings, isDestination) };
   });
   const conditionAt = inferCallConditions(design, source, calls, targetsOf);
   const redeliveries = redeliveriesOf(source, calls);
   const admissionChecks = findAdmissionChecks(design, source, calls, targetsOf);
   const resolved = calls.map((call, position): ResolvedEdge => {
-    const { edge, index, target, primary, settings, mode } = call;
+    const { edge, index, target, primary, cache, settings, mode } = call;
     const inferred = conditionAt(position);
     return {
       // Don't start this literal with a spread. In Node 20, each such object gets its own hidden class, which slows
@@ -41,6 +42,7 @@ export function resolveEdgesOf(
       source,
       target,
       primary,
+      cache,
       mode,
       ...inferred,
       order: settings.order ?? position,

@@ -52,6 +52,8 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   readonly target: ResolvedNode;
   /** The data store that the target replicates, or the target itself if it isn't a replica. */
   readonly primary: ResolvedNode;
+  /** The cache that the call reaches, or null if there is none. */
+  readonly cache: ResolvedNode | null;
   readonly mode: NonNullable<EdgeSettingsWithDefaults["mode"]>;
   readonly conditionInferred: boolean;
   /** Inferred conditions by journey ID, for journeys that check a different cache first, or no cache. */
@@ -65,6 +67,15 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   readonly networkMs: number;
   readonly networkInferred: boolean;
   readonly circuitBreaker: CircuitBreaker | null;
+  /**
+   * Set if a route lists the source: the calls over this edge, by journey ID. The edge's own fields then only summarize
+   * them, so use `edgesForJourney` to read one journey.
+   */
+  readonly journeyCalls?: ReadonlyMap<string, readonly JourneyCall[]> | undefined;
+  /** Set on a call from a route: its index in the caller's list. */
+  readonly callIndex?: number | undefined;
+  /** Set if `weight` is a share from a route, which overrides the distribution of keys. */
+  readonly hasShare?: boolean | undefined;
   /** Set if the target has failed, and the caller isn't a router. It then prefers a copy of the target. */
   readonly isAvoided?: true;
   /** Set while planning a call that goes over one of these edges. `calls` is their total. */
@@ -76,6 +87,23 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   /** If such calls go to a pooler: the index of the pooler's edge whose server connection they use. */
   readonly pinnedEdge?: number | undefined;
 }
+
+/** The fields that can differ between two calls over one edge. */
+export type JourneyCall = Pick<
+  ResolvedEdge,
+  | "calls"
+  | "operation"
+  | "condition"
+  | "of"
+  | "conditionInferred"
+  | "order"
+  | "hasExplicitOrder"
+  | "weight"
+  | "hasShare"
+  | "isAdmissionCheck"
+  | "copyGroup"
+  | "callIndex"
+>;
 
 export interface ResolvedDesign {
   readonly design: Design;

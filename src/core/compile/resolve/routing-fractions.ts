@@ -17,7 +17,7 @@ export function routingFractions(
   policy: RoutingPolicy,
 ): readonly number[] {
   const keys = policy === "hash" ? router.kind.hashedKeys(router.rawSettings) : null;
-  if (keys !== null && targets.every(({ edge }) => edgeSettingsOf(edge).weight === undefined)) {
+  if (keys !== null && targets.every(({ edge, hasShare }) => !hasShare && edgeSettingsOf(edge).weight === undefined)) {
     const { pointsPerTarget } = keys;
     const ringFractions = pointsPerTarget === null ? null : hashRingFractions(targets.length, pointsPerTarget);
     return shardLoadFractions(targets.length, keys, ringFractions);

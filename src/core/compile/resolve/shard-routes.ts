@@ -34,7 +34,7 @@ export function shardsBehind(edges: readonly ResolvedEdge[]): readonly ShardConn
 }
 
 /**
- * Picks a shard by key, then one of the router's edges to that shard.
+ * Picks a shard by key, then one of the router's edges to that shard. Returns null if a route sets the shares.
  * @param shards All of the router's shards, so that reads and writes use the same traffic fractions.
  * @param targets The edges that this request can use.
  */
@@ -44,6 +44,7 @@ export function routeToShard(
   policy: RoutingPolicy,
   call: (edge: ResolvedEdge) => Program,
 ): Program | null {
+  if (targets.some(({ hasShare }) => hasShare) && shards.length > 1) return null;
   const reachable = shards.flatMap(({ primary, edges: [first] }) => {
     const edges = targets.filter((edge) => edge.primary === primary);
     return edges.length === 0 ? [] : [{ primary, first, edges }];

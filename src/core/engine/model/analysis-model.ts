@@ -277,6 +277,8 @@ export interface Routine {
 /** A call from one request handler to another over an edge. */
 export interface CallSite {
   readonly edge: number;
+  /** The index in the caller's list, if the journey's route has one. The solvers ignore it. */
+  readonly callIndex?: number | undefined;
   readonly routine: number;
   /** Constant round-trip time, split evenly before and after the visit. */
   readonly networkMs: number;

@@ -1,0 +1,102 @@
+import type { Journey } from "#src/core/design/document.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { always, edgesForJourney, isCacheCondition, journeyCallOf } from "./call-conditions.ts";
+import { applicableEdges, meanCalls } from "./call-plan.ts";
+import { isListable, resolveListedCalls } from "./listed-calls.ts";
+import { type Operation, operationOver } from "./read-write-operations.ts";
+import type { CallCondition, ResolvedDesign, ResolvedEdge } from "./resolved-design.ts";
+
+/** A design whose edges reflect only their own settings. */
+type Graph = Pick<ResolvedDesign, "design" | "nodeById" | "outgoing">;
+
+/** The requests that a node gets in one journey, and the calls that it makes for them. */
+interface JourneyVisit {
+  readonly operations: readonly Operation[];
+  readonly calls: readonly ResolvedEdge[];
+}
+
+/** Returns the outgoing edges with `journeyCalls` set at each caller that a route lists. */
+export function resolveRoutes(graph: Graph): ResolvedDesign["outgoing"] {
+  const journeys = [...graph.design.journeys.values()];
+  const callers = new Set(journeys.flatMap(({ route = [] }) => route.map(({ caller }) => caller)));
+  if (callers.size === 0) return graph.outgoing;
+  const traces = journeys.map((journey) => ({ id: journey.id, visits: traceVisits(graph, journey) }));
+  return graph.outgoing.map((edges, node) => {
+    if (!callers.has(edges[0]?.source.node.id ?? "")) return edges;
+    return edges.map((edge) => {
+      const uses = new Map<string, JourneyVisit>();
+      for (const { id, visits } of traces) {
+        const visit = visits.get(node);
+        if (visit !== undefined)
+          uses.set(id, { ...visit, calls: visit.calls.filter(({ index }) => index === edge.index) });
+      }
+      const journeyCalls = new Map([...uses].map(([id, { calls }]) => [id, calls.map(journeyCallOf)]));
+      return { ...edge, ...(isListable(edge) && summarize(edge, uses)), journeyCalls };
+    });
+  });
+}
+
+/** Follows a journey from its source, and returns its visit to each node that it can reach, by node index. */
+export function traceVisits(graph: Graph, journey: Journey): ReadonlyMap<number, JourneyVisit> {
+  const visits = new Map<number, JourneyVisit>();
+  const pending = [{ node: graph.nodeById.get(journey.source), operation: journey.operation ?? "read" }];
+  for (const { node, operation } of pending) {
+    const seen = visits.get(node?.index ?? -1)?.operations ?? [];
+    if (node === undefined || seen.includes(operation)) continue;
+    const operations = [...seen, operation];
+    const edges = graph.outgoing[node.index] ?? [];
+    const listed = listedCalls(journey, node.node.id);
+    const own = edgesForJourney(edges, journey.id);
+    const calls = listed === null ? own : resolveListedCalls(graph, own, listed, operations);
+    visits.set(node.index, { operations, calls });
+    for (const each of operations)
+      for (const call of applicableEdges(calls, { journeyId: journey.id, operation: each }))
+        pending.push({ node: call.target, operation: operationOver(call, each) });
+    // Replicas get a primary's writes, and can serve its reads.
+    for (const { mode, target } of calls)
+      if (mode === "replication" && (operation === "write" || target.kind.role === "replica"))
+        pending.push({ node: target, operation });
+  }
+  return visits;
+}
+
+/** Describes an edge's calls in all journeys together. A setting keeps its value if it's still true of every call. */
+function summarize(edge: ResolvedEdge, uses: ReadonlyMap<string, JourneyVisit>): Partial<ResolvedEdge> {
+  const allows = ({ condition }: ResolvedEdge, visit: Operation) => condition !== (visit === "read" ? "write" : "read");
+  const made = [...uses].flatMap(([id, { calls, operations }]) =>
+    calls.flatMap((call) =>
+      operations
+        .filter((visit) => allows(call, visit) && meanCalls(call, id) > 0)
+        .map((visit) => ({ id, call, visit, operation: operationOver(call, visit) })),
+    ),
+  );
+  const [first] = made;
+  if (first === undefined)
+    return uses.size === 0 ? {} : { calls: {}, ...(isCacheCondition(edge) && always), exceptions: new Map() };
+  const totals = [...uses].map(([id, { calls }]) => [id, sumBy(calls, (call) => meanCalls(call, id))] as const);
+  const total = totals[0]?.[1] ?? 0;
+  const reads = made.filter(({ operation }) => operation === "read");
+  const conditions = new Map<string, CallCondition>();
+  for (const { id, call } of reads.length > 0 ? reads : made)
+    if ((conditions.get(id)?.of ?? null) === null) conditions.set(id, call.of === null ? always : call);
+  const conditional = [...conditions.values()].find(({ of }) => of !== null);
+  const { condition, of } = conditional ?? (made.every(({ visit }) => visit === edge.condition) ? edge : always);
+  const isOverridden = made.some(({ visit, operation }) => visit !== operation) || edge.operation === first.operation;
+  const target = made.find(({ call }) => call.isAdmissionCheck) ?? first;
+  return {
+    calls: totals.every(([, each]) => each === total)
+      ? total
+      : Object.fromEntries(totals.filter(([, each]) => each > 0)),
+    operation: isOverridden && made.every(({ operation }) => operation === first.operation) ? first.operation : null,
+    condition,
+    of,
+    conditionInferred: made.some(({ call }) => call === conditional && call.conditionInferred),
+    exceptions: new Map(
+      [...conditions].filter(([, each]) => of !== null && (each.of !== of || each.condition !== condition)),
+    ),
+    isAdmissionCheck: target.call.isAdmissionCheck,
+    copyGroup: target.call.copyGroup,
+    weight: edge.weight || Math.max(...made.map(({ call }) => call.weight)),
+  };
+}
