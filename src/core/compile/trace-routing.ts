@@ -4,6 +4,7 @@ import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
@@ -25,6 +26,12 @@ export function traceRouting(design: Design, catalog: Catalog): Routing {
   return getOrCreate(routings, design, () => computeRouting(design, catalog));
 }
 
+/** Returns a journey's calls without latencies. Null if the design doesn't compile or has no such journey. */
+export function traceSequence(design: Design, catalog: Catalog, journeyId: string): JourneySequence | null {
+  const routing = traceRouting(design, catalog);
+  return routing.ok ? (routing.value.journeys.find(({ id }) => id === journeyId)?.flow?.sequence ?? null) : null;
+}
+
 function computeRouting(design: Design, catalog: Catalog): Routing {
   const compiled = compileDesign(design, catalog);
   if (!compiled.ok) return compiled;
@@ -35,7 +42,7 @@ function computeRouting(design: Design, catalog: Catalog): Routing {
   return succeed({
     journeys: model.journeyIds.map((id, index) => ({
       id,
-      flow: flowReport(model, { ...traceJourney(model, { conditions }, index), latencyByNode: null }),
+      flow: flowReport(compiled.value, index, traceJourney(model, { conditions }, index)),
     })),
     edges: resolved.edges.map((edge) => ({
       id: edge.edge.id,

@@ -1,4 +1,5 @@
 import type { NodeLatency } from "#src/core/engine/model/solution.ts";
+import type { JourneySequence } from "./journey-sequence.ts";
 
 /** A node that a journey's requests wait for. */
 export interface FlowStepReport {
@@ -15,6 +16,7 @@ export interface JourneyFlowReport {
   /** IDs of all nodes and edges that the journey uses, including for asynchronous work. */
   readonly nodes: readonly string[];
   readonly edges: readonly string[];
+  readonly sequence: JourneySequence;
 }
 
 /** The fields of a report that say where requests go. They include no metrics. */

@@ -2,7 +2,7 @@
 export interface CallLatency {
   /** The call's part of the journey's mean latency. It's 0 if it's async, or if a slower parallel call hides it. */
   readonly addedMs: number;
-  /** The mean time of one call. */
+  /** The mean time of one round trip. */
   readonly eachMs: number;
 }
 
@@ -20,7 +20,7 @@ export interface SequenceCall {
   readonly condition: "always" | "hit" | "miss" | "fallback";
   /** Mean calls each time that the condition holds. */
   readonly calls: number;
-  /** Mean calls per request of the journey. */
+  /** Mean round trips per request that isn't rejected, without retries. It's 0 for a listed call that never runs. */
   readonly visits: number;
   /** Null if the design isn't solved, or if the latency is unbounded. */
   readonly latency: CallLatency | null;
@@ -33,6 +33,8 @@ export interface SequenceCall {
 /** Branches that all run at once, or of which a request takes one. */
 export interface SequenceGroup {
   readonly type: "parallel" | "alternatives";
+  /** The branches go to copies, shards, or replicas of one component. */
+  readonly areCopies?: true;
   readonly branches: readonly {
     /** The fraction of requests that take an alternative. It's 1 for a parallel branch. */
     readonly share: number;
@@ -47,6 +49,34 @@ export interface JourneySequence {
   readonly journey: string;
   readonly source: string;
   readonly items: readonly SequenceItem[];
-  /** The sum of every call's `addedMs`. Null if the design isn't solved, or if the latency is unbounded. */
+  /** The source's own part of the mean latency. Omitted if it has none, as is usual. */
+  readonly sourceMs?: number;
+  /** The sum of `sourceMs` and every call's `addedMs`. Null if the design isn't solved, or if the latency is unbounded. */
   readonly meanMs: number | null;
+}
+
+/** Returns one caller's calls, including those in groups. */
+export function directCalls(items: readonly SequenceItem[]): readonly SequenceCall[] {
+  return items.flatMap((item) =>
+    item.type === "call" ? item : item.branches.flatMap(({ items }) => directCalls(items)),
+  );
+}
+
+/** Returns all calls, each before the calls that its target makes. */
+export function sequenceCalls(items: readonly SequenceItem[]): readonly SequenceCall[] {
+  return directCalls(items).flatMap((call) => [call, ...sequenceCalls(call.items)]);
+}
+
+export function mapLatencies(
+  items: readonly SequenceItem[],
+  latencyOf: (call: SequenceCall) => CallLatency | null,
+): readonly SequenceItem[] {
+  return items.map((item) =>
+    item.type === "call"
+      ? { ...item, latency: latencyOf(item), items: mapLatencies(item.items, latencyOf) }
+      : {
+          ...item,
+          branches: item.branches.map(({ share, items }) => ({ share, items: mapLatencies(items, latencyOf) })),
+        },
+  );
 }

@@ -12,6 +12,7 @@ import {
   relativeHalfWidth,
   simulatedAccuracy,
 } from "./choose-value.ts";
+import { refineSequence } from "./refine-sequence.ts";
 
 /** A percentile or an error rate needs this many slower or failed requests. */
 const MIN_OBSERVATIONS = 30;
@@ -181,5 +182,6 @@ export function withRefinedLatency(
     ...step,
     latency: latency && { ...latency, addedMs: latency.addedMs * factor, ownMs: latency.ownMs * factor },
   }));
-  return { ...journey, ...refined, paths, breakdown, flow: { ...flow, steps: scaled } };
+  const sequence = refineSequence(flow, scaled, addedWaitMs);
+  return { ...journey, ...refined, paths, breakdown, flow: { ...flow, steps: scaled, sequence } };
 }

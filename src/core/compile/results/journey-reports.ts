@@ -1,8 +1,10 @@
-import type { AnalysisModel, JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
+import type { JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyResult, NodeLatency } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ClosedJourneyReport } from "#src/core/results/closed-journey-report.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
+import type { CompiledDesign } from "../compiled-design.ts";
+import { buildSequence } from "../sequence/build-sequence.ts";
 import { markAsIncomplete } from "../unmodeled-settings.ts";
 import type { Costs } from "./cost/monthly-costs.ts";
 import {
@@ -80,7 +82,7 @@ export function journeyReporter(
       saturated,
       paths: (hasPaths ? budget.forJourney("paths", index, () => pathReports(journey, nodeId)) : null) ?? [],
       ...(!hasPaths && { arePathsPending: true as const }),
-      ...(withFlows && { flow: flowReport(model, journey.flow) }),
+      ...(withFlows && { flow: flowReport(compiled, index, journey.flow) }),
       breakdown: (withBreakdown ? journey.breakdown : []).map((entry) => ({
         node: nodeId(entry.node),
         visits: entry.visits,
@@ -98,7 +100,8 @@ export function journeyReporter(
 const noCosts = { monthlyCost: null, costPerMillionRequests: null };
 const noLatency: NodeLatency = { visits: 0, addedMs: 0, ownMs: 0 };
 
-export function flowReport({ nodeIds, edgeIds }: AnalysisModel, flow: JourneyFlow): JourneyFlowReport {
+export function flowReport(compiled: CompiledDesign, journey: number, flow: JourneyFlow): JourneyFlowReport {
+  const { nodeIds, edgeIds } = compiled.model;
   const { positions, latencyByNode } = flow;
   return {
     steps: [...positions].map(([node, position]) => ({
@@ -108,6 +111,7 @@ export function flowReport({ nodeIds, edgeIds }: AnalysisModel, flow: JourneyFlo
     })),
     nodes: [...flow.nodes].map((node) => nodeIds[node] ?? ""),
     edges: [...flow.edges].map((edge) => edgeIds[edge] ?? ""),
+    sequence: buildSequence(compiled, journey, flow),
   };
 }
 

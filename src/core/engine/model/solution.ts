@@ -1,4 +1,5 @@
 import type { Accuracy } from "./accuracy.ts";
+import type { Program } from "./analysis-model.ts";
 import type { LatencyDistribution } from "./latency-distribution.ts";
 
 /** The analytic solver's result for a model at one load. Indices match `AnalysisModel`. */
@@ -157,6 +158,42 @@ export interface JourneyTrace {
 export interface JourneyFlow extends JourneyTrace {
   /** Null if the journey's latency is unbounded or unknown. */
   readonly latencyByNode: ReadonlyMap<number, NodeLatency> | null;
+  readonly times: HandlerTimes | null;
+  readonly fallbackProbability: FallbackProbability;
+}
+
+/** Returns the probability that a fallback's attempt fails, or 0 if that's too rare to be part of the journey. */
+export type FallbackProbability = (attempt: Program) => number;
+
+export interface CallOverhead {
+  /** Mean time outside the callee: network, retries, and failed attempts. */
+  readonly overheadMs: number;
+  /** Fraction of the callee's mean latency that the caller waits for. Timeouts and hedging lower it. */
+  readonly calleeFraction: number;
+}
+
+/** Time that a request handler spends on one sync call. */
+export interface CallTime extends CallOverhead {
+  readonly call: number;
+  readonly routine: number;
+  /** Calls per run of the handler, and how many times the call's mean latency counts toward the handler's. */
+  readonly runs: number;
+  readonly counted: number;
+  /** False for a failed attempt, whose visit isn't part of a successful request. */
+  readonly isVisit: boolean;
+}
+
+/** The mean latency of a handler's successful runs, split into its calls and its own time. */
+export interface HandlerTime {
+  readonly meanMs: number;
+  readonly ownMs: number;
+  readonly calls: readonly CallTime[];
+}
+
+export interface HandlerTimes {
+  ofHandler(routine: number): HandlerTime;
+  ofCall(call: number): CallOverhead;
+  isBounded(routine: number): boolean;
 }
 
 /** Means per completed request. */

@@ -1,12 +1,21 @@
 import { ProgramFlow, skipProbability } from "#src/core/engine/flow/program-flow.ts";
 import { callsOf, childSteps, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { solveLoop } from "#src/core/engine/flow/visit-ratios.ts";
-import type { Program } from "#src/core/engine/model/analysis-model.ts";
-import type { NodeLatency } from "#src/core/engine/model/solution.ts";
+import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
+import type {
+  CallOverhead,
+  CallTime,
+  HandlerTime,
+  HandlerTimes,
+  NodeLatency,
+} from "#src/core/engine/model/solution.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import { instantSuccess } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
+import { steadyStateDistribution } from "../solution-results.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 import { componentsOf } from "./latency-breakdown.ts";
-import { alternativesOf, isFallbackUsed } from "./trace-journey.ts";
+import { alternativesOf, fallbackProbability } from "./trace-journey.ts";
 
 /** How often something runs per request, and how many times its mean latency counts toward the request's. */
 interface Weight {
@@ -16,15 +25,14 @@ interface Weight {
 
 const noWeight: Weight = { runs: 0, counted: 0 };
 
-/** Time that a request handler spends on one callee. */
-interface CallTime extends Weight {
-  readonly routine: number;
-  /** Mean time outside the callee: network, retries, and failed attempts. */
-  readonly overheadMs: number;
-  /** Fraction of the callee's mean latency that the caller waits for. Timeouts and hedging lower it. */
-  readonly calleeFraction: number;
-  /** False for a failed attempt, whose visit isn't part of a successful request. */
-  readonly isVisit: boolean;
+/** Computes each handler's times on first use. */
+export function handlerTimes(prepared: PreparedModel, flows: SolvedFlows): HandlerTimes {
+  const handlers = new Map<number, HandlerTime>();
+  return {
+    ofHandler: (routine) => getOrCreate(handlers, routine, () => splitHandler(prepared, flows, routine)),
+    ofCall: (call) => splitCall(prepared.model, flows.evaluation, call),
+    isBounded: (routine) => steadyStateDistribution(flows.evaluation.routines[routine] ?? instantSuccess) !== null,
+  };
 }
 
 /**
@@ -34,7 +42,7 @@ interface CallTime extends Weight {
  */
 export function attributeLatency(
   prepared: PreparedModel,
-  flows: SolvedFlows,
+  times: HandlerTimes,
   journey: number,
 ): ReadonlyMap<number, NodeLatency> {
   const { model } = prepared;
@@ -51,7 +59,7 @@ export function attributeLatency(
   };
   for (const members of componentsOf(prepared, new Set(prepared.routinesOfJourney[journey]))) {
     if (!members.some((member) => weights.has(member))) continue;
-    const handlers = members.map((member) => splitHandler(prepared, flows, member));
+    const handlers = members.map(times.ofHandler);
     const inside = new Set(members);
     const solve = (key: keyof Weight): readonly number[] => {
       const inflow = members.map((member) => weights.get(member)?.[key] ?? 0);
@@ -110,12 +118,16 @@ function targetNodeOf(prepared: PreparedModel, index: number): number {
   return site === undefined ? routine.node : targetNodeOf(prepared, site.routine);
 }
 
-/** Splits the mean latency of a handler's successful runs into its calls and the remainder, which is its own time. */
-function splitHandler(
-  { model }: PreparedModel,
-  { evaluation, conditions }: SolvedFlows,
-  routine: number,
-): { readonly ownMs: number; readonly calls: readonly CallTime[] } {
+function splitCall(model: AnalysisModel, evaluation: SolvedFlows["evaluation"], call: number): CallOverhead {
+  const { routine = -1, networkMs = 0 } = model.calls[call] ?? {};
+  const calleeMs = evaluation.routines[routine]?.distribution?.meanMs ?? 0;
+  const attemptMs = networkMs + calleeMs;
+  const callMs = evaluation.calls[call]?.outcome.distribution?.meanMs ?? attemptMs;
+  const calleeFraction = callMs < attemptMs ? callMs / attemptMs : 1;
+  return { overheadMs: callMs - calleeFraction * calleeMs, calleeFraction };
+}
+
+function splitHandler({ model }: PreparedModel, { evaluation, conditions }: SolvedFlows, routine: number): HandlerTime {
   const flow = new ProgramFlow(conditions);
   const calls: CallTime[] = [];
   const meanOfRoutine = (index: number): number => evaluation.routines[index]?.distribution?.meanMs ?? 0;
@@ -124,12 +136,8 @@ function splitHandler(
   function addCall(call: number, { runs, counted }: Weight): void {
     const site = model.calls[call];
     if (site === undefined) return;
-    const calleeMs = meanOfRoutine(site.routine);
-    const attemptMs = site.networkMs + calleeMs;
-    const callMs = evaluation.calls[call]?.outcome.distribution?.meanMs ?? attemptMs;
-    const calleeFraction = callMs < attemptMs ? callMs / attemptMs : 1;
-    const overheadMs = callMs - calleeFraction * calleeMs;
-    calls.push({ runs, counted, routine: site.routine, overheadMs, calleeFraction, isVisit: true });
+    const { overheadMs, calleeFraction } = splitCall(model, evaluation, call);
+    calls.push({ runs, counted, call, routine: site.routine, overheadMs, calleeFraction, isVisit: true });
   }
 
   function collectParallel(program: Program & { readonly op: "parallel" }, weight: Weight): void {
@@ -151,14 +159,22 @@ function splitHandler(
 
   function collectFallback(program: Program & { readonly op: "fallback" }, weight: Weight): void {
     const direct = flow.run(program.attempt, 1);
-    const second = isFallbackUsed(flow, program) ? flow.failed * flow.run(program.otherwise, 1) : 0;
+    const second = fallbackProbability(flow, program.attempt) * flow.run(program.otherwise, 1);
     const fraction = second === 0 ? 0 : second / (direct + second);
     collect(program.attempt, scaled(weight, 1 - fraction));
     collect(program.otherwise, scaled(weight, fraction));
-    const site = fraction === 0 ? undefined : model.calls[firstCallOf(program.attempt) ?? -1];
+    const call = fraction === 0 ? -1 : (firstCallOf(program.attempt) ?? -1);
+    const site = model.calls[call];
     if (site === undefined) return;
     const overheadMs = evaluation.outcomeOf(program.attempt, routine).failureDistribution?.meanMs ?? 0;
-    calls.push({ ...scaled(weight, fraction), routine: site.routine, overheadMs, calleeFraction: 0, isVisit: false });
+    calls.push({
+      ...scaled(weight, fraction),
+      call,
+      routine: site.routine,
+      overheadMs,
+      calleeFraction: 0,
+      isVisit: false,
+    });
   }
 
   function collect(program: Program, weight: Weight): void {
@@ -184,7 +200,11 @@ function splitHandler(
     (sum, call) => sum + call.counted * (call.overheadMs + call.calleeFraction * meanOfRoutine(call.routine)),
     0,
   );
-  if (callsMs <= totalMs) return { ownMs: totalMs - callsMs, calls };
+  if (callsMs <= totalMs) return { meanMs: totalMs, ownMs: totalMs - callsMs, calls };
   // The solver's approximations can put the calls slightly above the total.
-  return { ownMs: 0, calls: calls.map((call) => ({ ...call, counted: (call.counted * totalMs) / callsMs })) };
+  return {
+    meanMs: totalMs,
+    ownMs: 0,
+    calls: calls.map((call) => ({ ...call, counted: (call.counted * totalMs) / callsMs })),
+  };
 }

@@ -5,7 +5,7 @@ import { failureRatio, instantSuccess, type Outcome, totalSuccessRatio } from ".
 import type { PreparedModel } from "../prepared-model.ts";
 import { steadyStateDistribution } from "../solution-results.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
-import { attributeLatency } from "./attribute-latency.ts";
+import { attributeLatency, handlerTimes } from "./attribute-latency.ts";
 import { JourneyAccuracy } from "./journey-accuracy.ts";
 import { JourneyPaths } from "./journey-paths.ts";
 import { computeLatencyBreakdown } from "./latency-breakdown.ts";
@@ -29,10 +29,10 @@ export function journeyResults(
     return {
       ...totals,
       get flow() {
-        const hasLatency = details && totals.distribution !== null;
-        const latencyByNode = hasLatency ? attributeLatency(prepared, flows, index) : null;
-        const { positions, nodes, edges } = traceJourney(prepared.model, flows, index);
-        return { positions, nodes, edges, latencyByNode };
+        const traced = traceJourney(prepared.model, flows, index);
+        if (!details || totals.distribution === null) return traced;
+        const times = handlerTimes(prepared, flows);
+        return { ...traced, times, latencyByNode: attributeLatency(prepared, times, index) };
       },
       get accuracy() {
         journeyAccuracy ??= new JourneyAccuracy(prepared, flows, stations);

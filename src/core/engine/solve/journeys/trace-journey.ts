@@ -1,15 +1,15 @@
 import { ProgramFlow } from "#src/core/engine/flow/program-flow.ts";
 import { childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
-import type { JourneyTrace } from "#src/core/engine/model/solution.ts";
+import type { JourneyFlow, JourneyTrace } from "#src/core/engine/model/solution.ts";
 import type { SolvedFlows } from "../solve-flows.ts";
 
 /** A fallback that fewer requests than this use isn't part of the journey. */
 const MIN_FALLBACK_PROBABILITY = 1e-4;
 
-export function isFallbackUsed(flow: ProgramFlow, { attempt }: Program & { readonly op: "fallback" }): boolean {
+export function fallbackProbability(flow: ProgramFlow, attempt: Program): number {
   flow.run(attempt, 1);
-  return flow.failed >= MIN_FALLBACK_PROBABILITY;
+  return flow.failed >= MIN_FALLBACK_PROBABILITY ? flow.failed : 0;
 }
 
 /** Yields each synchronous call with its position, and receives the first free position after that call. */
@@ -18,17 +18,27 @@ type Walk = Generator<{ readonly routine: number; readonly position: number }, n
 /** Traces that hold at every load, by journey. Only the use of a fallback depends on the load. */
 const fixedTraces = new WeakMap<AnalysisModel, Map<number, JourneyTrace>>();
 
-/** Follows every branch that carries traffic. It uses its own stack, so long call chains can't overflow. */
+/** Returns a journey's flow without latencies. */
 export function traceJourney(
   model: AnalysisModel,
-  flows: Pick<SolvedFlows, "conditions">,
+  { conditions }: Pick<SolvedFlows, "conditions">,
   journey: number,
-): JourneyTrace {
+): JourneyFlow {
+  const flow = new ProgramFlow(conditions);
+  return {
+    ...followBranches(model, flow, journey),
+    latencyByNode: null,
+    times: null,
+    fallbackProbability: (attempt) => fallbackProbability(flow, attempt),
+  };
+}
+
+/** Follows every branch that carries traffic. It uses its own stack, so long call chains can't overflow. */
+function followBranches(model: AnalysisModel, flow: ProgramFlow, journey: number): JourneyTrace {
   const traces = fixedTraces.get(model) ?? new Map<number, JourneyTrace>();
   fixedTraces.set(model, traces);
   const fixed = traces.get(journey);
   if (fixed !== undefined) return fixed;
-  const flow = new ProgramFlow(flows.conditions);
   const positions = new Map<number, number>();
   const nodes = new Set<number>();
   const edges = new Set<number>();
@@ -65,7 +75,7 @@ export function traceJourney(
       case "fallback": {
         hasFallback = true;
         const end = yield* walk(program.attempt, position);
-        return isFallbackUsed(flow, program) ? yield* walk(program.otherwise, end) : end;
+        return fallbackProbability(flow, program.attempt) > 0 ? yield* walk(program.otherwise, end) : end;
       }
       default: {
         if (program.op === "repeat" && program.meanCalls === 0) return position;

@@ -1,0 +1,148 @@
+import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import type { JourneyFlow } from "#src/core/engine/model/solution.ts";
+import type { JourneySequence, SequenceCall, SequenceGroup, SequenceItem } from "#src/core/results/journey-sequence.ts";
+import { appendTo, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import type { CompiledDesign } from "../compiled-design.ts";
+import { shardsBehind } from "../resolve/shard-routes.ts";
+import { type Hop, handlerHops } from "./handler-hops.ts";
+import { callKey, type PlannedCall, planVisit } from "./plan-visit.ts";
+
+/** Beyond this many calls or levels, a call's own calls are omitted. */
+const maxCalls = 400;
+const maxDepth = 32;
+/** Beyond this many calls, a copy of a component no longer repeats the calls that are below an earlier copy. */
+const maxCallsForCopies = 120;
+/** The source's own time is rounding error if it's below this fraction of the mean. */
+const minSourceFraction = 1e-9;
+
+/** The calls that a target makes, with their hops per request of the journey. */
+type Visit = readonly { readonly planned: PlannedCall; readonly hops: readonly Hop[] }[];
+
+interface Scope {
+  readonly isAsync: boolean;
+  /** The signatures of the enclosing visits. */
+  readonly path: readonly string[];
+}
+
+/** Unfolds a journey's handlers into a tree of calls. It has latencies if the flow does. */
+export function buildSequence(compiled: CompiledDesign, journey: number, flow: JourneyFlow): JourneySequence {
+  const { model } = compiled;
+  const { times } = flow;
+  const hopsByHandler = new Map<number, readonly Hop[]>();
+  let shown = new Set<string>();
+  let callCount = 0;
+
+  const hopsOf = (handler: number) => getOrCreate(hopsByHandler, handler, () => handlerHops(model, flow, handler));
+  const nodeOf = (handler: number): string => model.nodeIds[model.routines[handler]?.node ?? -1] ?? "";
+  const meanOf = (handler: number): number => times?.ofHandler(handler).meanMs ?? 0;
+  const isToOwnReplicas = ({ call }: Hop): boolean => isDerivedId(model.edgeIds[model.calls[call]?.edge ?? -1] ?? "");
+  const ownTimeOf = (handler: number): number =>
+    (times?.ofHandler(handler).ownMs ?? 0) +
+    sumBy(hopsOf(handler).filter(isToOwnReplicas), (hop) => hop.addedMs + hop.counted * meanOf(hop.routine));
+
+  function visitOf(arrivals: readonly Pick<Hop, "routine" | "trips" | "counted">[]): Visit {
+    const byKey = new Map<string, Hop[]>();
+    for (const [handler, same] of groupBy(arrivals, ({ routine }) => routine)) {
+      const [trips, counted] = [sumBy(same, (each) => each.trips), sumBy(same, (each) => each.counted)];
+      for (const hop of hopsOf(handler)) {
+        if (isToOwnReplicas(hop)) continue;
+        const scaled = {
+          ...hop,
+          trips: trips * hop.trips,
+          counted: counted * hop.counted,
+          addedMs: counted * hop.addedMs,
+        };
+        appendTo(byKey, callKey(compiled, hop.call, hop.isSent), scaled);
+      }
+    }
+    const handler = model.routines[arrivals.find(({ routine }) => !isDerivedId(nodeOf(routine)))?.routine ?? -1];
+    return (handler === undefined ? [] : planVisit(compiled, handler)).flatMap((planned) => {
+      const hops = byKey.get(planned.key) ?? [];
+      const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
+      // A producer waits for its consumer only while a bounded queue is full.
+      const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
+      return isUsed || (planned.isListed && !isBackpressure) ? { planned, hops } : [];
+    });
+  }
+
+  function itemsOf(visit: Visit, scope: Scope, level = 0): readonly SequenceItem[] {
+    const groups = groupBy(visit, ({ planned }) => planned.frames[level]?.group ?? planned);
+    return [...groups.values()].flatMap((members): readonly SequenceItem[] => {
+      const type = members[0]?.planned.frames[level]?.type;
+      if (type === undefined) return members.map(({ planned, hops }) => toTargets(planned, hops, scope));
+      const lists = [...groupBy(members, ({ planned }) => planned.frames[level]?.branch).values()];
+      if (lists.length === 1) return itemsOf(members, scope, level + 1);
+      const areCopies = goToCopies(compiled, type, members);
+      const before = areCopies && callCount < maxCallsForCopies ? new Set(shown) : null;
+      const branches = lists.map((calls) => {
+        if (before !== null && callCount < maxCallsForCopies) shown = new Set(before);
+        return { share: calls[0]?.planned.frames[level]?.share ?? 1, items: itemsOf(calls, scope, level + 1) };
+      });
+      return [{ type, ...(areCopies && { areCopies }), branches }];
+    });
+  }
+
+  /** A read over a connection to a primary can go to replicas that are components of their own. */
+  function toTargets({ fields }: PlannedCall, hops: readonly Hop[], scope: Scope): SequenceItem {
+    const targets = [...groupBy(hops, ({ routine }) => ownerId(nodeOf(routine)))];
+    const calls = targets.map(([target, own]) => callOf({ ...fields, target }, own, scope));
+    if (calls.length < 2) return calls[0] ?? callOf(fields, [], scope);
+    const total = sumBy(calls, ({ visits }) => visits);
+    const branches = calls.map((call) => ({
+      share: total > 0 ? call.visits / total : 1 / calls.length,
+      items: [call],
+    }));
+    return { type: "alternatives", areCopies: true, branches };
+  }
+
+  function callOf(fields: PlannedCall["fields"], hops: readonly Hop[], { path, ...scope }: Scope): SequenceCall {
+    callCount += 1;
+    const isAsync = scope.isAsync || hops.some(({ isSent }) => isSent);
+    const visits = sumBy(hops, ({ trips }) => trips);
+    const visit = visitOf(hops);
+    const signature = `${fields.operation} ${visit.map(({ planned }) => planned.key).join()}`;
+    // Calls that the response waits for must appear, even if async or skipped work already showed them.
+    const occurrence = `${signature} ${isAsync} ${visits > 0}`;
+    const omitted = visit.length === 0 ? undefined : reasonToOmit(signature, occurrence, path);
+    if (omitted === undefined) shown.add(occurrence);
+    const items = omitted === undefined ? itemsOf(visit, { isAsync, path: [...path, signature] }) : [];
+    const isKnown = times !== null && (!isAsync || hops.every(({ routine }) => times.isBounded(routine)));
+    const latency = isKnown ? latencyOf(hops, visits, omitted === undefined ? ownTimeOf : meanOf) : null;
+    return { ...fields, visits, latency, items, ...(omitted && { omitted }) };
+  }
+
+  function reasonToOmit(signature: string, occurrence: string, path: Scope["path"]): SequenceCall["omitted"] {
+    if (path.includes(signature)) return "loop";
+    if (shown.has(occurrence)) return "repeat";
+    return callCount > maxCalls || path.length >= maxDepth ? "limit" : undefined;
+  }
+
+  const routine = model.journeys[journey]?.routine ?? -1;
+  const sourceMs = ownTimeOf(routine);
+  return {
+    journey: model.journeyIds[journey] ?? "",
+    source: nodeOf(routine),
+    items: itemsOf(visitOf([{ routine, trips: 1, counted: 1 }]), { isAsync: false, path: [] }),
+    ...(sourceMs > minSourceFraction * meanOf(routine) && { sourceMs }),
+    meanMs: times === null ? null : meanOf(routine),
+  };
+}
+
+function latencyOf(hops: readonly Hop[], visits: number, timeOf: (handler: number) => number): SequenceCall["latency"] {
+  let [addedMs, eachMs] = [0, 0];
+  for (const hop of hops) {
+    const calleeMs = timeOf(hop.routine);
+    addedMs += hop.addedMs + hop.counted * calleeMs;
+    eachMs += (visits > 0 ? hop.trips / visits : 1 / hops.length) * (hop.overheadMs + hop.calleeFraction * calleeMs);
+  }
+  return { addedMs, eachMs };
+}
+
+function goToCopies({ resolved }: CompiledDesign, type: SequenceGroup["type"], members: Visit): boolean {
+  const edges = members.map(({ planned }) => planned.edge);
+  if (type === "alternatives" && edges.every(({ copyGroup }) => copyGroup === edges[0]?.copyGroup)) return true;
+  return (
+    edges.every(({ mode }) => mode === "replication") ||
+    shardsBehind(resolved.outgoing[edges[0]?.source.index ?? -1] ?? []) !== null
+  );
+}

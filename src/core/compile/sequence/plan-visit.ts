@@ -1,0 +1,132 @@
+import { listedCalls } from "#src/core/design/route.ts";
+import type { Routine } from "#src/core/engine/model/analysis-model.ts";
+import type { SequenceCall } from "#src/core/results/journey-sequence.ts";
+import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import type { CompiledDesign } from "../compiled-design.ts";
+import { batchSize } from "../resolve/batches.ts";
+import { edgesForJourney } from "../resolve/call-conditions.ts";
+import { applicableEdges, meanCalls } from "../resolve/call-plan.ts";
+import { callerWaits } from "../resolve/caller-waits.ts";
+import { mergeCopies } from "../resolve/copies.ts";
+import { type Operation, operationOver } from "../resolve/read-write-operations.ts";
+import type { ResolvedEdge } from "../resolve/resolved-design.ts";
+import { type OutlinedCall, outlineCalls } from "./outline-calls.ts";
+
+/** The parts of a call that are the same at every load, and wherever its caller appears in the sequence. */
+export interface PlannedCall extends Pick<OutlinedCall, "key" | "frames"> {
+  readonly edge: ResolvedEdge;
+  readonly isListed: boolean;
+  readonly fields: Omit<SequenceCall, "visits" | "latency" | "items" | "omitted">;
+}
+
+const handlerGroups = new WeakMap<CompiledDesign, ReadonlyMap<string, readonly Routine[]>>();
+const plans = new WeakMap<readonly Routine[], readonly PlannedCall[]>();
+
+const visitKey = ({ journey, node, edge, operation }: Routine): string => `${journey} ${node} ${edge} ${operation}`;
+
+export function callKey({ model }: CompiledDesign, call: number, isSent: boolean): string {
+  return `${model.calls[call]?.edge} ${isSent}`;
+}
+
+/** Returns the calls that a handler's component can make for the handler's journey and operation, in order. */
+export function planVisit(compiled: CompiledDesign, handler: Routine): readonly PlannedCall[] {
+  const groups = getOrCreate(handlerGroups, compiled, () => groupBy(compiled.model.routines, visitKey));
+  const handlers = groups.get(visitKey(handler)) ?? [];
+  return getOrCreate(plans, handlers, () => planCalls(compiled, handler, handlers));
+}
+
+function planCalls(
+  compiled: CompiledDesign,
+  { journey, node, operation = "read" }: Routine,
+  handlers: readonly Routine[],
+): readonly PlannedCall[] {
+  const { model, resolved } = compiled;
+  const journeyId = model.journeyIds[journey] ?? "";
+  const edges = edgesForJourney(resolved.outgoing[node] ?? [], journeyId);
+  if (edges.length === 0) return [];
+  const isListed = listedCalls(resolved.design.journeys.get(journeyId) ?? {}, model.nodeIds[node] ?? "") !== null;
+  const indexed = applicableEdges(edges, { journeyId, operation }).filter(({ condition }) => condition !== "fallback");
+  const keyOf = (edge: ResolvedEdge, isSent: boolean): string => `${edge.index} ${isSent}`;
+  const indexOf = (edge: ResolvedEdge): number | null => (indexed.includes(edge) ? indexed.indexOf(edge) : null);
+  const callsOf = callCounter(edges, journeyId, operation);
+
+  function plan(outlined: OutlinedCall, edge: ResolvedEdge, isSent: boolean): PlannedCall {
+    const callIndex = indexOf(edge);
+    const fields: PlannedCall["fields"] = {
+      type: "call",
+      edge: edge.edge.id,
+      caller: edge.source.node.id,
+      target: edge.target.node.id,
+      callIndex,
+      mode: modeOf(edge, isSent),
+      operation: operationOver(edge, operation),
+      condition: conditionOf(edge, outlined, operation),
+      calls: (outlined.refreshProbability ?? 1) * callsOf(edge),
+    };
+    return { key: outlined.key, frames: outlined.frames, edge, isListed: isListed && callIndex !== null, fields };
+  }
+
+  const byKey = new Map(
+    edges.flatMap((edge) => [false, true].map((isSent) => [keyOf(edge, isSent), { edge, isSent }] as const)),
+  );
+  const made = outlineCalls(handlers, (call, isSent) => callKey(compiled, call, isSent)).flatMap((outlined) => {
+    const found = byKey.get(outlined.key);
+    return found === undefined || outlined.refreshProbability === 0 ? [] : plan(outlined, found.edge, found.isSent);
+  });
+  const used = new Set(made.map(({ edge }) => edge));
+  const skipped = (isListed ? edges : [])
+    .filter((edge) => indexOf(edge) !== null && !used.has(edge))
+    .map((edge) =>
+      plan({ key: keyOf(edge, false), frames: [], followsLookup: !edge.conditionInferred }, edge, !callerWaits(edge)),
+    );
+  // Nothing waits for these calls, so the model's order says nothing about them.
+  const isUnordered = ({ fields, frames }: PlannedCall): boolean =>
+    fields.mode === "async" && fields.callIndex !== null && frames.length === 0;
+  return insertByIndex(
+    made.filter((call) => !isUnordered(call)),
+    [...made.filter(isUnordered), ...skipped],
+  );
+}
+
+function insertByIndex(ordered: PlannedCall[], others: readonly PlannedCall[]): readonly PlannedCall[] {
+  for (const call of others) {
+    const index = call.fields.callIndex ?? 0;
+    let position = ordered.findLastIndex(({ fields: { callIndex } }) => callIndex !== null && callIndex <= index) + 1;
+    while (ordered[position]?.fields.condition === "fallback") position += 1;
+    ordered.splice(position, 0, call);
+  }
+  return ordered;
+}
+
+/** A caller that isn't a router splits its call count among copies. The copy that a request picks gets all of it. */
+function callCounter(
+  edges: readonly ResolvedEdge[],
+  journeyId: string,
+  operation: Operation,
+): (edge: ResolvedEdge) => number {
+  const countOf = (edge: ResolvedEdge): number => meanCalls(edge, journeyId);
+  const { role, balancesTargets } = edges[0]?.source.kind ?? {};
+  const merged =
+    role === "router" || balancesTargets ? [] : mergeCopies(applicableEdges(edges, { journeyId, operation }), countOf);
+  const groups = merged.filter(({ copies }) => copies !== undefined);
+  return (edge) => {
+    const group = groups.find(({ copies }) =>
+      copies?.some(({ index, order }) => index === edge.index && order === edge.order),
+    );
+    return countOf(group ?? edge) / batchSize(edge, operation);
+  };
+}
+
+function modeOf({ mode, target }: ResolvedEdge, isSent: boolean): SequenceCall["mode"] {
+  if (isSent) return mode === "replication" ? mode : "async";
+  return mode === "asynchronous" && target.kind.role === "broker" ? "publish" : "sync";
+}
+
+function conditionOf(edge: ResolvedEdge, outlined: OutlinedCall, operation: Operation): SequenceCall["condition"] {
+  const { condition, conditionInferred } = edge;
+  if (outlined.refreshProbability !== undefined) return "hit";
+  if (condition === "fallback") return condition;
+  if ((condition !== "hit" && condition !== "miss") || !outlined.followsLookup) return "always";
+  const isOwnCache = edge.of === edge.source.node.id;
+  return conditionInferred && !isOwnCache && operationOver(edge, operation) === "write" ? "always" : condition;
+}
