@@ -3,11 +3,12 @@ import { findCallLoops } from "#src/core/engine/flow/call-loops.ts";
 import { staticOutcomes } from "#src/core/engine/flow/load-independent-outcomes.ts";
 import { buildRoutineGraph } from "#src/core/engine/flow/routine-graph.ts";
 import { traceJourney } from "#src/core/engine/solve/journeys/trace-journey.ts";
-import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
-import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import type { JourneyFlowReport, RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compileDesign } from "./compile-design.ts";
+import { journeyCallsOf } from "./journey-calls.ts";
 import { effectiveMode } from "./resolve/batches.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { conditionReport } from "./results/edge-reports.ts";
@@ -16,6 +17,7 @@ import { unboundedLoopError } from "./unbounded-loops.ts";
 
 type Routing = Result<RoutingReport, readonly Problem[]>;
 
+const sequences = new WeakMap<JourneyFlowReport, JourneySequence>();
 const routings = new WeakMap<Design, Routing>();
 
 /**
@@ -29,7 +31,20 @@ export function traceRouting(design: Design, catalog: Catalog): Routing {
 /** Returns a journey's calls without latencies. Null if the design doesn't compile or has no such journey. */
 export function traceSequence(design: Design, catalog: Catalog, journeyId: string): JourneySequence | null {
   const routing = traceRouting(design, catalog);
-  return routing.ok ? (routing.value.journeys.find(({ id }) => id === journeyId)?.flow?.sequence ?? null) : null;
+  const flow = routing.ok ? routing.value.journeys.find(({ id }) => id === journeyId)?.flow : undefined;
+  return flow === undefined
+    ? null
+    : getOrCreate(sequences, flow, () => withCallIndices(design, catalog, flow.sequence));
+}
+
+/** Sets `callIndex` at the callers that the route doesn't list. Only editing needs it, so an analysis skips this work. */
+export function withCallIndices(design: Design, catalog: Catalog, sequence: JourneySequence): JourneySequence {
+  const items = mapCalls(sequence.items, ({ caller, edge, callIndex }) => {
+    const index =
+      callIndex ?? journeyCallsOf(design, catalog, sequence.journey, caller).findIndex((call) => call.edge === edge);
+    return { callIndex: index === -1 ? null : index };
+  });
+  return { ...sequence, items };
 }
 
 function computeRouting(design: Design, catalog: Catalog): Routing {

@@ -12,7 +12,10 @@ export interface SequenceCall {
   readonly edge: string;
   readonly caller: string;
   readonly target: string;
-  /** The index in the caller's list from `journeyCallsOf`. Null for replication and fallbacks, which routes don't list. */
+  /**
+   * The index in the caller's list from `journeyCallsOf`. Null for replication and fallbacks, which routes don't list.
+   * In a report, it's also null if the route doesn't list the caller, until `withCallIndices` sets it.
+   */
   readonly callIndex: number | null;
   /** The caller waits for a `sync` call, and for the broker's acknowledgment of a `publish` call. */
   readonly mode: "sync" | "publish" | "async" | "replication";
@@ -67,16 +70,16 @@ export function sequenceCalls(items: readonly SequenceItem[]): readonly Sequence
   return directCalls(items).flatMap((call) => [call, ...sequenceCalls(call.items)]);
 }
 
-export function mapLatencies(
+export function mapCalls(
   items: readonly SequenceItem[],
-  latencyOf: (call: SequenceCall) => CallLatency | null,
+  changesOf: (call: SequenceCall) => Partial<SequenceCall>,
 ): readonly SequenceItem[] {
   return items.map((item) =>
     item.type === "call"
-      ? { ...item, latency: latencyOf(item), items: mapLatencies(item.items, latencyOf) }
+      ? { ...item, ...changesOf(item), items: mapCalls(item.items, changesOf) }
       : {
           ...item,
-          branches: item.branches.map(({ share, items }) => ({ share, items: mapLatencies(items, latencyOf) })),
+          branches: item.branches.map(({ share, items }) => ({ share, items: mapCalls(items, changesOf) })),
         },
   );
 }

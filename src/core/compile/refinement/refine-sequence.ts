@@ -1,6 +1,6 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
-import { type JourneySequence, mapLatencies, sequenceCalls } from "#src/core/results/journey-sequence.ts";
+import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { addTo, sumBy } from "#src/core/util/collections.ts";
 
 /**
@@ -23,12 +23,12 @@ export function refineSequence(
   );
   // A call whose target's calls are omitted includes other components, so a small difference can remain.
   const correction = meanMs / (sourceMs + callsMs || 1);
-  const items = mapLatencies(sequence.items, ({ latency, target }) => {
-    if (latency === null) return null;
+  const items = mapCalls(sequence.items, ({ latency, target }) => {
+    if (latency === null) return {};
     if (!before.has(target))
-      return { ...latency, eachMs: Math.max(0, latency.eachMs + (addedWaitMs.get(target) ?? 0)) };
+      return { latency: { ...latency, eachMs: Math.max(0, latency.eachMs + (addedWaitMs.get(target) ?? 0)) } };
     const factor = factorOf(target) * correction;
-    return { addedMs: latency.addedMs * factor, eachMs: latency.eachMs * factor };
+    return { latency: { addedMs: latency.addedMs * factor, eachMs: latency.eachMs * factor } };
   });
   return { ...sequence, items, meanMs, ...(sequence.sourceMs !== undefined && { sourceMs: sourceMs * correction }) };
 }

@@ -61,7 +61,7 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
       const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
       // A producer waits for its consumer only while a bounded queue is full.
       const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
-      return isUsed || (planned.isListed && !isBackpressure) ? { planned, hops } : [];
+      return isUsed || (planned.fields.callIndex !== null && !isBackpressure) ? { planned, hops } : [];
     });
   }
 

@@ -1,4 +1,3 @@
-import { listedCalls } from "#src/core/design/route.ts";
 import type { Routine } from "#src/core/engine/model/analysis-model.ts";
 import type { SequenceCall } from "#src/core/results/journey-sequence.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
@@ -15,7 +14,6 @@ import { type OutlinedCall, outlineCalls } from "./outline-calls.ts";
 /** The parts of a call that are the same at every load, and wherever its caller appears in the sequence. */
 export interface PlannedCall extends Pick<OutlinedCall, "key" | "frames"> {
   readonly edge: ResolvedEdge;
-  readonly isListed: boolean;
   readonly fields: Omit<SequenceCall, "visits" | "latency" | "items" | "omitted">;
 }
 
@@ -25,7 +23,12 @@ const plans = new WeakMap<readonly Routine[], readonly PlannedCall[]>();
 const visitKey = ({ journey, node, edge, operation }: Routine): string => `${journey} ${node} ${edge} ${operation}`;
 
 export function callKey({ model }: CompiledDesign, call: number, isSent: boolean): string {
-  return `${model.calls[call]?.edge} ${isSent}`;
+  const { edge = -1, callIndex } = model.calls[call] ?? {};
+  return keyOf({ index: edge, callIndex }, isSent);
+}
+
+function keyOf({ index, callIndex }: Pick<ResolvedEdge, "index" | "callIndex">, isSent: boolean): string {
+  return `${index} ${callIndex} ${isSent}`;
 }
 
 /** Returns the calls that a handler's component can make for the handler's journey and operation, in order. */
@@ -44,26 +47,21 @@ function planCalls(
   const journeyId = model.journeyIds[journey] ?? "";
   const edges = edgesForJourney(resolved.outgoing[node] ?? [], journeyId);
   if (edges.length === 0) return [];
-  const isListed = listedCalls(resolved.design.journeys.get(journeyId) ?? {}, model.nodeIds[node] ?? "") !== null;
-  const indexed = applicableEdges(edges, { journeyId, operation }).filter(({ condition }) => condition !== "fallback");
-  const keyOf = (edge: ResolvedEdge, isSent: boolean): string => `${edge.index} ${isSent}`;
-  const indexOf = (edge: ResolvedEdge): number | null => (indexed.includes(edge) ? indexed.indexOf(edge) : null);
   const callsOf = callCounter(edges, journeyId, operation);
 
   function plan(outlined: OutlinedCall, edge: ResolvedEdge, isSent: boolean): PlannedCall {
-    const callIndex = indexOf(edge);
     const fields: PlannedCall["fields"] = {
       type: "call",
       edge: edge.edge.id,
       caller: edge.source.node.id,
       target: edge.target.node.id,
-      callIndex,
+      callIndex: edge.callIndex ?? null,
       mode: modeOf(edge, isSent),
       operation: operationOver(edge, operation),
       condition: conditionOf(edge, outlined, operation),
       calls: (outlined.refreshProbability ?? 1) * callsOf(edge),
     };
-    return { key: outlined.key, frames: outlined.frames, edge, isListed: isListed && callIndex !== null, fields };
+    return { key: outlined.key, frames: outlined.frames, edge, fields };
   }
 
   const byKey = new Map(
@@ -74,8 +72,11 @@ function planCalls(
     return found === undefined || outlined.refreshProbability === 0 ? [] : plan(outlined, found.edge, found.isSent);
   });
   const used = new Set(made.map(({ edge }) => edge));
-  const skipped = (isListed ? edges : [])
-    .filter((edge) => indexOf(edge) !== null && !used.has(edge))
+  const skipped = edges
+    .filter(
+      (edge) =>
+        edge.callIndex !== undefined && edge.condition !== (operation === "read" ? "write" : "read") && !used.has(edge),
+    )
     .map((edge) =>
       plan({ key: keyOf(edge, false), frames: [], followsLookup: !edge.conditionInferred }, edge, !callerWaits(edge)),
     );

@@ -1,7 +1,7 @@
 import { useMemo } from "react";
 import { catalog } from "#library/catalog.ts";
-import { traceSequence } from "#src/core/compile/trace-routing.ts";
-import { type JourneySequence, mapLatencies } from "#src/core/results/journey-sequence.ts";
+import { traceSequence, withCallIndices } from "#src/core/compile/trace-routing.ts";
+import { type JourneySequence, mapCalls } from "#src/core/results/journey-sequence.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 
@@ -12,17 +12,18 @@ import { useSession } from "#src/editor/ui-store/use-session.ts";
 export function useJourneySequence(journeyId: string): JourneySequence | null {
   const design = useSession((state) => state.design);
   const isCurrent = useSession(({ reportRevision, modelRevision }) => reportRevision === modelRevision);
-  const solved = useSession((state) =>
+  const reported = useSession((state) =>
     shouldShowMetrics(state) ? state.report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence : undefined,
   );
   return useMemo(() => {
+    const solved = reported && withCallIndices(design, catalog, reported);
     if (solved !== undefined && isCurrent) return solved;
     const traced = traceSequence(design, catalog, journeyId);
     // Like other metrics, the last latencies stay until the next ones arrive.
     return solved !== undefined && traced !== null && shapeOf(solved) === shapeOf(traced) ? solved : traced;
-  }, [design, isCurrent, journeyId, solved]);
+  }, [design, isCurrent, journeyId, reported]);
 }
 
 function shapeOf({ items }: JourneySequence): string {
-  return JSON.stringify(mapLatencies(items, () => null));
+  return JSON.stringify(mapCalls(items, () => ({ latency: null })));
 }
