@@ -5,3 +5,10 @@ export const exportComment = "%% Exported from Plimsoll";
 export function classOfKind(kindId: string): string {
   return kindId.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 }
+
+/** In a sequence diagram, these notes stand for the calls that a participant makes. */
+export const omissionNotes = {
+  repeat: "Same calls as above",
+  loop: "Repeats the calls above",
+  limit: "More calls not shown",
+} as const;
