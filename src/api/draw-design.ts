@@ -1,14 +1,17 @@
 import { catalog } from "#library/catalog.ts";
 import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
 import { type RenderOptions, renderSvg } from "#src/io/svg/render-svg.ts";
+import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
 import { withLayout } from "#src/io/with-layout.ts";
 import { throwInvalidValue } from "./design-error.ts";
 import { findFocus } from "./find-focus.ts";
+import { journeySequence } from "./journey-sequence.ts";
 import { analysisOf } from "./results.ts";
 import type { DrawOptions } from "./types.ts";
 
@@ -32,6 +35,16 @@ export function drawDesign(design: Design, options: DrawOptions, withSource: boo
   if (typeof title !== "string" && typeof title !== "boolean")
     throwInvalidValue("title", `is ${title}`, "a string or a boolean");
   if (typeof legend !== "boolean") throwInvalidValue("legend", `is ${legend}`, "a boolean");
+  if (options.journey !== undefined) {
+    if (options.focus !== undefined || legend)
+      throwInvalidValue("journey", `can't be combined with ${legend ? "legend" : "focus"}`, "only one of them");
+    const style = { theme, background, title, logos: allLogos, withSource, showMetrics: hasTraffic(design) };
+    const solved = analysisOf(design, options, { withFlows: true });
+    return renderJourneySvg(design, journeySequence(design, options.journey, solved), {
+      ...style,
+      nodes: solved.nodes,
+    });
+  }
   const focus = options.focus === undefined ? null : findFocus(design, options.focus);
   const report = analysisOf(design, options, { withFlows: focus !== null });
   return renderSvg(design, catalog, report, {

@@ -59,7 +59,7 @@ export function reportContextOf(
   { load = 1, scenario, date, full = false }: Circumstances & { readonly date: string; readonly full?: boolean },
   run: RunTask = (_, work) => runToEnd(work),
 ): ReportContext {
-  const state = solvedStateOf(design, { load, ...definedFields({ scenario }) }, { pathsOf: [] });
+  const state = solvedStateOf(design, { load, ...definedFields({ scenario }) }, { pathsOf: [], withFlows: true });
   const { analysis, whatIfEffects } = state;
   const report = refinedReport(state);
   const charted = chartedJourneys({ report }).map(({ id }) => id);

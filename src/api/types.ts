@@ -99,6 +99,8 @@ export interface DrawOptions extends Circumstances {
   readonly legend?: boolean;
   /** The name or ID of a component to draw with only its neighbors, or of a journey to draw alone. */
   readonly focus?: string;
+  /** The name or ID of a journey to draw as a sequence diagram. You can't combine it with `focus` or `legend`. */
+  readonly journey?: string;
 }
 
 export interface SimulateOptions extends Circumstances {

@@ -34,6 +34,9 @@ export function addExportCommands(root: Command): void {
     .addOption(new Option("--background <color>", "background color").choices(imageBackgrounds).default("canvas"))
     .option("--title [text]", "add a title (default text: the design's name)")
     .option("--focus <name>", "draw only a component and its neighbors, or one journey (name or ID)")
+    .addOption(
+      new Option("--journey <id>", "draw a journey as a sequence diagram (name or ID)").conflicts(["focus", "legend"]),
+    )
     .option("--legend", "add a legend of the styles that the diagram uses")
     .addOption(new Option("--scale <factor>", "scale factor for PNG output").choices(["1", "2", "3"]).default("2"))
     .addOption(fontOption())
@@ -55,6 +58,12 @@ export function addExportCommands(root: Command): void {
       `output file: .json, .line.txt, .svg, .png, .html, .md, .pdf, ${formats.map(({ extension }) => `.${extension}`).join(", ")}, or - for standard output`,
     )
     .addOption(new Option("--table <name>", "table to export as CSV").choices(tableNames).default("parts"))
+    .addOption(
+      new Option(
+        "--journey <id>",
+        "write a journey as a sequence diagram in .mmd, .svg, or .png (name or ID)",
+      ).conflicts("table"),
+    )
     .addHelpText(
       "after",
       formats

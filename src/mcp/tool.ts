@@ -7,7 +7,7 @@ export interface ToolArguments
   extends DesignArguments,
     SimulateOptions,
     DrawOptions,
-    Omit<CalibrateOptions, "results" | "replace">,
+    Omit<CalibrateOptions, "results" | "replace" | "journey">,
     Partial<Record<"detail" | "words" | "kind" | "without" | "replaces" | "source", string>> {
   readonly results?: readonly string[];
   readonly headroom?: number;

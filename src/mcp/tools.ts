@@ -110,7 +110,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     title: "Save a design",
     description:
       'Validates a design, lays it out, saves it as a *.plimsoll.json file, and returns an image of it. To overwrite a file, pass its fingerprint in "replaces".',
-    argumentNames: [...designInputs, "source", "replaces", "theme", "background", "title", "legend"],
+    argumentNames: [...designInputs, "source", "replaces", "theme", "background", "title", "legend", "journey"],
     required: ["file"],
     outputs: saveOutputs,
     requiredOutputs: ["file", "fingerprint", "passed"],

@@ -156,3 +156,20 @@ test("exported images can be copied, and use the bundled font and logos", { tag:
     expect((await exportFile(page, "Export as SVG")).bytes.toString()).not.toContain("logo-haproxy");
   });
 });
+
+test("Share exports the open sequence as an image and as Mermaid", async ({ page }) => {
+  await openTemplate(page, title);
+  await page.getByRole("radio", { name: "Sequence" }).check({ force: true });
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  await expect(dialog.getByRole("img", { name: "Sequence preview" })).toBeVisible();
+  const save = async (name: string) =>
+    (await captureDownload(page, () => dialog.getByRole("button", { name }).click())).bytes.toString();
+  expect(await save("Download SVG")).toContain(">Mean latency<");
+  expect(await save("Download .mmd")).toContain("sequenceDiagram");
+  await dialog.getByRole("radio", { name: "Diagram" }).check({ force: true });
+  expect(await save("Download SVG")).not.toContain(">Mean latency<");
+  await page.keyboard.press("Escape");
+  const file = await captureDownload(page, () => runCommand(page, "Export sequence as Mermaid"));
+  expect(file.bytes.toString()).toContain("sequenceDiagram");
+});

@@ -36,6 +36,7 @@ function textsOf(value: unknown): readonly string[] {
     "color",
     "svg",
     "flowchart",
+    "mermaid",
     "alt",
     "name",
     "anchors",

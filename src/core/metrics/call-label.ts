@@ -13,6 +13,13 @@ export function callLabel(design: Design, journeyId: string, call: SequenceCall)
   return routeLabel(design, journeyId, call) || design.edges.get(call.edge)?.name || verbOf(design, call);
 }
 
+const verbsByKind: ReadonlyMap<string, string> = new Map([
+  ["authentication-service", "Authenticate"],
+  ["dns", "Resolve"],
+  ["id-generator", "Get ID"],
+  ["notification-provider", "Notify"],
+]);
+
 function verbOf(design: Design, { caller, target, mode, operation }: SequenceCall): string {
   const [from, to] = [caller, target].map((id) => kindOfNode(design, catalog, id)?.role);
   const isRead = operation === "read";
@@ -20,9 +27,11 @@ function verbOf(design: Design, { caller, target, mode, operation }: SequenceCal
   if (to === "broker") return "Publish";
   if (from === "broker") return "Deliver";
   if (to === "store" || to === "replica") return isRead ? "Read" : "Write";
+  const verb = verbsByKind.get(design.nodes.get(target)?.kind ?? "");
+  if (verb !== undefined) return verb;
   if (from === "source") return "Request";
   if (to === "cache") return isRead ? "Look up" : "Write";
-  if (kindOfNode(design, catalog, target)?.id === "authentication-service") return "Authenticate";
+
   if (mode === "async") return "Send";
   return from === "router" || from === "cache" ? "Forward" : "Call";
 }

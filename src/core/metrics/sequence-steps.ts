@@ -76,8 +76,18 @@ function toSteps(items: readonly SequenceItem[], path: string, uses: Map<string,
     const key = `${path}/${item.edge}#${uses.get(item.edge)}`;
     const amounts = { share: 1, visits: item.visits, addedMs: item.latency?.addedMs ?? 0 };
     const children = toSteps(item.items, key, new Map());
-    return [{ type: "step", key, call: item, copies: [item], ...amounts, items: children }];
+    return [{ type: "step", key, call: item, copies: [item], ...amounts, items: mergeReplication(children) }];
   });
+}
+
+/** Turns the replication to several replicas into one step. */
+function mergeReplication(items: readonly StepItem[]): readonly StepItem[] {
+  const replicas = items.filter((item) => item.type === "step" && item.call.mode === "replication");
+  const merged = mergeBranches(
+    "parallel",
+    replicas.map((step) => ({ share: 1, items: [step] })),
+  );
+  return [...items.filter((item) => !replicas.includes(item)), ...merged.flatMap((branch) => branch.items)];
 }
 
 /** Drops empty branches, and the group itself if only one is left. */

@@ -1,11 +1,15 @@
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { type Action, alwaysEnabled, requireAnalysis } from "#src/editor/session/actions.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
-import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
+import { type ShareTabId, selectedJourneySlice, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { describeExportError } from "./describe-export-error.ts";
 
-type Exporters = typeof import("./export-files.ts") & typeof import("./export-report.ts");
+type Exporters = typeof import("./export-files.ts") &
+  typeof import("./export-report.ts") &
+  typeof import("./export-sequence.ts");
 
 /** Returns the export, copy, and share actions. The exporters load on first use. */
 export function exportActions(session: Session): readonly Action[] {
@@ -14,7 +18,11 @@ export function exportActions(session: Session): readonly Action[] {
 
   async function run(write: (exporters: Exporters, state: SessionState) => string | Promise<string>): Promise<void> {
     try {
-      const exporters = { ...(await import("./export-files.ts")), ...(await import("./export-report.ts")) };
+      const exporters = {
+        ...(await import("./export-files.ts")),
+        ...(await import("./export-report.ts")),
+        ...(await import("./export-sequence.ts")),
+      };
       const message = await write(exporters, session.store.getState());
       if (message !== "") session.notify("info", message);
     } catch (error) {
@@ -30,6 +38,25 @@ export function exportActions(session: Session): readonly Action[] {
     keywords,
     disabledReason: alwaysEnabled,
     run: () => showShareDialog(session, tab),
+  });
+
+  const sequenceAction = (
+    format: string,
+    write: (exporters: Exporters, sequence: JourneySequence) => string | Promise<string>,
+  ): Action => ({
+    id: `export-sequence-${format.toLowerCase()}`,
+    name: `Export sequence as ${format}`,
+    group: "design",
+    shortcuts: [],
+    keywords: ["journey", "sequence diagram"],
+    disabledReason: () => (uiStore(session).get(selectedJourneySlice) === null ? "Select a journey first." : null),
+    run: () =>
+      void run((exporters) => {
+        const sequence = exporters.selectedSequence(session);
+        return sequence === null
+          ? "The design has an error. Fix it to export the sequence."
+          : write(exporters, sequence);
+      }),
   });
 
   return [
@@ -145,7 +172,7 @@ export function exportActions(session: Session): readonly Action[] {
       shortcuts: [],
       keywords: ["export", "clipboard", "mermaid", "readme", "markdown", "gitlab"],
       disabledReason: requireContent,
-      run: () => void run((exporters, state) => exporters.copyForGitHub(state)),
+      run: () => void run((exporters) => exporters.copyForGitHub(session)),
     },
     {
       id: "export-copy-png",
@@ -165,5 +192,8 @@ export function exportActions(session: Session): readonly Action[] {
       disabledReason: requireContent,
       run: () => void run((exporters) => exporters.copySvg(session)),
     },
+    sequenceAction("SVG", (exporters, sequence) => exporters.downloadSvg(session, sequence)),
+    sequenceAction("PNG", (exporters, sequence) => exporters.downloadPng(session, 2, sequence)),
+    sequenceAction("Mermaid", (exporters, sequence) => exporters.downloadMermaidSequence(session, sequence)),
   ];
 }

@@ -2,16 +2,18 @@ import { catalog } from "#library/catalog.ts";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
-import { download, fileName } from "#src/editor/shared/download.ts";
+import { download } from "#src/editor/shared/download.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { type ImagePreferences, preferences } from "#src/editor/ui-store/preferences.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import hiddenStyles from "#src/editor/widgets/visually-hidden.module.css";
 import { escapeFormula } from "#src/io/formats/csv/cells.ts";
 import { toFencedBlock, writeMermaid } from "#src/io/formats/mermaid/write.ts";
+import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { embedInPng } from "#src/io/png-design.ts";
 import { describeComponents } from "#src/io/report/describe-components.ts";
 import { table } from "#src/io/report/document.ts";
@@ -19,6 +21,8 @@ import { verdictOf } from "#src/io/report/sections/verdict.ts";
 import { writeFragment } from "#src/io/report/write-html.ts";
 import { embedFont } from "#src/io/svg/embed-font.ts";
 import { renderSvg } from "#src/io/svg/render-svg.ts";
+import { renderJourneySvg } from "#src/io/svg/sequence/render-sequence-svg.ts";
+import { exportFileName, openSequence } from "./export-sequence.ts";
 import { type RasterImage, rasterize } from "./rasterize.ts";
 import { reportContextOf, shownLogos } from "./report-context.ts";
 import { requireClipboard } from "./require-clipboard.ts";
@@ -28,21 +32,25 @@ export type ExportMessage = string;
 
 type State = Pick<SessionState, "design" | "report" | "metricsVisibility">;
 
-export async function downloadSvg(session: Session): Promise<ExportMessage> {
+export async function downloadSvg(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
   download(
-    fileName(session.store.getState().design.name, "svg"),
-    await embedFont(renderSession(session)),
+    exportFileName(session, sequence, "svg"),
+    await embedFont(renderSession(session, sequence)),
     "image/svg+xml",
   );
   return "";
 }
 
-export async function downloadPng(session: Session, scale: number): Promise<ExportMessage> {
+export async function downloadPng(
+  session: Session,
+  scale: number,
+  sequence = openSequence(session),
+): Promise<ExportMessage> {
   const { design } = session.store.getState();
-  const image = await rasterize(renderSession(session), scale);
+  const image = await rasterize(renderSession(session, sequence), scale);
   // Embed the design so that the PNG can be imported again.
   const bytes = embedInPng(new Uint8Array(await image.png.arrayBuffer()), printDesignFile(design));
-  download(fileName(design.name, "png"), new Blob([new Uint8Array(bytes)], { type: "image/png" }));
+  download(exportFileName(session, sequence, "png"), new Blob([new Uint8Array(bytes)], { type: "image/png" }));
   return describeDownscale(image, scale);
 }
 
@@ -57,10 +65,11 @@ export async function copyDescription(state: SessionState): Promise<ExportMessag
 }
 
 /** Copies the diagram as a fenced Mermaid block, which GitHub renders in READMEs, issues, and pull requests. */
-export async function copyForGitHub({ design, report }: State): Promise<ExportMessage> {
-  const flowchart = writeMermaid(design, catalog, report);
-  if (flowchart === null) return "This design is too large for Mermaid. Export an SVG instead.";
-  await requireClipboard().writeText(toFencedBlock(flowchart));
+export async function copyForGitHub(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
+  const { design, report } = session.store.getState();
+  const text = sequence === null ? writeMermaid(design, catalog, report) : writeMermaidSequence(design, sequence);
+  if (text === null) return "This design is too large for Mermaid. Export an SVG instead.";
+  await requireClipboard().writeText(toFencedBlock(text));
   return "Copied the diagram. Paste it into a README, an issue, or a pull request.";
 }
 
@@ -95,8 +104,8 @@ export function copyTextAndHtml(text: string | Promise<string>, html: string | P
   ]);
 }
 
-export async function copyPng(session: Session): Promise<ExportMessage> {
-  const rendering = rasterize(renderSession(session), 2);
+export async function copyPng(session: Session, sequence = openSequence(session)): Promise<ExportMessage> {
+  const rendering = rasterize(renderSession(session, sequence), 2);
   // Pass a promise, because some browsers allow clipboard writes only shortly after a click.
   await requireClipboard().write([new ClipboardItem({ "image/png": rendering.then(({ png }) => png) })]);
   return `Copied the image. ${describeDownscale(await rendering, 2)}`.trim();
@@ -104,19 +113,33 @@ export async function copyPng(session: Session): Promise<ExportMessage> {
 
 /** Omits the embedded font, because apps ignore it in pasted SVG. */
 export async function copySvg(session: Session): Promise<ExportMessage> {
-  await requireClipboard().writeText(renderSession(session));
+  await requireClipboard().writeText(renderSession(session, openSequence(session)));
   return "Copied the diagram as SVG.";
 }
 
-/** Renders the diagram as SVG, with the metrics, journey, and focus that the canvas shows. */
+/** Renders a sequence, or else the diagram with the metrics, journey, and focus that the canvas shows. */
 export function renderDiagramSvg(
   state: State,
   highlight: JourneyHighlight | null,
   image: ImagePreferences,
   focus: FocusView | null,
+  sequence: JourneySequence | null,
 ): string {
   const { design, report } = state;
   const { theme, background, hasTitle, hasLegend, hasJourney } = image;
+  if (sequence !== null) {
+    const showMetrics =
+      shouldShowMetrics(state) && report?.journeys.some(({ flow }) => flow?.sequence === sequence) === true;
+    return renderJourneySvg(design, sequence, {
+      theme,
+      background,
+      title: hasTitle,
+      logos: shownLogos(),
+      withSource: true,
+      showMetrics,
+      nodes: report?.nodes,
+    });
+  }
   const path = hasJourney ? (highlight?.path ?? null) : null;
   return renderSvg(design, catalog, report, {
     theme,
@@ -134,13 +157,14 @@ export function renderDiagramSvg(
   });
 }
 
-function renderSession(session: Session): string {
+function renderSession(session: Session, sequence: JourneySequence | null): string {
   const highlight = uiStore(session).get(journeyHighlightSlice);
   return renderDiagramSvg(
     session.store.getState(),
     highlight,
     preferences.getState().image,
     uiStore(session).get(focusSlice),
+    sequence,
   );
 }
 

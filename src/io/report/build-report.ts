@@ -45,7 +45,7 @@ export function buildReport(context: ReportContext, { isFull = false }: ReportOp
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);
     const [first, sections] = fillFirstPage(
       page,
-      mainSections.map((section) => section(context, limit)),
+      mainSections.map((section) => section(context, limit, isFull)),
     );
     const rest = [
       ...sections,
@@ -75,9 +75,10 @@ function toDocument({ design, writtenOn }: ReportContext, blocks: Blocks): Repor
 }
 
 const mainSections = [
+  // A sequence diagram can't break across pages, so it comes first, where a page starts.
+  latencyBreakdownSection,
   loadCurveSection,
   bottleneckSection,
-  latencyBreakdownSection,
   costSection,
   riskSection,
   scalingSection,

@@ -98,8 +98,8 @@ export type Block =
   | { readonly type: "tiles"; readonly items: readonly Tile[] }
   /** Diagrams of one design in several states. An HTML report shows one state at a time. */
   | { readonly type: "pictures"; readonly items: readonly ReportDiagram[] }
-  /** Markdown shows `data` instead of the image. */
-  | { readonly type: "chart"; readonly image: ReportImage; readonly data: Blocks }
+  /** Markdown shows `mermaid` and `data` instead of the image. */
+  | { readonly type: "chart"; readonly image: ReportImage; readonly data: Blocks; readonly mermaid?: string }
   | { readonly type: "bars"; readonly items: readonly Bar[] }
   | TableBlock
   /** Reference material, collapsed by default. */

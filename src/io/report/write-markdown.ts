@@ -54,7 +54,10 @@ function renderBlock(
         [block.items.map(({ value, unit }) => `${value} ${unit}`), block.items.map(({ explanation }) => explanation)],
       );
     case "chart":
-      return [write(block.data)];
+      return [
+        ...(block.mermaid === undefined ? [] : ["```mermaid", block.mermaid.trimEnd(), "```", ""]),
+        write(block.data),
+      ];
     case "pictures":
       return block.items.flatMap((diagram) => [
         ...(diagram.page === undefined ? [] : [`## ${escapeInlineMarkdown(diagram.name)}`, ""]),

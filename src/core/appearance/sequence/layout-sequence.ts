@@ -42,9 +42,9 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
 
   const syncCount = list.rows.filter((row) => !row.isAfterResponse).length;
   const requests = list.rows.filter((row) => row.parentKey === null && !row.isAfterResponse);
-  const request = covers(range, syncCount - 1)
-    ? requests.findLast(({ step }) => step.call.condition !== "fallback")
-    : undefined;
+  // A rare call, such as a DNS lookup or a fallback, isn't the one that responds.
+  const usual = requests.filter(({ step }) => step.visits >= 0.5 && step.call.target !== sequence.source);
+  const request = covers(range, syncCount - 1) ? (usual.at(-1) ?? requests.at(-1)) : undefined;
   const groups = [
     ...(range.start === 0 || request !== undefined ? [[sequence.source]] : []),
     ...shown.flatMap(({ from, to }) => [from, to]),
@@ -61,7 +61,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
 
   const stack = new RowStack(design, list, times, { left, right, xOf, isEditable, range }, headerHeight + 6);
   stack.addRows(range.start, Math.min(range.end, syncCount));
-  const handler = (requests.length === 1 && request?.to) || [sequence.source];
+  const handler = (usual.length === 1 && request?.to) || [sequence.source];
   const addCall = isEditable ? { x: xOf(handler), y: stack.advance(32) + 17, callerId: handler[0] ?? "" } : null;
   const response = request === undefined ? null : placeResponse(xOf(request.to), xOf(request.from), stack.advance(38));
   const afterY = shown.some((row) => row.isAfterResponse) ? stack.advance(34) + 6 : null;
@@ -70,8 +70,13 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
 
   const latencyX = Math.ceil(Math.max(right + margin, ...stack.contentBoxes().map((box) => rightOf(box) + 4)) - 1e-6);
   const width = latencyX + columnWidth;
-  const noteText =
-    shown.length === 0 ? "This journey makes no calls." : range.end === list.rows.length ? times.note : "";
+  const notes = [
+    shown.length === 0 && "This journey makes no calls.",
+    range.end < syncCount && `Continues with step ${list.rows[range.end]?.number}.`,
+    request !== undefined && times.note,
+    options.footnote,
+  ];
+  const noteText = notes.filter(Boolean).join(" ");
   const note =
     noteText === "" ? null : textBlock(noteText, sequenceFonts.chip, margin + 4, bottom + 8, latencyX - 3 * margin);
   const requestIndex = request === undefined ? -1 : list.rows.indexOf(request);
@@ -139,13 +144,15 @@ function placeParticipants(
     return { nodeIds, name, lines, width: 2 * Math.ceil(Math.max(58, box.width + 8) / 2) };
   });
   const height = 32 + sequenceLineHeight * Math.max(...cards.map(({ lines }) => lines.length));
-  const spare = right === null ? cardGap.usual : (right - left - sumBy(cards, ({ width }) => width)) / cards.length;
-  const gap = Math.floor(Math.max(cardGap.min, Math.min(cardGap.max, spare)));
+  const spare = right === null ? cardGap.usual * (cards.length + 1) : right - left - sumBy(cards, ({ width }) => width);
+  // The first gap is wider if there's space, because it has the labels of the request and the response.
+  const extra = Math.floor(Math.max(0, Math.min(cardGap.usual, spare - cardGap.min * cards.length)));
+  const gap = Math.floor(Math.max(cardGap.min, Math.min(cardGap.max, (spare - extra) / cards.length)));
   let x = Math.ceil(left) + 0.5;
   return new Map(
-    cards.map(({ width, ...card }) => {
+    cards.map(({ width, ...card }, index) => {
       const box = { x, y: 10.5, width, height };
-      x += width + gap;
+      x += width + gap + (index === 0 ? extra : 0);
       return [card.nodeIds.join(), { ...card, box, x: box.x + width / 2 }];
     }),
   );

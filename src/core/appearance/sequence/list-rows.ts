@@ -2,6 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { callLabel, routeLabel } from "#src/core/metrics/call-label.ts";
 import {
   allSteps,
@@ -59,6 +60,7 @@ export interface RowList {
 }
 
 interface Scope {
+  readonly depth: number;
   readonly parentKey: string | null;
   readonly isAfterResponse: boolean;
   /** True within an expanded "via" chip. */
@@ -98,20 +100,20 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
     frames.push({ type, start, end: rows.length, branches: spans });
   };
 
-  const addStep = (step: Step, { parentKey, isAfterResponse, isUnfolded }: Scope, startMs: number): void => {
+  const addStep = (step: Step, { depth, parentKey, isAfterResponse, isUnfolded }: Scope, startMs: number): void => {
     const path = passThroughSteps(design, step);
     const [via, calls] = [toggleOf(`via ${step.key}`), toggleOf(`calls ${step.key}`)];
     const hops = isUnfolded || via.isExpanded ? [step] : path;
     const last = hops.at(-1) ?? step;
     const isAsyncRoot = isAfterResponse && parentKey === null;
-    const callCount = isAsyncRoot && options.showAsyncCalls !== true ? allSteps(last.items).length : 0;
+    const canFold = depth === options.maxDepth || (isAsyncRoot && options.showAsyncCalls !== true);
+    const callCount = canFold ? allSteps(last.items).length : 0;
     const isFolded = callCount > 0 && !calls.isExpanded && !via.isExpanded;
     const names = path.slice(0, -1).map((hop) => participantName(design, targetsOf(hop)));
     const owner = ownerOf(step);
     const start = rows.length;
-    // The source has no row, so the first row includes its time.
-    const addedMs =
-      sumBy(hops, (hop) => hop.addedMs) + (start === 0 && !isAfterResponse ? (sequence.sourceMs ?? 0) : 0);
+
+    const addedMs = sumBy(isFolded ? allSteps([step]) : hops, (hop) => hop.addedMs);
     const eachMs = isFolded ? durationOf(step) : sumBy(hops, ownMsOf);
     rows.push({
       step,
@@ -121,10 +123,20 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
       from: owner === undefined ? [step.call.caller] : targetsOf(owner),
       to: targetsOf(last),
       label: toSingleLine(labelOf(design, sequence, hops, last)),
-      conditions: conditionChips(design, sequence.journey, hops, isAsyncRoot, options),
+      conditions: [
+        // Async work is drawn apart from its cause, which not every request may reach.
+        ...(isAsyncRoot && owner !== undefined && !isOnce(owner.visits)
+          ? [{ text: `after step ${numbers.get(owner.key)}` }]
+          : []),
+        ...conditionChips(design, sequence.journey, hops, options),
+      ],
       details: [
         ...(names.length === 0 || isUnfolded ? [] : [{ text: `via ${names.join(", ")}`, ...via }]),
-        ...[describeSpread(last), describeOmission(last, steps, numbers)].flatMap((text) => (text ? { text } : [])),
+        ...[
+          describeOverload(design, hops, options),
+          describeSpread(hops.findLast(({ spread }) => spread !== undefined) ?? last),
+          describeOmission(last, steps, numbers),
+        ].flatMap((text) => (text ? { text } : [])),
         ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "call"), ...calls }]),
       ],
       isAfterResponse,
@@ -132,14 +144,27 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
       addedMs,
       eachMs: Number.isFinite(eachMs) ? eachMs : null,
     });
-    const scope = { parentKey: step.key, isAfterResponse, isUnfolded: hops.length < path.length };
+    const scope = { depth: depth + 1, parentKey: step.key, isAfterResponse, isUnfolded: hops.length < path.length };
     if (!isFolded) addItems(last.items, scope, startMs + addedMs);
     if (rows.length > start + 1) activations.push({ start, end: rows.length });
   };
 
-  addItems(before, { parentKey: null, isAfterResponse: false }, 0);
-  addItems(after, { parentKey: null, isAfterResponse: true }, 0);
+  const { source, sourceMs = 0 } = sequence;
+  if (options.showMetrics && sourceMs > 0) rows.push(sourceRow(source, sourceMs));
+  addItems(before, { depth: 1, parentKey: null, isAfterResponse: false }, sourceMs);
+  addItems(after, { depth: 1, parentKey: null, isAfterResponse: true }, 0);
   return { rows, frames, activations };
+}
+
+/** Shows the source's own time as a call to itself, which has no connection. */
+function sourceRow(source: string, ms: number): RowContent {
+  const latency = { addedMs: ms, eachMs: ms };
+  const once = { mode: "sync", operation: "read", condition: "always", calls: 1, visits: 1, items: [] } as const;
+  const call = { type: "call", edge: "", caller: source, target: source, callIndex: null, latency, ...once } as const;
+  const step: Step = { type: "step", key: "source", call, copies: [call], share: 1, visits: 1, addedMs: ms, items: [] };
+  const text = { number: "0", label: "Time in the client", conditions: [], details: [] };
+  const position = { parentKey: null, from: [source], to: [source], isAfterResponse: false, startMs: 0 };
+  return { step, hops: [step], ...text, ...position, ...latency };
 }
 
 const addedMsOf = (items: readonly StepItem[]): number => sumBy(allSteps(items), ({ addedMs }) => addedMs);
@@ -160,9 +185,10 @@ function durationOf(step: Step): number {
 
 /** Follows a call through the routers and proxies that only forward it. */
 function passThroughSteps(design: Design, step: Step): readonly Step[] {
-  const role = kindOfNode(design, catalog, step.call.target)?.role;
+  const kind = kindOfNode(design, catalog, step.call.target);
+  const isProxy = kind?.role === "router" || (kind?.role === "cache" && kind.category === "traffic");
   const [next, ...others] = step.items;
-  if ((role !== "router" && role !== "cache") || next?.type !== "step" || others.length > 0) return [step];
+  if (!isProxy || next?.type !== "step" || others.length > 0) return [step];
   const isForwarded = next.call.condition === "always" && isOnce(next.call.calls * next.share) && !isAsyncStep(next);
   return isForwarded ? [step, ...passThroughSteps(design, next)] : [step];
 }
@@ -180,6 +206,13 @@ function labelOf(
     items.length === 1 && items[0] === hops[0]?.call ? journeyName(design, journey) : "",
   ];
   return labels.find(Boolean) ?? callLabel(design, journey, { ...last.call, caller, callIndex: null });
+}
+
+function describeOverload(design: Design, hops: readonly Step[], { showMetrics, nodes = [] }: SequenceOptions): string {
+  const targets = showMetrics ? hops.flatMap(targetsOf) : [];
+  const node = nodes.find(({ id, demandUtilization }) => demandUtilization > 1 && targets.includes(ownerId(id)));
+  if (node === undefined) return "";
+  return targets.length === 1 ? "overloaded" : `${participantName(design, [ownerId(node.id)])} is overloaded`;
 }
 
 function describeSpread(step: Step): string {

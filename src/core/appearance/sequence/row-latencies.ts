@@ -38,6 +38,7 @@ export function rowLatencies(rows: readonly RowContent[], meanMs: number | null)
     rows.some((row, index) => !row.isAfterResponse && latencies[index]?.isInTotal === false)
       ? "Times without + are per call and don't add to the total."
       : "",
+    latencies.includes(null) ? "A call without a time is overloaded or doesn't run." : "",
   ];
   return { latencies, total: format(sum(units)), note: notes.join(" ").trim() };
 }

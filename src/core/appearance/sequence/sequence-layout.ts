@@ -1,14 +1,21 @@
 import type { Box } from "#src/core/design/geometry/box.ts";
+import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { SequenceCall } from "#src/core/results/journey-sequence.ts";
 
 export interface SequenceOptions {
   /** The width to fill. The layout is wider if its content needs more. */
   readonly width?: number;
   readonly showMetrics: boolean;
+  /** Marks the calls to those that are overloaded. */
+  readonly nodes?: readonly NodeReport[] | undefined;
   /** The `toggle` keys of the chips that are expanded. */
   readonly expanded?: ReadonlySet<string>;
   /** Expands all async work. */
   readonly showAsyncCalls?: boolean;
+  /** Folds the calls that are nested deeper. The source's calls have a depth of 1. */
+  readonly maxDepth?: number;
+  /** Ends the note below the diagram. */
+  readonly footnote?: string;
   /** Marks guesses and expandable chips, and leaves space for `addCall`. */
   readonly isEditable?: boolean;
   /** Lays out only these rows and their participants. `end` is exclusive. */
@@ -55,7 +62,7 @@ export interface SequenceRow {
   readonly parentKey: string | null;
   /** Such as "4", or "1–3" if the row passes through two components. */
   readonly number: string;
-  /** The call that starts the arrow. */
+  /** The call that starts the arrow. Its `edge` is empty in row 0, which is the source's own time. */
   readonly call: SequenceCall;
   /** `call`, and the same call from or to each identical copy. */
   readonly copies: readonly SequenceCall[];

@@ -1,19 +1,26 @@
+import { useState } from "react";
 import { useStore } from "zustand";
 import { capitalize } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { preferences, setImagePreferences } from "#src/editor/ui-store/preferences.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";
-import { copyPng, downloadPng, downloadSvg } from "../export-files.ts";
+import { copyForGitHub, copyPng, downloadPng, downloadSvg } from "../export-files.ts";
+import { downloadMermaidSequence, selectedSequence } from "../export-sequence.ts";
 import { DiagramPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { ShareButtons } from "./share-buttons.tsx";
 
+const views = [
+  { value: "diagram", label: "Diagram" },
+  { value: "sequence", label: "Sequence" },
+];
 const themes = imageThemes.map((value) => ({ value, label: capitalize(value) }));
 const backgrounds = imageBackgrounds.map((value) => ({ value, label: capitalize(value) }));
 
@@ -24,9 +31,17 @@ export function ImageTab() {
   const highlight = useUi(journeyHighlightSlice);
   const focus = useUi(focusSlice);
   const hasMetrics = useSession(shouldShowMetrics);
+  const [view, setView] = useState(useUi(isSequenceOpenSlice) ? "sequence" : "diagram");
+  const selected = useSession(() => selectedSequence(session));
+  const sequence = view === "sequence" ? selected : null;
   return (
     <>
-      <DiagramPreview design={design} image={image} highlight={highlight} focus={focus} />
+      {selected !== null && (
+        <div className={styles["options"]}>
+          <SegmentedControl label="View" value={view} options={views} onChange={setView} />
+        </div>
+      )}
+      <DiagramPreview design={design} image={image} highlight={highlight} focus={focus} sequence={sequence} />
       <div className={styles["imageOptions"]}>
         <div>
           <span aria-hidden="true">Theme</span>
@@ -52,12 +67,14 @@ export function ImageTab() {
             checked={image.hasTitle}
             onChange={(hasTitle) => setImagePreferences({ hasTitle })}
           />
-          <SwitchField
-            label="Legend"
-            checked={image.hasLegend}
-            onChange={(hasLegend) => setImagePreferences({ hasLegend })}
-          />
-          {highlight !== null && hasMetrics && (
+          {sequence === null && (
+            <SwitchField
+              label="Legend"
+              checked={image.hasLegend}
+              onChange={(hasLegend) => setImagePreferences({ hasLegend })}
+            />
+          )}
+          {sequence === null && highlight !== null && hasMetrics && (
             <SwitchField
               label="Selected journey"
               checked={image.hasJourney}
@@ -69,9 +86,13 @@ export function ImageTab() {
       <ShareButtons
         note="Downloaded images embed the whole design, so you can import them. Copied images don't."
         handlers={{
-          "Download SVG": () => downloadSvg(session),
-          "Download PNG": () => downloadPng(session, 2),
-          "Copy image": () => copyPng(session),
+          ...(sequence !== null && {
+            "Copy Mermaid": () => copyForGitHub(session, sequence),
+            "Download .mmd": () => downloadMermaidSequence(session, sequence),
+          }),
+          "Download SVG": () => downloadSvg(session, sequence),
+          "Download PNG": () => downloadPng(session, 2, sequence),
+          "Copy image": () => copyPng(session, sequence),
         }}
       />
     </>

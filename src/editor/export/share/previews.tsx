@@ -2,6 +2,7 @@ import { useMemo } from "react";
 import type { FocusView } from "#src/core/appearance/focus-view.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { defaultImagePreferences, type ImagePreferences } from "#src/editor/ui-store/preferences.ts";
@@ -19,15 +20,23 @@ interface DiagramPreviewProps {
   readonly image?: ImagePreferences;
   readonly highlight?: JourneyHighlight | null;
   readonly focus?: FocusView | null;
+  readonly sequence?: JourneySequence | null;
   readonly withVerdict?: boolean;
 }
 
 export function DiagramPreview(props: DiagramPreviewProps) {
-  const { design, image = defaultImagePreferences, highlight = null, focus = null, withVerdict = false } = props;
+  const {
+    design,
+    image = defaultImagePreferences,
+    highlight = null,
+    focus = null,
+    sequence = null,
+    withVerdict = false,
+  } = props;
   const report = useSession((state) => state.report);
   const visibility = useSession((state) => state.metricsVisibility);
   const { size } = (focus?.design ?? design).nodes;
-  const canPreview = size <= maxPreviewNodes;
+  const canPreview = sequence !== null || size <= maxPreviewNodes;
   const url = useSvgUrl(
     useMemo(
       () =>
@@ -36,8 +45,9 @@ export function DiagramPreview(props: DiagramPreviewProps) {
           highlight,
           image,
           canPreview ? focus : null,
+          sequence,
         ),
-      [design, canPreview, report, visibility, highlight, image, focus],
+      [design, canPreview, report, visibility, highlight, image, focus, sequence],
     ),
   );
   return (
@@ -52,7 +62,7 @@ export function DiagramPreview(props: DiagramPreviewProps) {
         </figcaption>
       )}
       {canPreview ? (
-        url !== undefined && <img src={url} alt="Diagram preview" />
+        url !== undefined && <img src={url} alt={sequence === null ? "Diagram preview" : "Sequence preview"} />
       ) : (
         <p>The export includes all {size} components. The diagram is too large to preview.</p>
       )}

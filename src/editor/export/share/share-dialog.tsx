@@ -2,8 +2,10 @@ import { File, FileText, Image, Link, type LucideIcon, Workflow } from "lucide-r
 import { Tabs } from "radix-ui";
 import { type ComponentType, useEffect, useState } from "react";
 import { capitalize } from "#src/core/util/format.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { isLocalhost, readTeamUrl } from "#src/editor/shared/team-url.ts";
 import { type ShareTabId, showShareDialog } from "#src/editor/ui-store/pane-slices.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Dialog } from "#src/editor/widgets/dialog.tsx";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
@@ -91,13 +93,14 @@ const builtInTabs: readonly ShareTab[] = [
 ];
 
 /**
- * Shows one tab for each sharing format. Defaults to the link tab if links work on other machines, or else to the
- * report tab.
+ * Shows one tab for each sharing format. Defaults to the image tab while a sequence is open, or else to the link tab if
+ * links work on other machines, or else to the report tab.
  */
 export function ShareDialog({ initialTab, extraTabs }: ShareDialogProps) {
   const session = useSessionCommands();
   const tabs = [...builtInTabs, ...extraTabs];
-  const defaultTab = isLocalhost && readTeamUrl() === "" ? "report" : "link";
+  const isSequenceOpen = useUi(isSequenceOpenSlice);
+  const defaultTab = isSequenceOpen ? "picture" : isLocalhost && readTeamUrl() === "" ? "report" : "link";
   const selectedTab = initialTab === "best" ? defaultTab : initialTab;
   return (
     <Dialog open onClose={() => showShareDialog(session, null)} title="Share" width="full">

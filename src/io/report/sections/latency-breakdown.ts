@@ -1,11 +1,13 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { type Bar, type Blocks, caption, heading } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
+import { sequenceBlocks } from "./sequences.ts";
 import { rankJourneys } from "./slos.ts";
 
 type Color = Bar["segments"][number]["color"];
@@ -23,16 +25,33 @@ const componentColors: readonly Color[] = [
 const maxSegments = 4;
 const minFraction = 0.01;
 
-/** Shows where each journey spends its mean latency. A component keeps its color from one journey to the next. */
-export function latencyBreakdownSection(context: ReportContext, limit: RowLimit): Blocks {
-  const journeys = rankJourneys(context).filter(({ journey }) => journey.offeredPerSecond > 0);
+/**
+ * Shows where each journey spends its mean latency. The short report has a sequence diagram of one journey and bars for
+ * the others. A component keeps its color from one bar to the next.
+ */
+export function latencyBreakdownSection(context: ReportContext, limit: RowLimit, isFull: boolean): Blocks {
+  const journeys = rankJourneys(context).flatMap(({ journey }) => (journey.offeredPerSecond > 0 ? journey : []));
+  const featuredId = journeyToFeature(journeys);
+  const shown = journeys.toSorted(descending(({ id }) => Number(id === featuredId))).slice(0, limit(6));
   const colors = new Map<string, Color>();
-  const items = journeys.slice(0, limit(6)).flatMap(({ journey }) => latencyBar(context, journey, colors) ?? []);
-  if (items.length === 0) return [];
-  const otherCount = journeys.length - limit(6);
+  const barsOf = (group: readonly JourneyReport[]): Blocks => {
+    const items = group.flatMap((journey) => latencyBar(context, journey, colors) ?? []);
+    return items.length === 0 ? [] : [{ type: "bars", items }];
+  };
+  const sequenceOf = ({ id, flow }: JourneyReport) => (isFull || id === featuredId ? flow?.sequence : undefined);
+  const maxHeight = isFull ? null : 220 + limit(200);
+  const blocks = [
+    ...shown.flatMap((journey) => {
+      const sequence = sequenceOf(journey);
+      return sequence === undefined ? [] : sequenceBlocks(context, sequence, maxHeight, barsOf([journey]));
+    }),
+    ...barsOf(shown.filter((journey) => sequenceOf(journey) === undefined)),
+  ];
+  if (blocks.length === 0) return [];
+  const otherCount = journeys.length - shown.length;
   return [
     heading(2, "Latency breakdown"),
-    { type: "bars", items },
+    ...blocks,
     ...caption(otherCount > 0 ? `The appendix of the full report has ${formatCount(otherCount)} more.` : ""),
   ];
 }

@@ -5,7 +5,7 @@ import { baselineAt, svgRect, svgText } from "../svg-text.ts";
 
 const size = 11.5;
 const padding = 12;
-const tag = { text: "slowest", size: 11, width: 46 } as const;
+const tag = { text: "slowest", size, width: 48 } as const;
 
 function axisOf({ latencyX, width, rows }: SequenceLayout) {
   const [left, right] = [latencyX + padding, width - padding];

@@ -1,6 +1,9 @@
-import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
+import type { SequenceLayout, SequenceOptions } from "#src/core/appearance/sequence/sequence-layout.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { embedInSvg } from "../../embedded-design.ts";
 import { drawTitleAndLegend } from "../draw-title-and-legend.ts";
 import { palettes } from "../palette.ts";
@@ -16,7 +19,23 @@ export interface SequenceImageOptions
   readonly margin?: number;
 }
 
-/** Renders a sequence diagram as one SVG file. */
+/** Renders all of a journey's calls as an image. If `title` is true, it names the design and the journey. */
+export function renderJourneySvg(
+  design: Design,
+  sequence: JourneySequence,
+  {
+    title,
+    showMetrics,
+    nodes,
+    ...options
+  }: Omit<SequenceImageOptions, "name" | "title"> &
+    Pick<SequenceOptions, "showMetrics" | "nodes"> & { readonly title: string | boolean },
+): string {
+  const name = `${design.name}: ${journeyName(design, sequence.journey)}`;
+  const layout = layoutSequence(design, sequence, { showMetrics, nodes, showAsyncCalls: true });
+  return renderSequenceSvg(design, layout, { ...options, name, title: title === true ? name : title || "" });
+}
+
 export function renderSequenceSvg(design: Design, layout: SequenceLayout, options: SequenceImageOptions): string {
   const { theme, background, title = "", margin = 24 } = options;
   const palette = palettes[theme];

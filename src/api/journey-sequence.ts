@@ -1,0 +1,31 @@
+import type { Design } from "#src/core/design/document.ts";
+import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { throwInvalidValue } from "./design-error.ts";
+
+const maxListed = 20;
+
+/** Finds a journey by ID, or else by name, and returns its sequence from a report with flows. */
+export function journeySequence(design: Design, text: unknown, { journeys }: RoutingReport): JourneySequence {
+  if (typeof text !== "string") throwInvalidValue("journey", `is ${String(text)}`, "the name or ID of a journey");
+  const all = [...design.journeys.values()];
+  const matches = all.filter(({ id, name = id }) =>
+    design.journeys.has(text) ? id === text : name.toLowerCase() === text.trim().toLowerCase(),
+  );
+  if (matches.length !== 1) {
+    const choices = (matches.length > 1 ? matches : all).map(({ id, name = id }) =>
+      name === id ? id : `${id} (${JSON.stringify(name)})`,
+    );
+    const more = choices.length > maxListed ? `, or ${choices.length - maxListed} more` : "";
+    throwInvalidValue(
+      "journey",
+      `${JSON.stringify(text)} ${matches.length > 1 ? "is ambiguous" : "isn't in the design"}`,
+      all.length === 0 ? "a design with a journey" : `one of ${choices.slice(0, maxListed).join(", ")}${more}`,
+    );
+  }
+
+  return (
+    journeys.find(({ id }) => id === matches[0]?.id)?.flow?.sequence ??
+    throwInvalidValue("journey", `${JSON.stringify(text)} wasn't analyzed`, "a journey that the analysis includes")
+  );
+}

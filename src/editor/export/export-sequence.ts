@@ -1,0 +1,42 @@
+import { catalog } from "#library/catalog.ts";
+import { traceSequence } from "#src/core/compile/trace-routing.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { download, fileName } from "#src/editor/shared/download.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+
+/** Returns the selected journey's sequence, without latencies if they're hidden or outdated. */
+export function selectedSequence(session: Session): JourneySequence | null {
+  const journeyId = uiStore(session).get(selectedJourneySlice);
+  if (journeyId === null) return null;
+  const state = session.store.getState();
+  const report = shouldShowMetrics(state) && state.reportRevision === state.modelRevision ? state.report : null;
+  return (
+    report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence ??
+    traceSequence(state.design, catalog, journeyId)
+  );
+}
+
+/** Returns null while the editor shows the diagram. */
+export function openSequence(session: Session): JourneySequence | null {
+  return uiStore(session).get(isSequenceOpenSlice) ? selectedSequence(session) : null;
+}
+
+export function exportFileName(session: Session, sequence: JourneySequence | null, extension: string): string {
+  const { design } = session.store.getState();
+  return fileName(
+    sequence === null ? design.name : `${design.name} ${journeyName(design, sequence.journey)}`,
+    extension,
+  );
+}
+
+export function downloadMermaidSequence(session: Session, sequence: JourneySequence): string {
+  const text = writeMermaidSequence(session.store.getState().design, sequence);
+  download(exportFileName(session, sequence, "mmd"), text, "application/octet-stream");
+  return "";
+}
