@@ -137,6 +137,7 @@ function plannedEdges({ resolved, node, journeyId, edges, operations }: Caller):
       linker,
       hasOutgoingCalls,
       isBypassable: () => false,
+      cacheShares: () => [],
       declaredEdges: edges,
       shards: null,
     };

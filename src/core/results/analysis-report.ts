@@ -289,6 +289,8 @@ export interface EdgeReport {
   readonly condition: string;
   /** Per-journey overrides of the call's `condition`, keyed by journey ID. */
   readonly conditionByJourney?: Readonly<Record<string, string>>;
+  /** Set if routes define all of the calls, so the connection's own count, order, and condition are unused. */
+  readonly followsRoutes?: true;
   /** If the call depends on a cache hit or miss, the hit ratio of that cache. */
   readonly hitRatio?: number;
   readonly networkMs: number;

@@ -21,8 +21,7 @@ export function checkedDependencies({ outgoing, edges }: ResolvedDesign, edge: R
       calls.some(({ condition }) => condition === "fallback") || (target.kind.role === "router" && calls.length > 1);
     if (hasAlternative) return [];
     return calls.filter(
-      (call) =>
-        call.mode === "synchronous" && !call.optional && call.quorum === null && call.target.kind.role !== "cache",
+      (call) => call.mode === "synchronous" && !call.optional && call.quorum === null && call.cache === null,
     );
   };
   return [
@@ -43,7 +42,7 @@ function endToEndDependencies(edges: readonly ResolvedEdge[], edge: ResolvedEdge
     call.calls !== 0 &&
     call.mode !== "replication" &&
     call.condition !== "write" &&
-    call.target.expectations.cacheAside !== true;
+    call.cache?.expectations.cacheAside !== true;
   const behind = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => {
     const cached = known.get(target.index);
     if (cached !== undefined) return cached;

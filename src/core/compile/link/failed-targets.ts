@@ -4,6 +4,7 @@ import { meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { withoutCaches } from "../resolve/calls-without-cache.ts";
 import { hasCopy, isRoutedByJourney } from "../resolve/copies.ts";
+import { cacheShares } from "../resolve/proxied-caches.ts";
 import { operationOver, operationsAt } from "../resolve/read-write-operations.ts";
 import type { ResolvedDesign, ResolvedEdge } from "../resolve/resolved-design.ts";
 import type { ScenarioState } from "../scenario.ts";
@@ -26,22 +27,24 @@ export function routeAroundFailures(resolved: ResolvedDesign, state: ScenarioSta
         isFailed(edge) ? keepForStrandedJourneys(resolved.design, edge, edges, isFailed) : [edge],
       );
     const bypassed = new Set(
-      edges.filter((edge) => isFailed(edge) && isBypassable(edge, edges)).map((edge) => edge.target.node.id),
+      edges
+        .filter((edge) => isBypassable(edge, edges) && cacheShares(resolved, edge, isFailed).length === 0)
+        .flatMap(({ cache }) => cache?.node.id ?? []),
     );
     const marked = edges.map(
       (edge): ResolvedEdge => (isFailed(edge) && hasCopy(edge, edges) ? { ...edge, isAvoided: true } : edge),
     );
     if (bypassed.size === 0) return marked;
     return marked
-      .filter((edge) => !bypassed.has(edge.target.node.id))
+      .filter((edge) => !bypassed.has(edge.cache?.node.id ?? ""))
       .flatMap((edge) => withoutCaches(resolved.design, edge, edges, bypassed) ?? []);
   });
   return { ...resolved, outgoing };
 }
 
 /** Whether an edge leads to a cache-aside cache, which the caller can skip by calling the origin itself. */
-export function isBypassable({ target }: ResolvedEdge, callerEdges: readonly ResolvedEdge[]): boolean {
-  return target.kind.role === "cache" && callerEdges.some((other) => dependsOnCacheOutcome(other, target.node.id));
+export function isBypassable({ cache }: ResolvedEdge, callerEdges: readonly ResolvedEdge[]): boolean {
+  return cache !== null && callerEdges.some((other) => dependsOnCacheOutcome(other, cache.node.id));
 }
 
 /** Keeps a router's edge to a failed target only for journeys that have no alternative. Their calls fail. */

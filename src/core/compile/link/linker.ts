@@ -18,6 +18,7 @@ import type { Loops } from "../resolve/loops.ts";
 import { inferNetworkMs } from "../resolve/network-distance.ts";
 import { competesForSessions, withPoolLimits } from "../resolve/pooler-stations.ts";
 import { noResponse, sequenceOf } from "../resolve/program-steps.ts";
+import { cacheShares } from "../resolve/proxied-caches.ts";
 import { readReplicasOver, routeReads } from "../resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { shardsBehind } from "../resolve/shard-routes.ts";
@@ -235,6 +236,7 @@ export class Linker {
       linker,
       hasOutgoingCalls: (other) => (this.resolved.outgoing[other.index] ?? []).length > 0,
       isBypassable: (edge) => isBypassable(edge, this.allOutgoing[node.index] ?? []),
+      cacheShares: (edge) => cacheShares(this.resolved, edge),
       declaredEdges: this.allOutgoing[node.index] ?? [],
       shards: node.kind.role === "router" ? shardsBehind(this.allOutgoing[node.index] ?? []) : null,
     };

@@ -97,6 +97,13 @@ export function journeyCallOf(call: ResolvedEdge): JourneyCall {
   };
 }
 
+/** Whether routes define all of the edge's calls, so that its own count, order, and condition are unused. */
+export function followsRoutes({ journeyCalls }: ResolvedEdge): boolean {
+  if (journeyCalls === undefined) return false;
+  const calls = [...journeyCalls].flatMap(([id, each]) => each.filter((call) => meanCalls(call, id) > 0));
+  return calls.length > 0 && calls.every(({ callIndex }) => callIndex !== undefined);
+}
+
 export function isCacheCondition({ condition }: CallCondition): boolean {
   return condition === "hit" || condition === "miss";
 }
@@ -128,8 +135,8 @@ export class CacheAsideLookups {
   constructor(calls: readonly UnresolvedCall[], targetsOf: TargetsOf, findReaders: () => readonly string[]) {
     this.calls = calls;
     this.targetsOf = targetsOf;
-    this.cacheIndices = calls.flatMap(({ target, mode }, callIndex) =>
-      target.kind.role === "cache" && mode === "synchronous" && isCacheAside(target, targetsOf) ? [callIndex] : [],
+    this.cacheIndices = calls.flatMap(({ cache, mode }, callIndex) =>
+      cache !== null && mode === "synchronous" && isCacheAside(cache, targetsOf) ? [callIndex] : [],
     );
     const hasCache = this.cacheIndices.length > 0 || calls.some(({ settings }) => settings.of !== undefined);
     this.readers = hasCache ? findReaders() : [];
@@ -145,7 +152,7 @@ export class CacheAsideLookups {
   nearest(callIndex: number, cacheIndices = this.cacheIndices): string | null {
     const found =
       cacheIndices.findLast((cache) => cache < callIndex) ?? cacheIndices.find((cache) => cache > callIndex);
-    return found === undefined ? null : (this.calls[found]?.target.node.id ?? null);
+    return found === undefined ? null : (this.calls[found]?.cache?.node.id ?? null);
   }
 
   /**
@@ -195,7 +202,7 @@ export class CacheAsideLookups {
     const cacheIndices =
       of === undefined
         ? this.cacheIndices
-        : this.calls.flatMap(({ target }, other) => (target.node.id === of ? [other] : []));
+        : this.calls.flatMap(({ cache, target }, other) => ((cache ?? target).node.id === of ? [other] : []));
     const checked = cacheIndices.filter(
       (cache) =>
         this.isRead(this.calls[cache], journeyId) &&

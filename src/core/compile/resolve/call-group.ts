@@ -19,7 +19,7 @@ export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: reado
   const syncEdges = edges.filter((edge) => callerWaits(edge));
   const isOptional = syncEdges.every(({ optional }) => optional);
   const hasQuorum = syncEdges.length > 1 && syncEdges.some(({ quorum }) => quorum !== null);
-  const isBacked = isOptional && fallbacks.length > 0 && syncEdges.every(({ target }) => target.kind.role !== "cache");
+  const isBacked = isOptional && fallbacks.length > 0 && syncEdges.every(({ cache }) => cache === null);
   if (!hasQuorum && !isBacked) return { edges, fallbacks };
   return { edges: edges.map((edge) => ({ ...edge, optional: false })), fallbacks, isOptional };
 }
@@ -27,10 +27,10 @@ export function createCallGroup(edges: readonly ResolvedEdge[], fallbacks: reado
 /** @param allEdges All outgoing edges, including those that this request skips. */
 export function groupByOrder(edges: readonly ResolvedEdge[], allEdges: readonly ResolvedEdge[]): readonly CallGroup[] {
   const cacheOrders = new Map<string, number>();
-  for (const { target, operation, order } of edges) {
+  for (const { cache, operation, order } of edges) {
     // If a request reads a cache and later writes to it, order the cache by the read.
-    const isFilled = operation === "write" && cacheOrders.has(target.node.id);
-    if (target.kind.role === "cache" && !isFilled) cacheOrders.set(target.node.id, order);
+    if (cache === null || (operation === "write" && cacheOrders.has(cache.node.id))) continue;
+    cacheOrders.set(cache.node.id, order);
   }
   const orderOf = (edge: ResolvedEdge): number => {
     const cacheOrder = edge.of === null || edge.hasExplicitOrder ? undefined : cacheOrders.get(edge.of);

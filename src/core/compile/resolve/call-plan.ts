@@ -1,5 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
+import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./cache-lookups.ts";
 import { type CallGroup, groupByOrder } from "./call-group.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { mergeCopies, routeToCopy } from "./copies.ts";
@@ -13,6 +14,7 @@ import {
   inRoundTrips,
   sequenceOf,
 } from "./program-steps.ts";
+import type { CacheShare } from "./proxied-caches.ts";
 import { operationOver } from "./read-write-operations.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import type { ShardConnections } from "./shard-routes.ts";
@@ -41,6 +43,7 @@ export interface PlanContext {
   hasOutgoingCalls(node: ResolvedNode): boolean;
   /** Whether the edge leads to a cache-aside cache, which the caller can skip. */
   isBypassable(edge: ResolvedEdge): boolean;
+  cacheShares(edge: ResolvedEdge): readonly CacheShare[];
   /** The current node's edges, including those that it avoids in this scenario. */
   readonly declaredEdges: readonly ResolvedEdge[];
   /** The shards behind the current router. Null if it doesn't route by key. */
@@ -102,12 +105,12 @@ export function applicableEdges(
     if (edge.condition === "read") return context.operation === "read";
     if (edge.condition === "write") return context.operation === "write";
     if (context.operation === "write" && edge.condition === "hit") {
-      if (!edges.some(({ target, operation }) => target.node.id === edge.of && operation === "read")) return false;
+      if (!edges.some(({ cache, operation }) => cache?.node.id === edge.of && operation === "read")) return false;
     }
     if (operationOver(edge, context.operation) === "write") {
       if (edge.target.kind.role === "replica") return false;
       const isListedWrite = edge.callIndex !== undefined && edge.operation === "write";
-      if (edge.target.kind.role === "cache" && edge.target.expectations.writes === "around") return isListedWrite;
+      if (edge.cache?.expectations.writes === "around") return isListedWrite;
     }
     return true;
   });
@@ -161,7 +164,7 @@ function planMixedOperations(applicable: readonly ResolvedEdge[], context: PlanC
   return edges.flatMap((edge): readonly ResolvedEdge[] => {
     if (edge.condition !== "hit" && edge.condition !== "miss") return [edge];
     const always = { ...edge, condition: "always" } as const;
-    const isCacheRead = edges.some(({ target, operation }) => target.node.id === edge.of && operation === "read");
+    const isCacheRead = edges.some(({ cache, operation }) => cache?.node.id === edge.of && operation === "read");
     if (isCacheRead) return [edge.operation === "write" && edge.conditionInferred ? always : edge];
     if (edge.condition === "hit" || (context.operation === "read" && !edge.conditionInferred)) return [];
     return edge.operation === "read" || callerWritesTo(edge, edges, context) ? [always] : [];
@@ -177,38 +180,26 @@ function callerWritesTo(edge: ResolvedEdge, edges: readonly ResolvedEdge[], cont
   return !((policy === "through" || policy === "behind") && context.hasOutgoingCalls(cache));
 }
 
-type CacheOutcomes = ReadonlyMap<string, "hit" | "miss">;
-
 function planGroups(groups: readonly CallGroup[], outcomes: CacheOutcomes, context: PlanContext): Program {
   const steps: Program[] = [];
   // Iterate instead of recursing, because a caller can have thousands of groups.
   for (const [groupIndex, group] of groups.entries()) {
     const edges = group.edges.filter((edge) => matchesCacheOutcomes(edge, outcomes, context));
     if (edges.length === 0) continue;
-    const cacheEdge = edges.find(
-      (edge) =>
-        edge.target.kind.role === "cache" &&
-        edge.operation !== "write" &&
-        !outcomes.has(edge.target.node.id) &&
-        dependents(edge, groups.slice(groupIndex + 1)).length > 0,
-    );
-    if (cacheEdge === undefined || context.operation === "write") {
+    const lookups =
+      context.operation === "write" || edges.every(({ cache }) => cache === null)
+        ? []
+        : findLookups(edges, groups.slice(groupIndex + 1), outcomes);
+    if (lookups.length === 0) {
       steps.push(withFallbacks(planGroup(edges, context, outcomes), group, context));
       continue;
     }
-    // Stop here, because `planLookup` also plans the remaining calls, for both a cache hit and a miss.
-    steps.push(planLookup(cacheEdge, edges, group, groups.slice(groupIndex + 1), outcomes, context));
+    const end = endOfBranches(groups, groupIndex, outcomes);
+    steps.push(planLookups(lookups, { ...group, edges }, groups.slice(groupIndex + 1, end), outcomes, context));
+    steps.push(planGroups(groups.slice(end), outcomes, context));
     break;
   }
   return sequenceOf(steps);
-}
-
-function dependents(cacheEdge: ResolvedEdge, groups: readonly CallGroup[]): readonly ResolvedEdge[] {
-  return groups.flatMap((group) => group.edges).filter((edge) => dependsOnLookup(edge, cacheEdge));
-}
-
-function dependsOnLookup(edge: ResolvedEdge, cacheEdge: ResolvedEdge): boolean {
-  return (edge.condition === "hit" || edge.condition === "miss") && edge.of === cacheEdge.target.node.id;
 }
 
 function matchesCacheOutcomes(edge: ResolvedEdge, outcomes: CacheOutcomes, context: PlanContext): boolean {
@@ -218,98 +209,104 @@ function matchesCacheOutcomes(edge: ResolvedEdge, outcomes: CacheOutcomes, conte
   return edge.of !== null && outcomes.get(edge.of) === edge.condition;
 }
 
-/** Plans a cache lookup. The hit and miss branches extend to the last call that depends on the lookup's result. */
-function planLookup(
-  cacheEdge: ResolvedEdge,
-  edges: readonly ResolvedEdge[],
+/** Plans a group that has cache lookups, and the later groups that their hit and miss branches cover. */
+function planLookups(
+  lookups: readonly Lookup[],
   group: CallGroup,
-  rest: readonly CallGroup[],
+  branching: readonly CallGroup[],
   outcomes: CacheOutcomes,
   context: PlanContext,
 ): Program {
-  const cacheId = cacheEdge.target.node.id;
-  const calls = meanCalls(cacheEdge, context.journeyId);
-  const hitRatio = cacheEdge.target.hitRatio ?? 0;
-  const lastDependent = rest.findLastIndex((later) => later.edges.some((edge) => dependsOnLookup(edge, cacheEdge)));
-  const after = planGroups(rest.slice(lastDependent + 1), outcomes, context);
-  const branching = rest.slice(0, lastDependent + 1);
-  const planForOutcome = (outcome: "hit" | "miss"): Program =>
-    planGroups(branching, new Map([...outcomes, [cacheId, outcome]]), context);
-
-  if (calls > 1 || cacheEdge.optional) {
-    // Each key hits or misses independently, and each miss triggers its own downstream calls.
-    const dependentGroups = branching.map((later) => ({
-      ...later,
-      edges: later.edges.filter((edge) => dependsOnLookup(edge, cacheEdge)),
-    }));
+  const [lookup] = lookups;
+  const isAlone = group.edges.length === 1;
+  const calls = lookup === undefined ? 0 : meanCalls(lookup.edge, context.journeyId);
+  if (lookup === undefined || lookups.length > 1 || calls > 1 || lookup.edge.optional || (calls < 1 && !isAlone)) {
     const others = branching.map((later) => ({
       ...later,
-      edges: later.edges.filter((edge) => !dependsOnLookup(edge, cacheEdge)),
+      edges: later.edges.filter((edge) => lookups.every(({ dependents }) => !dependents.has(edge))),
     }));
-    const forKeys = (outcome: "hit" | "miss", keys: number): Program => {
-      const times = (some: readonly ResolvedEdge[]) => scaleCalls(some, keys, context.journeyId);
-      const groups = dependentGroups.map((later) => ({
-        ...later,
-        edges: times(later.edges),
-        fallbacks: times(later.fallbacks),
-      }));
-      return keys === 0 ? emptyProgram : planGroups(groups, new Map([...outcomes, [cacheId, outcome]]), context);
-    };
-    const parallelEdges = edges.filter((edge) => edge !== cacheEdge);
-    const lookupTrips = inParallel(calls, cacheEdge.concurrentCalls, (lookups) =>
-      inRoundTrips(lookups, cacheEdge.callsPerTrip, (keys) => planLookupTrip(cacheEdge, keys, forKeys, context)),
-    );
-    const first: Program =
-      parallelEdges.length === 0
-        ? lookupTrips
-        : joinOf([lookupTrips, ...parallelEdges.map((edge) => edgeProgram(edge, context, true))], null);
-    return sequenceOf([withFallbacks(first, group, context), planGroups(others, outcomes, context), after]);
+    const parallelEdges = group.edges.filter((edge) => lookups.every((each) => each.edge !== edge));
+    const branches = [
+      ...lookups.map((each) => planKeys(each, branching, outcomes, context)),
+      ...parallelEdges.map((edge) => edgeProgram(edge, context, true)),
+    ];
+    return sequenceOf([withFallbacks(joinOf(branches, null), group, context), planGroups(others, outcomes, context)]);
   }
-  if (edges.length === 1) {
-    const lookup = lookupProgram(cacheEdge, 1, planForOutcome("hit"), planForOutcome("miss"), context);
-    const protectedLookup = withFallbacks(lookup, group, context);
-    const step: Program =
-      calls < 1
-        ? {
-            op: "choice",
-            options: [
-              { probability: calls, step: protectedLookup },
-              { probability: 1 - calls, step: planGroups(branching, outcomes, context) },
-            ],
-          }
-        : protectedLookup;
-    return sequenceOf([step, after]);
+  const after = (outcome: "hit" | "miss"): CacheOutcomes => new Map([...outcomes, [lookup.cacheId, outcome]]);
+  const planForOutcome = (outcome: "hit" | "miss"): Program => planGroups(branching, after(outcome), context);
+  if (isAlone) {
+    const attempt = atCache(lookup.edge, context, (edge) =>
+      lookupProgram(edge, 1, planForOutcome("hit"), planForOutcome("miss"), context),
+    );
+    const step = withFallbacks(attempt, group, context);
+    if (calls === 1) return step;
+    const skipped = { probability: 1 - calls, step: planGroups(branching, outcomes, context) };
+    return { op: "choice", options: [{ probability: calls, step }, skipped] };
   }
   // The cache lookup runs in parallel with other calls, so the plan can't branch on its result until all finish. Choose
   // hit or miss up front instead.
   const option = (outcome: "hit" | "miss", probability: number) => ({
     probability,
     step: sequenceOf([
-      withFallbacks(
-        planGroup(edges, context, outcomes, (edge) => (edge === cacheEdge ? outcome : null)),
-        group,
-        context,
-      ),
+      withFallbacks(planGroup(group.edges, context, after(outcome)), group, context),
       planForOutcome(outcome),
     ]),
   });
-  const options = [option("hit", hitRatio), option("miss", 1 - hitRatio)];
-  return sequenceOf([{ op: "choice", options, cache: cacheEdge.target.index }, after]);
+  return atCache(lookup.edge, context, ({ cache: { index, hitRatio } }) => ({
+    op: "choice",
+    options: [option("hit", hitRatio ?? 0), option("miss", 1 - (hitRatio ?? 0))],
+    cache: index,
+  }));
+}
+
+type CacheEdge = ResolvedEdge & { readonly cache: ResolvedNode };
+
+/** Behind a proxy, the key's shard decides whether a lookup hits. */
+function atCache(edge: ResolvedEdge, context: PlanContext, plan: (edge: CacheEdge) => Program): Program {
+  const shares = edge.cache === edge.target ? [] : context.cacheShares(edge);
+  if (shares.length < 2) return plan({ ...edge, cache: shares[0]?.cache ?? edge.cache ?? edge.target });
+  return {
+    op: "choice",
+    options: shares.map(({ cache, probability }) => ({ probability, step: plan({ ...edge, cache }) })),
+  };
+}
+
+/** Each key hits or misses independently, and each miss triggers its own downstream calls. */
+function planKeys(
+  { edge, cacheId, dependents }: Lookup,
+  branching: readonly CallGroup[],
+  outcomes: CacheOutcomes,
+  context: PlanContext,
+): Program {
+  const forKeys = (outcome: "hit" | "miss", keys: number): Program => {
+    // A call that depends on a second cache already runs once per lookup there.
+    const scale = (call: ResolvedEdge) => scaleCalls([call], call.of === cacheId ? keys : 1, context.journeyId);
+    const groups = branching.map((later) => ({
+      ...later,
+      edges: later.edges.filter((call) => dependents.has(call)).flatMap(scale),
+      fallbacks: scaleCalls(later.fallbacks, keys, context.journeyId),
+    }));
+    return keys === 0 ? emptyProgram : planGroups(groups, new Map([...outcomes, [cacheId, outcome]]), context);
+  };
+  const trip = (keys: number): Program => atCache(edge, context, (at) => planLookupTrip(at, keys, forKeys, context));
+  return inParallel(meanCalls(edge, context.journeyId), edge.concurrentCalls, (lookups) =>
+    inRoundTrips(lookups, edge.callsPerTrip, trip),
+  );
 }
 
 /** Plans one cache round trip for `keys` keys. `forKeys` builds the follow-up calls for the hits or the misses. */
 function planLookupTrip(
-  cacheEdge: ResolvedEdge,
+  cacheEdge: CacheEdge,
   keys: number,
   forKeys: (outcome: "hit" | "miss", keys: number) => Program,
   context: PlanContext,
 ): Program {
-  const hitRatio = cacheEdge.target.hitRatio ?? 0;
+  const hitRatio = cacheEdge.cache.hitRatio ?? 0;
   const then = (missed: number): Program => sequenceOf([forKeys("hit", keys - missed), forKeys("miss", missed)]);
   if (!cacheEdge.optional)
     return lookupProgram(cacheEdge, keys, then(0), branchOnMisses(keys, hitRatio, then), context);
   // If the cache call fails, the keys that would have hit also count as misses.
-  return drawCacheOutcome(cacheEdge.target.index, keys, hitRatio, (missed) => {
+  return drawCacheOutcome(cacheEdge.cache.index, keys, hitRatio, (missed) => {
     const call = context.linker.link(cacheEdge, missed === 0 ? "hit" : "miss", keys);
     const attempt = sequenceOf([{ op: "call", call }, forKeys("hit", keys - missed)]);
     return sequenceOf([
@@ -319,16 +316,11 @@ function planLookupTrip(
   });
 }
 
-function lookupProgram(
-  cacheEdge: ResolvedEdge,
-  keys: number,
-  hit: Program,
-  miss: Program,
-  context: PlanContext,
-): Program {
-  const hitRatio = cacheEdge.target.hitRatio ?? 0;
+function lookupProgram(cacheEdge: CacheEdge, keys: number, hit: Program, miss: Program, context: PlanContext): Program {
+  const hitRatio = cacheEdge.cache.hitRatio ?? 0;
   return {
     op: "lookup",
+    ...(cacheEdge.cache !== cacheEdge.target && { cache: cacheEdge.cache.index }),
     hitRatio,
     callOnHit: context.linker.link(cacheEdge, "hit", keys),
     callOnMiss: context.linker.link(cacheEdge, "miss", keys),
@@ -338,17 +330,12 @@ function lookupProgram(
   };
 }
 
-function planGroup(
-  edges: readonly ResolvedEdge[],
-  context: PlanContext,
-  outcomes: CacheOutcomes,
-  outcomeAt: (edge: ResolvedEdge) => "hit" | "miss" | null = (edge) => outcomes.get(edge.target.node.id) ?? null,
-): Program {
+function planGroup(edges: readonly ResolvedEdge[], context: PlanContext, outcomes: CacheOutcomes): Program {
   const syncEdges = edges.filter((edge) => callerWaits(edge, batchSize(edge, context.operation)));
   const asyncEdges = edges.filter((edge) => !syncEdges.includes(edge));
   const branches = syncEdges.map((edge) => {
-    const outcome = outcomeAt(edge);
-    return outcome === null
+    const outcome = outcomes.get(edge.target.node.id);
+    return outcome === undefined || meanCalls(edge, context.journeyId) !== 1
       ? edgeProgram(edge, context, true)
       : syncCallProgram(edge, context.linker.link(edge, outcome));
   });

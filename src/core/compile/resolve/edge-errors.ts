@@ -1,5 +1,6 @@
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { nameOf } from "./display-names.ts";
+import { maxCalls } from "./rate-errors.ts";
 import type { ResolvedDesign } from "./resolved-design.ts";
 
 /**
@@ -23,13 +24,15 @@ export function findEdgeErrors(resolved: ResolvedDesign): readonly Problem[] {
       }
     }
     for (const [journeyId, calls] of edge.journeyCalls ?? []) {
-      for (const { callIndex, condition, of, operation } of calls) {
+      for (const { callIndex, condition, of, operation, calls: count } of calls) {
         if (callIndex === undefined) continue;
         const report = (field: string, message: string, expected: string): void => {
           const callPath = listedCallPath(resolved.design, journeyId, edge.source.node.id, callIndex);
           problems.push({ code: "bad-value", path: `${callPath}.${field}`, message, expected });
         };
         const [caller, target] = [nameOf(edge.source), nameOf(edge.target)];
+        if (Number(count) > maxCalls)
+          report("calls", `${caller} calls ${target} ${count} times per request.`, `at most ${maxCalls}`);
         if (condition === "hit" && of === null)
           report(
             "condition",

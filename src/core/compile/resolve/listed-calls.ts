@@ -80,7 +80,7 @@ function withImpliedOperations(calls: readonly ResolvedEdge[]): readonly Resolve
     const needsRead =
       isReadOnly(call) && calls.every((other) => other.copyGroup !== call.copyGroup || isReadOnly(other));
     if (needsRead || lookups.includes(call)) return { ...call, operation: "read" };
-    return call.target.expectations.writes === "around" ? { ...call, operation: "write" } : call;
+    return call.cache?.expectations.writes === "around" ? { ...call, operation: "write" } : call;
   });
 }
 

@@ -30,7 +30,9 @@ export function withTargetShares(
   const stated = targets.filter((call) => Number(call.calls) < 1);
   const others = groupCopies(targets.filter((call) => !stated.includes(call)).flatMap(withCopies));
   const isByKey = source.kind.hashedKeys(source.rawSettings) !== null || shardsBehind(edges) !== null;
-  if (stated.length === 0 && (others.length === 1 || isByKey)) return calls.flatMap(withCopies);
+  const [weight, otherWeight] = new Set(others.map((group) => sumBy(group, (call) => call.weight)));
+  const isEven = otherWeight === undefined && weight !== 0;
+  if (stated.length === 0 && (isEven || isByKey)) return calls.flatMap(withCopies);
   const total = sumBy(stated, (call) => Number(call.calls));
   // If the shares leave nothing, a target without one counts as an average target.
   const rest = total < 1 - 1e-9 ? (1 - total) / others.length : total / stated.length;

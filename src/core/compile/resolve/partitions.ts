@@ -1,5 +1,6 @@
 import { type Partitioning, partitionCount } from "#src/core/component-api/partitioning.ts";
 import { sum } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { isSyncReplication } from "./batches.ts";
 import { dependsOnCacheOutcome } from "./call-conditions.ts";
 import type { Operation } from "./read-write-operations.ts";
@@ -19,8 +20,12 @@ export function partitioningOf(resolved: ResolvedDesign, node: ResolvedNode): Pa
 /** Whether another node serves the cache's misses. False for sessions and counters that exist only in the cache. */
 export function isBackedCache({ incoming, outgoing }: ResolvedDesign, node: ResolvedNode): boolean {
   if (node.kind.role !== "cache") return false;
-  const callers = [node, ...(incoming[node.index] ?? []).map(({ source }) => source)];
-  return callers.some(({ index }) => outgoing[index]?.some((edge) => dependsOnCacheOutcome(edge, node.node.id)));
+  const lookups = reachableFrom(incoming[node.index] ?? [], ({ source }) =>
+    source.kind.role === "router" ? incoming[source.index]?.filter(({ cache }) => cache !== null) : [],
+  );
+  return [{ source: node, cache: node }, ...lookups].some(({ source, cache }) =>
+    outgoing[source.index]?.some((edge) => dependsOnCacheOutcome(edge, (cache ?? node).node.id)),
+  );
 }
 
 /** Returns a replica node's partitioning, where each instance stores its whole shard. */

@@ -23,7 +23,7 @@ export function findRateErrors(design: Design): readonly Problem[] {
 }
 
 /** Max calls per request. More would be a batch job, and the model would have to compute each call. */
-const maxCalls = 1e6;
+export const maxCalls = 1e6;
 
 /** A call's work factor must be between 1 / maxWorkFactor and maxWorkFactor. */
 const maxWorkFactor = 1e6;

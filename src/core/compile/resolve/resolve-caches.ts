@@ -168,8 +168,9 @@ function findUpstreamCacheMisses(resolved: ResolvedDesign): readonly (ReadonlySe
     pending.push(node.index);
   }
   // Also start from any node that makes a read call, because a write journey can read too.
-  for (const { source, operation } of resolved.edges) {
-    if (operation !== "read" || readers.length === resolved.design.journeys.size) continue;
+  for (const { source, operation, journeyCalls } of resolved.edges) {
+    const calls = journeyCalls === undefined ? [{ operation }] : [...journeyCalls.values()].flat();
+    if (calls.every((call) => call.operation !== "read") || readers.length === resolved.design.journeys.size) continue;
     missed[source.index] = new Set();
     pending.push(source.index);
   }

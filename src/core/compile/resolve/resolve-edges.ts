@@ -8,6 +8,7 @@ import { inferCallConditions, type UnresolvedCall } from "./call-conditions.ts";
 import { withCopyGroups } from "./copies.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { poolerConnections } from "./pooler-stations.ts";
+import { cacheBehind } from "./proxied-caches.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** Applies defaults and inferred settings to one node's outgoing edges, which must be in file order. */
@@ -23,7 +24,7 @@ export function resolveEdgesOf(
   );
   const calls = edges.map(({ edge, index, target, primary }) => {
     const settings = edgeSettingsOf(edge);
-    const cache = target.kind.role === "cache" ? target : null;
+    const cache = cacheBehind(target, targetsOf);
     return { edge, index, target, primary, cache, settings, mode: inferMode(source, target, settings, isDestination) };
   });
   const conditionAt = inferCallConditions(design, source, calls, targetsOf);

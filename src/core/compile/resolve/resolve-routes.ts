@@ -73,7 +73,7 @@ function summarize(edge: ResolvedEdge, uses: ReadonlyMap<string, JourneyVisit>):
   );
   const [first] = made;
   if (first === undefined)
-    return uses.size === 0 ? {} : { calls: {}, ...(isCacheCondition(edge) && always), exceptions: new Map() };
+    return uses.size === 0 ? {} : { calls: 0, ...(isCacheCondition(edge) && always), exceptions: new Map() };
   const totals = [...uses].map(([id, { calls }]) => [id, sumBy(calls, (call) => meanCalls(call, id))] as const);
   const total = totals[0]?.[1] ?? 0;
   const reads = made.filter(({ operation }) => operation === "read");
@@ -82,7 +82,7 @@ function summarize(edge: ResolvedEdge, uses: ReadonlyMap<string, JourneyVisit>):
     if ((conditions.get(id)?.of ?? null) === null) conditions.set(id, call.of === null ? always : call);
   const conditional = [...conditions.values()].find(({ of }) => of !== null);
   const { condition, of } = conditional ?? (made.every(({ visit }) => visit === edge.condition) ? edge : always);
-  const isOverridden = made.some(({ visit, operation }) => visit !== operation) || edge.operation === first.operation;
+  const isOverridden = made.some(({ call }) => call.operation !== null) || edge.operation === first.operation;
   const target = made.find(({ call }) => call.isAdmissionCheck) ?? first;
   return {
     calls: totals.every(([, each]) => each === total)

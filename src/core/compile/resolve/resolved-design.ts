@@ -52,7 +52,7 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   readonly target: ResolvedNode;
   /** The data store that the target replicates, or the target itself if it isn't a replica. */
   readonly primary: ResolvedNode;
-  /** The cache that the call reaches, or null if there is none. */
+  /** The cache that the call reaches, directly or through a proxy. Null if there is none. */
   readonly cache: ResolvedNode | null;
   readonly mode: NonNullable<EdgeSettingsWithDefaults["mode"]>;
   readonly conditionInferred: boolean;

@@ -11,7 +11,7 @@ import { finiteOrNull } from "#src/core/util/numbers.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { poolNeverQueues, transmissionMs } from "../link/edge-stations.ts";
 import { effectiveMode, payloadsOf } from "../resolve/batches.ts";
-import { conditionFor } from "../resolve/call-conditions.ts";
+import { conditionFor, followsRoutes } from "../resolve/call-conditions.ts";
 import type { CallCondition, ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import type { Costs } from "./cost/monthly-costs.ts";
 import { type SolvedDesign, stationResultOf } from "./solved-design.ts";
@@ -50,8 +50,15 @@ export function saturatedEdgeResourceOf(
 export function conditionReport(
   { resolved, model, callsOfEdge }: CompiledDesign,
   edge: ResolvedEdge,
-): Pick<EdgeReport, "condition" | "conditionByJourney" | "hitRatio"> {
+): Pick<EdgeReport, "condition" | "conditionByJourney" | "hitRatio" | "followsRoutes"> {
   const { exceptions } = edge;
+  const routed = followsRoutes(edge) && { followsRoutes: true as const };
+  if (edge.condition === "miss" && edge.conditionInferred) {
+    const related = routed ? [edge] : (resolved.outgoing[edge.source.index] ?? []);
+    const calls = related.flatMap(({ index }) => callsOfEdge[index] ?? []);
+    const isWrite = (call: number) => model.routines[model.calls[call]?.routine ?? -1]?.operation === "write";
+    if (calls.length > 0 && calls.every(isWrite)) return { condition: "always", ...routed };
+  }
   const readerIds =
     exceptions.size === 0
       ? []
@@ -70,13 +77,14 @@ export function conditionReport(
     condition: formatCondition(defaultCondition),
     ...(others.length > 0 && { conditionByJourney: Object.fromEntries(others) }),
     ...(hitRatio !== null && { hitRatio }),
+    ...routed,
   };
 }
 
 /** Whether the caller skips this cache because of an outage, so that every read is a miss. */
-function isBypassed({ incoming, outgoing }: ResolvedDesign, caller: ResolvedNode, cache: ResolvedNode): boolean {
-  const isConnected = incoming[cache.index]?.some(({ source }) => source.index === caller.index) === true;
-  return isConnected && outgoing[caller.index]?.every(({ target }) => target.index !== cache.index) === true;
+function isBypassed({ edges, outgoing }: ResolvedDesign, caller: ResolvedNode, cache: ResolvedNode): boolean {
+  const isLookup = (edge: ResolvedEdge): boolean => edge.source === caller && edge.cache === cache;
+  return caller !== cache && outgoing[caller.index]?.some(isLookup) === false && edges.some(isLookup);
 }
 
 /** Attempts per second on an edge, across all journeys. */

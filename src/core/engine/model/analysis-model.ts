@@ -54,6 +54,8 @@ export type Program =
    */
   | {
       readonly op: "lookup";
+      /** The cache's node index, if the calls go to its proxy. */
+      readonly cache?: number;
       readonly hitRatio: number;
       readonly callOnHit: number;
       readonly callOnMiss: number;

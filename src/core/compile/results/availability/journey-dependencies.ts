@@ -1,4 +1,5 @@
 import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
+import { edgesForJourney } from "#src/core/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { fanOutOf } from "#src/core/compile/resolve/partitions.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
@@ -236,10 +237,12 @@ function findMultiKeyCalls(
       if (step.op === "repeat" && step.meanCalls > 1) forEachStep(step.step, (inner) => void inLoops.add(inner));
       const isInLoop = repeated.has(index) || inLoops.has(step);
       for (const { call, isSync } of callsOf(step)) {
-        const { edge: edgeIndex = -1, routine = -1 } = model.calls[call] ?? {};
+        const { edge: edgeIndex = -1, routine = -1, callIndex } = model.calls[call] ?? {};
         const [edge, callee] = [resolved.edges[edgeIndex], model.routines[routine]];
         if (!isSync || edge === undefined || callee === undefined) continue;
-        if (isInLoop || meanCalls(edge, model.journeyIds[caller.journey] ?? "") > 1) repeated.add(routine);
+        const journeyId = model.journeyIds[caller.journey] ?? "";
+        const made = edgesForJourney([edge], journeyId).find((each) => each.callIndex === callIndex);
+        if (isInLoop || (made !== undefined && meanCalls(made, journeyId) > 1)) repeated.add(routine);
         const { target } = edge;
         const partitioning = partitions.get(target.index)?.partitioning;
         if (partitioning === undefined || caller.edge !== null || target.kind.role === "replica") continue;

@@ -304,7 +304,7 @@ class Assembler {
 
   private emitLookup(program: Extract<Program, { op: "lookup" }>, context: AssemblyContext): void {
     const call = this.model.calls[program.callOnHit];
-    const cache = this.behavior.edges[call?.edge ?? -1]?.target ?? -1;
+    const cache = program.cache ?? this.behavior.edges[call?.edge ?? -1]?.target ?? -1;
     const { count: keys, hitRatio } = program.keys ?? { count: 1, hitRatio: program.hitRatio };
     const table = this.beginLookup(context);
     const counted = context.currentRoutine.edge === null ? 0 : 1;

@@ -12,9 +12,9 @@ import type { NodeState } from "./node-state.ts";
  */
 export function resolveLookup(machine: Machine, frame: Frame, lookup: Lookup): i32 {
   const node = lookup.node;
-  const isPartitioned = lookup.edge !== null && lookup.edge!.isPartitioned;
+  const isUnreachable = lookup.edge !== null && (lookup.edge!.isPartitioned || lookup.edge!.target.isDown);
   // A cache-aside caller bypasses an unreachable cache, so every read is a miss.
-  if ((node.isDown || isPartitioned) && lookup.missWithoutLookup !== lookup.miss) {
+  if ((node.isDown || isUnreachable) && lookup.missWithoutLookup !== lookup.miss) {
     node.meter.misses += lookup.keys;
     frame.missed = lookup.keys;
     return lookup.missWithoutLookup;

@@ -2,6 +2,7 @@ import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { hasPurpose } from "#src/core/inference/names/role-hints.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { summarizeNames } from "#src/core/util/group-similar-rows.ts";
@@ -107,7 +108,10 @@ function findSeveralDatabases(design: Design, { journey, nodes, edges }: Journey
   const isWrite = design.journeys.get(journey)?.operation === "write";
   const calls = edges
     .flatMap((id) => design.edges.get(id) ?? [])
-    .filter(({ settings }) => !isWrite || settings?.["operation"] !== "read");
+    .filter(({ id, source, settings = {} }) => {
+      const listed = listedCalls(design.journeys.get(journey) ?? {}, source)?.filter(({ edge }) => edge === id);
+      return !isWrite || (listed?.some(({ operation }) => operation !== "read") ?? settings["operation"] !== "read");
+    });
   return nodes.flatMap((caller): readonly Flaw[] => {
     if (categoryOf(design.nodes.get(caller)) !== "server") return [];
     const stores = calls
