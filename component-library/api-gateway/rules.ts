@@ -24,6 +24,7 @@ const authenticationRoutingRule: FailureRule<{ readonly passesTo: string }> = {
       (call) =>
         call.to.kind === "authentication-service" &&
         call.callsPerSecond > 0 &&
+        !call.followsRoutes &&
         call.isSet("weight") &&
         !call.isSet("calls"),
     );

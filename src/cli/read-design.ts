@@ -1,10 +1,13 @@
 import { closeSync, fstatSync, openSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { catalog } from "#library/catalog.ts";
 import { DesignError } from "#src/api/design-error.ts";
 import { toOpenOptions } from "#src/api/options.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { compileDesign } from "#src/core/compile/compile-design.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import { toOpenedDesign } from "#src/io/files/opened-design.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
@@ -78,7 +81,23 @@ export async function readDesign(file: string, flags: ImportFlags = {}): Promise
       imported ? `${path}${note.line ? `:${note.line}` : ""}: ${note.message}` : formatWarningLine(path, note),
     );
   }
+  if (imported === undefined && first !== undefined) checkRoutes(file, design, first.bytes);
   return design;
+}
+
+/** Reports the route errors that only compiling finds, such as an infinite loop, at their positions in a JSON file. */
+function checkRoutes(file: string, design: Design, bytes: Uint8Array): void {
+  if ([...design.journeys.values()].every(({ route }) => route === undefined)) return;
+  const compiled = compileDesign(design, catalog);
+  const problems = compiled.ok ? [] : compiled.problem.filter(({ path }) => path.includes(".route["));
+  if (problems.length === 0) return;
+  const parsed = parseJsonText(new TextDecoder().decode(bytes));
+  throw new InvalidInputError(
+    problems.map((problem) => {
+      const path = (problem.path.match(/\w+/g) ?? []).map((key) => (/^\d/.test(key) ? Number(key) : key));
+      return formatErrorLine(file, { ...problem, ...(parsed.ok && parsed.value.locate({ path })) });
+    }),
+  );
 }
 
 /** Prepares a design for analysis, and applies the scenario if `scenarioId` is given. */

@@ -5,6 +5,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { arrowSize } from "#src/core/design/geometry/arrow-heads.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { listedCallCounts } from "#src/core/design/route.ts";
 import { formatConditionOverrides } from "#src/core/metrics/format-condition.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
@@ -37,7 +38,7 @@ export const edgeWidths: Readonly<Record<EdgeState, number>> = {
 export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
 
 /** The fields of a connection's report that affect its appearance. They don't change with the load. */
-export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
+export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio" | "followsRoutes">;
 
 type KindOf = (id: string) => ComponentKind | undefined;
 
@@ -101,7 +102,10 @@ function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeR
   const labels: string[] = [];
   if (report !== undefined)
     labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
-  if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
+  if (report?.followsRoutes === true) {
+    const [count = 1, other] = new Set(listedCallCounts(design.journeys, edge).values());
+    if (count !== 1 && other === undefined) labels.push(formatCalls(design, count));
+  } else if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
   else if (typeof settings.calls === "number" && settings.calls !== 1) labels.push(formatCalls(design, settings.calls));
   if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
   if (settings.endsLoop === true) labels.push("ends loop");

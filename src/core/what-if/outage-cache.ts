@@ -68,6 +68,7 @@ function touchedNodes({ nodes, edges, design }: ResolvedDesign, target: string):
 function canonicalize(design: Design, { down, errorRatio, cutEdges }: ScenarioState): CanonicalForm {
   const nodes = new Map([...design.nodes.keys()].map((id, index) => [id, index]));
   const journeys = new Map([...design.journeys.keys()].map((id, index) => [id, index]));
+  const edges = new Map([...design.edges.keys()].map((id, index) => [id, index]));
   const text = JSON.stringify([
     [...design.nodes.values()].map(({ id, kind, settings = {}, parent }) => [
       kind,
@@ -82,7 +83,14 @@ function canonicalize(design: Design, { down, errorRatio, cutEdges }: ScenarioSt
       canonicalSettings(edge, nodes, journeys),
       cutEdges.has(edge.id),
     ]),
-    [...design.journeys.values()].map(({ id: _, name: _name, source, ...rest }) => [nodes.get(source), rest]),
+    [...design.journeys.values()].map(({ id: _, name: _name, source, route, ...rest }) => [
+      nodes.get(source),
+      rest,
+      route?.map(({ caller, calls }) => [
+        nodes.get(caller),
+        calls.map(({ edge, of, label: _label, ...call }) => [edges.get(edge), nodes.get(of ?? ""), call]),
+      ]),
+    ]),
   ]);
   return { text, ids: [...design.nodes.keys(), ...design.edges.keys(), ...design.journeys.keys()] };
 }
@@ -111,8 +119,8 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
   const { resolved } = analysis.compiled;
   const callers = new Map<ResolvedNode, unknown[]>();
   const isInterchangeable = new Map<ResolvedNode, boolean>();
-  for (const { source, target, edge } of resolved.edges) {
-    appendTo(callers, target, [source.index, edge.settings ?? {}]);
+  for (const { source, target, edge, calls } of resolved.edges) {
+    appendTo(callers, target, [source.index, edge.settings ?? {}, calls]);
     const chooses = source.kind.role === "router" && source.kind.routing(source.rawSettings) !== "hash";
     isInterchangeable.set(
       target,
@@ -129,7 +137,11 @@ function findRepresentatives({ analysis, nodes }: Baseline): ReadonlyMap<string,
       node.node.settings ?? {},
       node.node.parent,
       callers.get(node),
-      (resolved.outgoing[node.index] ?? []).map(({ target, edge }) => [target.index, edge.settings ?? {}]),
+      (resolved.outgoing[node.index] ?? []).map(({ target, edge, journeyCalls = [] }) => [
+        target.index,
+        edge.settings ?? {},
+        [...journeyCalls].map(([id, calls]) => [id, calls.map(({ copyGroup: _, ...call }) => call)]),
+      ]),
       arrivalsPerSecond.toPrecision(10),
       offeredUtilization.toPrecision(10),
     ]);

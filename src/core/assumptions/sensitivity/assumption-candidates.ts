@@ -1,5 +1,6 @@
 import { isLinkedToRequirements } from "#src/core/compile/journey-rates.ts";
 import { requiredRates } from "#src/core/compile/requirement-estimates.ts";
+import { followsRoutes } from "#src/core/compile/resolve/call-conditions.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -160,12 +161,10 @@ class CandidateFinder {
   }
 
   /** If a component calls both a cache and a database, the database call is assumed to happen only on a cache miss. */
-  #condition(
-    { edge, source, condition, conditionInferred }: ResolvedEdge,
-    effect: number,
-  ): readonly PartialCandidate[] {
+  #condition(call: ResolvedEdge, effect: number): readonly PartialCandidate[] {
+    const { edge, source, condition, conditionInferred } = call;
     // Skip a connection that has guesses, because the Assumptions list already shows its condition.
-    if (edge.guessed !== undefined) return [];
+    if (edge.guessed !== undefined || followsRoutes(call)) return [];
     if (!conditionInferred || condition !== "miss" || source.kind.role === "cache" || this.#factor < 1) return [];
     return [
       { of: "edge", id: edge.id, setting: "condition", value: "miss", tried: "always", estimatedEffect: effect / 2 },

@@ -74,6 +74,8 @@ export interface NodeFacts {
   readonly writesPerSecond: number;
   readonly callers: readonly CallFacts[];
   readonly callees: readonly CallFacts[];
+  /** Returns one journey's calls, with its counts, order, and conditions. Rates still cover all journeys. */
+  calleesFor(journeyId: string): readonly CallFacts[];
   /** Enclosing groups, innermost first. */
   readonly groups: readonly {
     readonly id: string;
@@ -123,7 +125,13 @@ export interface CallFacts
   readonly definition: DesignEdge;
   isSet(setting: string): boolean;
   readonly networkMs: number;
+  /** The connection's order. A route can override it, so compare calls from `calleesFor`. */
   readonly order: number;
+  /** ID of the cache that the call reaches, directly or through a proxy. */
+  readonly cacheId: string | null;
+  /** Whether routes define all calls over this connection. */
+  readonly followsRoutes: boolean;
+  readonly operation: "read" | "write" | null;
   readonly hasCircuitBreaker: boolean;
   /** Returns the fraction of attempts that take longer than `ms`. Calls to an overloaded component don't count. */
   fractionSlowerThan(ms: number): number;

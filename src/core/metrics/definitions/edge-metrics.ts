@@ -1,5 +1,6 @@
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { listedCallCounts } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import {
   formatBytes,
@@ -16,9 +17,20 @@ import { findReportedEdge, type ReportedEdge } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, byDefinition, type MetricDefinition, trafficEquations } from "./metric-definition.ts";
 
-const settingsOf = ({ id }: EdgeReport, { design }: ExplanationContext) => {
+const settingsOf = (
+  { id, followsRoutes }: EdgeReport,
+  { design }: Pick<ExplanationContext, "design">,
+): ReturnType<typeof edgeSettingsOf> => {
   const edge = design.edges.get(id);
-  return edge === undefined ? {} : edgeSettingsOf(edge);
+  if (edge === undefined) return {};
+  const counts = listedCallCounts(design.journeys, edge);
+  if (counts.size === 0) return edgeSettingsOf(edge);
+  const [first = 1, second] = new Set([
+    ...counts.values(),
+    ...(followsRoutes ? [] : [edgeSettingsOf(edge).calls ?? 1]),
+  ]);
+  const isUniform = second === undefined && (!followsRoutes || counts.size === design.journeys.size);
+  return { ...edgeSettingsOf(edge), calls: isUniform ? first : Object.fromEntries(counts) };
 };
 const formatCalls = ({ calls, callsPerTrip = 1, batch = 1 }: ReturnType<typeof edgeSettingsOf>): string =>
   `${typeof calls === "object" ? "per journey" : formatNumber(calls ?? 1)}${callsPerTrip > 1 ? `, up to ${callsPerTrip} per round trip` : ""}${batch > 1 ? `, writes in batches of ${formatNumber(batch)}` : ""}`;
@@ -113,8 +125,10 @@ export function explainEdge(
 }
 
 function callAssumptions({ edge, report }: ReportedEdge, { design }: ExplanationContext): Explanation["assumptions"] {
-  const settings = edgeSettingsOf(edge);
+  const settings = { ...edgeSettingsOf(edge), ...settingsOf(report, { design }) };
   const row = (setting: string, value: string, name: keyof typeof settings) => {
+    if (report.followsRoutes && name !== "networkMs")
+      return { setting, value, source: "set in a route", isDefault: false };
     const isDefault = settings[name] === undefined;
     return { setting, value, source: isDefault ? "default or inferred" : "set in this design", isDefault };
   };

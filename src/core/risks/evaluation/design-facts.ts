@@ -1,4 +1,6 @@
 import { type PreparedAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
+import { edgesForJourney, followsRoutes } from "#src/core/compile/resolve/call-conditions.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
 import { primaryOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { containersOf, type ResolvedEdge, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
@@ -165,6 +167,12 @@ class LazyNodeFacts implements NodeFacts {
     return this.cachedCallees;
   }
 
+  calleesFor(journeyId: string): readonly CallFacts[] {
+    return edgesForJourney(this.facts.analysis.compiled.resolved.outgoing[this.node.index] ?? [], journeyId)
+      .filter((edge) => meanCalls(edge, journeyId) > 0)
+      .map((edge) => callFacts(this.facts, edge));
+  }
+
   private callsOf(edges: readonly (readonly ResolvedEdge[])[]): readonly CallFacts[] {
     return (edges[this.node.index] ?? []).map((edge) => this.facts.call(edge));
   }
@@ -239,6 +247,8 @@ function callFacts(facts: LazyDesignFacts, edge: ResolvedEdge): CallFacts {
     mode: metrics?.mode ?? edge.mode,
     callerWaits: callerWaits({ ...edge, mode: metrics?.mode ?? edge.mode }),
     definition: edge.edge,
+    cacheId: edge.cache?.node.id ?? null,
+    followsRoutes: edge.callIndex !== undefined || followsRoutes(edge),
     isSet: (setting) => hasOwnSetting(edge.edge, setting),
     hasCircuitBreaker: edge.circuitBreaker !== null,
     fractionSlowerThan: (ms) => slowAttemptFraction(facts, edge, ms),

@@ -216,8 +216,9 @@ function guessedCallTo(component: NodeFacts): CallFacts | undefined {
   return undefined;
 }
 
-function isTrafficGuessed({ definition, condition, from }: CallFacts): boolean {
+function isTrafficGuessed({ definition, condition, from, followsRoutes }: CallFacts): boolean {
   if (definition.guessed === undefined) return false;
+  if (followsRoutes) return isGuessed(definition, "batch");
   if (["condition", "calls", "batch"].some((key) => isGuessed(definition, key))) return true;
   if (condition === "miss") return definition.settings?.["condition"] === undefined;
   // A read-only or write-only call also counts as inferred if the journey's read/write mix was.

@@ -1,3 +1,4 @@
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import type { CallFacts, JourneyFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
@@ -22,10 +23,19 @@ const sequentialCalls: StructuralRule = {
     design.nodes
       .filter(({ role }) => role === "server")
       .flatMap(({ callees }) => callees)
-      .filter((call) => call.mode === "synchronous" && call.condition === "always" && call.isSet("calls"))
+      .filter(
+        (call) =>
+          call.mode === "synchronous" &&
+          call.from.visits.some(({ journey }) => meanCalls(call, journey.id) >= minSequentialCalls),
+      )
       .flatMap((call) => {
         const worst = maxBy(
-          call.from.visits.flatMap(({ journey }) => measureSequentialCalls(call, journey)),
+          call.from.visits.flatMap(({ journey }) =>
+            call.from
+              .calleesFor(journey.id)
+              .filter(({ id, condition }) => id === call.id && condition === "always")
+              .flatMap((made) => measureSequentialCalls(made, journey)),
+          ),
           (item) => item.shareOfTime,
         );
         if (worst === undefined || worst.shareOfTime < minLatencyFraction) return [];
@@ -51,9 +61,10 @@ const sequentialCalls: StructuralRule = {
 };
 
 /** Returns an empty array if there are only a few calls, or if the journey doesn't wait for all of them. */
-function measureSequentialCalls({ to, definition, networkMs, callsPerTrip }: CallFacts, journey: JourneyFacts) {
-  const { calls: amounts, concurrentCalls = 1 } = edgeSettingsOf(definition);
-  const lookups = (typeof amounts === "object" ? amounts[journey.id] : amounts) ?? 0;
+function measureSequentialCalls(call: CallFacts, journey: JourneyFacts) {
+  const { to, definition, networkMs, callsPerTrip } = call;
+  const { concurrentCalls = 1 } = edgeSettingsOf(definition);
+  const lookups = meanCalls(call, journey.id);
   const callsAtOnce = callsPerTrip * concurrentCalls;
   const calls = callsAtOnce > 1 ? Math.ceil(lookups / callsAtOnce) : lookups;
   if (calls < minSequentialCalls) return [];

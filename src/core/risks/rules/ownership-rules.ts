@@ -187,13 +187,19 @@ const lockOrder: StructuralRule = {
     const firstCallByLockOrder = new Map<string, CallFacts>();
     const pairs = design.nodes
       .filter(({ role }) => role === "server")
-      .flatMap(({ callees }) => {
-        const locks = callees.filter(({ to, callsPerSecond }) => to.kind === "lock-service" && callsPerSecond > 0);
+      .filter(({ callees }) => callees.some(({ to }) => to.kind === "lock-service"))
+      .flatMap((node) => node.visits.map(({ journey }) => node.calleesFor(journey.id)))
+      .flatMap((callees) => {
+        const locks = callees
+          .filter(({ to, callsPerSecond }) => to.kind === "lock-service" && callsPerSecond > 0)
+          // A second call over the same connection releases the lock.
+          .filter((call) => callees.find(({ id }) => id === call.id) === call);
         return locks.flatMap((first) =>
           locks.filter(({ order }) => order > first.order).map((next) => ({ first, next })),
         );
       });
-    return pairs.flatMap(({ first, next }) => {
+    const distinct = new Map(pairs.map((pair) => [`${pair.first.id} ${pair.next.id}`, pair]));
+    return [...distinct.values()].flatMap(({ first, next }) => {
       const other = firstCallByLockOrder.get(JSON.stringify([next.to.id, first.to.id]));
       firstCallByLockOrder.set(JSON.stringify([first.to.id, next.to.id]), first);
       if (other === undefined || other.from === first.from || first.to === next.to) return [];

@@ -66,7 +66,7 @@ function isHardDependency(call: CallFacts): boolean {
   return !from.callees.some(({ condition, to }) => condition === "fallback" && coordinatorKinds.has(to.kind));
 }
 
-function isWrite({ definition }: CallFacts): boolean {
-  const { condition, operation } = userSettings(definition);
+function isWrite(call: CallFacts): boolean {
+  const { condition, operation } = call.followsRoutes ? call : userSettings(call.definition);
   return condition === "write" || operation === "write";
 }

@@ -1,4 +1,3 @@
-import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { downstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
@@ -15,24 +14,27 @@ export const transactionRule: StructuralRule = {
   firesWhen: "A call that takes at least 100 ms or reaches a third party is ordered inside a transaction.",
   source: "Little 1961: connections in use = transaction rate × time per transaction.",
   check: ({ design }) =>
-    design.nodes.flatMap(({ callees }) => {
-      if (!callees.some(({ transaction }) => transaction)) return [];
-      const calls = callees.filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0);
-      return calls.flatMap((call) => {
-        const around = calls.filter((other) => other.transaction && other.to !== call.to && sharesJourney(call, other));
-        const first = around.find(
-          ({ to, order }) => order <= call.order && around.some((last) => last.to === to && last.order >= call.order),
-        );
-        return first === undefined ? [] : checkCall(call, first, around);
-      });
+    design.nodes.flatMap((node) => {
+      if (!node.callees.some(({ transaction }) => transaction)) return [];
+      const findings = node.visits.flatMap(({ journey }) => checkJourney(node.calleesFor(journey.id)));
+      return node.callees.flatMap(({ id }) => findings.find(({ edges }) => edges?.[0] === id) ?? []);
     }),
 };
 
-/** Whether one request can make both calls. */
-function sharesJourney(first: CallFacts, second: CallFacts): boolean {
+function checkJourney(callees: readonly CallFacts[]): readonly StructuralFinding[] {
+  const calls = callees.filter(({ mode, callsPerSecond }) => mode === "synchronous" && callsPerSecond > 0);
+  return calls.flatMap((call) => {
+    const around = calls.filter((other) => other.transaction && other.to !== call.to && sharesRequest(call, other));
+    const first = around.find(
+      ({ to, order }) => order <= call.order && around.some((last) => last.to === to && last.order >= call.order),
+    );
+    return first === undefined ? [] : checkCall(call, first, around);
+  });
+}
+
+function sharesRequest(first: CallFacts, second: CallFacts): boolean {
   const conditions = [first.condition, second.condition];
-  if (conditions.includes("read") && conditions.includes("write")) return false;
-  return first.from.visits.some(({ journey }) => [first, second].every((call) => meanCalls(call, journey.id) > 0));
+  return !(conditions.includes("read") && conditions.includes("write"));
 }
 
 function checkCall(call: CallFacts, first: CallFacts, around: readonly CallFacts[]): StructuralFinding | [] {

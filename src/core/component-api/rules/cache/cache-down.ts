@@ -11,6 +11,7 @@ import {
 import { type FailureRule, type Finding, solveWhatIf } from "../failure-rule.ts";
 import { affectedJourneys, isJustBelowCapacity, mayOverload } from "../node-queries.ts";
 import type { ChangedDesign, NodeFacts } from "../rule-facts.ts";
+import { lookupsOf } from "./cache-helpers.ts";
 
 interface CacheReliabilitySettings {
   readonly mtbfHours: number;
@@ -118,8 +119,8 @@ function findOverloads(nodes: readonly NodeFacts[], changed: ChangedDesign, load
  */
 function hasNoFallback(node: NodeFacts): boolean {
   if (node.metrics.units > 1 && node.callees.length > 0) return false;
-  return node.callers.some(
-    ({ from, optional }) =>
-      !optional && !from.callees.some(({ of, condition }) => of === node.id || condition === "fallback"),
+  return lookupsOf(node).some(
+    ({ from, optional, cacheId }) =>
+      !optional && !from.callees.some(({ of, condition }) => of === cacheId || condition === "fallback"),
   );
 }
