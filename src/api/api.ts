@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { intervalReport } from "#src/core/assumptions/sensitivity/interval-report.ts";
+import { reportTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
@@ -46,7 +47,12 @@ export const readDesign: typeof Promised.readDesign = (content, { files: others 
 export const analyze: typeof Promised.analyze = (file, options = {}) => {
   const design = validateInput(file, options);
   const state = solvedStateOf(design, options);
-  const analysis = { ...refinedReport(state), guesses: analyzeGuesses(state), ...measurementsField(design) };
+  const analysis = {
+    ...refinedReport(state),
+    guesses: analyzeGuesses(state),
+    trafficWarnings: reportTrafficWarnings(design),
+    ...measurementsField(design),
+  };
   const certainty = unwrapOrThrow(analyzeInputRanges(design, analysis.load, options.scenario));
   return { ...analysis, ...(certainty !== null && { intervals: intervalReport(certainty) }) };
 };

@@ -40,6 +40,15 @@ export interface Analysis {
   readonly warnings: readonly string[];
   /** The prediction for each measurement. Absent if the design has none. */
   readonly measurements?: readonly MeasurementComparison[];
+  /** Implausible traffic, such as requests that end at a load balancer, with the most likely fix. */
+  readonly trafficWarnings: readonly {
+    readonly check: string;
+    readonly level: "warning" | "hint";
+    readonly nodes: readonly string[];
+    readonly edges: readonly string[];
+    readonly message: string;
+    readonly fix: string;
+  }[];
   /** The traffic, types, and settings that Plimsoll guessed. Those that can change the verdict come first. */
   readonly guesses: readonly {
     readonly type:

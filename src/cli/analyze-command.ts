@@ -10,6 +10,7 @@ import {
 } from "#src/core/assumptions/sensitivity/format-sensitivity.ts";
 import { intervalReport } from "#src/core/assumptions/sensitivity/interval-report.ts";
 import type { SensitivityResult } from "#src/core/assumptions/sensitivity/sensitivity-result.ts";
+import { formatTrafficWarnings, reportTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
@@ -84,7 +85,13 @@ export async function analyze(file: string, options: AnalyzeOptions, print: (tex
   const report = refinedReport(state);
   const measured = measurementsField(design);
   if (options.json === true) {
-    const json = { ...report, guesses: analyzeGuesses(state), ...measured, ...intervals };
+    const json = {
+      ...report,
+      guesses: analyzeGuesses(state),
+      trafficWarnings: reportTrafficWarnings(design),
+      ...measured,
+      ...intervals,
+    };
     for (const lines of streamJsonLines(json)) print(lines);
   } else {
     print(formatSummary(state, report, options.all === true));
@@ -193,6 +200,8 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
   if (counts.length > 0) lines.push("", `Auto-sized instances: ${counts.join(", ")}.`);
   for (const shards of report.data.sharding.flatMap((sharding) => shardTable(design, sharding) ?? []))
     lines.push("", shards.caption, ...formatTextTable(...formatShardTable(shards)));
+  const warnings = formatTrafficWarnings(design);
+  if (warnings.length > 0) lines.push("", ...warnings);
   const guesses = formatGuesses(
     analyzeGuesses(state),
     showAll ? Number.POSITIVE_INFINITY : maxGuessRows,

@@ -6,6 +6,7 @@ import type { Circumstances } from "#src/api/types.ts";
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
+import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { searchComponents } from "#src/core/component-api/component-search.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
@@ -89,6 +90,7 @@ export function formatAnalysisResponse(design: Design, options: Circumstances, i
         `${journeyName(design, id)}: ${formatRateOf(offeredPerSecond)}, p50 ${formatDurationMs(p50)}, p99 ${formatDurationMs(p99)} (${kind}: ${model})`,
     ),
     ...describeRefinement(design, report),
+    ...formatTrafficWarnings(design),
     ...formatGuesses(
       analyzeGuesses(state),
       isDetailed ? Number.POSITIVE_INFINITY : 10,

@@ -28,6 +28,9 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   reply: ({ source, target }) => `${target} calls ${source}, so this looks like the response`,
   loop: ({ source, target }) => `the call from ${source} to ${target} closes a loop that would never end`,
   "change-stream": ({ source, target }) => `a database such as ${source} sends only its changes to ${target}`,
+  job: ({ source, target }) => `${source} starts background work in ${target} and doesn't wait for it`,
+  schedule: ({ source, label }) => `“${label}” suggests that each instance of ${source} calls on a schedule`,
+  percentage: ({ source }) => `the traffic at ${source} has a single rate, so a percentage applies to all of it`,
   entry: ({ source, target, value }) =>
     value === "read"
       ? `${source} has another entry point, and ${target} usually serves static content`
@@ -38,7 +41,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   "separate-cache": ({ source, target }) =>
     `the name of the cache that ${source} calls suggests it doesn't cache ${target}`,
   route: ({ source, target }) =>
-    `a route sends one journey to ${target}, and ${source} has other services for the rest`,
+    `you chose a service behind ${source} for a journey, which changes what is left for ${target}`,
   keyword: ({ source }) => `the journeys were matched to the names of the components that ${source} calls`,
   "journey-name": ({ source, target }) => `journey names match ${target} or another service that ${source} calls`,
   "service-name": ({ source, target }) =>

@@ -81,7 +81,7 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
     case "condition":
       return conditionLabels[String(value)] ?? String(value);
     case "calls":
-      return formatCalls(design, value);
+      return rule === "schedule" ? "scheduled" : formatCalls(design, value);
     case "weight":
       return value === 1 && rule === "split" ? "even split" : formatPercent(Number(value));
     case "batch":

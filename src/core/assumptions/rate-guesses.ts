@@ -18,8 +18,8 @@ const labels: Readonly<Record<Mix, string>> = {
 
 const reasons: Readonly<Record<Mix, string>> = {
   both: "has a single rate, and the design handles its reads and writes differently",
-  reads: "has a single rate and reaches no write-only or replicated component",
-  writes: "is a device or a producer, or reaches only brokers",
+  reads: "only reads, or reaches no write-only or replicated component",
+  writes: "is a device or a producer, or has nothing to read",
 };
 
 export const mixes: readonly Mix[] = ["reads", "writes", "both"];

@@ -5,17 +5,11 @@ import { indexById } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { guessLoops, guessReplies } from "./rules/cycles.ts";
 import { guessFromLabels } from "./rules/guess-from-labels.ts";
+import { guessMix } from "./rules/guess-mix.ts";
 import { guessTraffic } from "./rules/guess-traffic.ts";
 import { completeNode } from "./rules/node-settings.ts";
 import { guessTypesByName, guessTypesByPosition } from "./rules/node-types.ts";
-import {
-  findSingleRates,
-  type Mix,
-  onlyReads,
-  onlyWrites,
-  type SingleRate,
-  withMixes,
-} from "./rules/read-write-split.ts";
+import { findSingleRates, type Mix, type SingleRate, withMixes } from "./rules/read-write-split.ts";
 import { createSketch, guess, retract, type SketchEdge } from "./sketch.ts";
 
 /**
@@ -37,8 +31,7 @@ export function inferTraffic(design: Design): Design {
   const mixes = new Map<SingleRate, Mix>();
   for (const rate of rates) {
     const source = sketch.nodes.get(rate.journey.source);
-    if (source === undefined) mixes.set(rate, "reads");
-    else mixes.set(rate, onlyWrites(source) ? "writes" : onlyReads(source) ? "reads" : "both");
+    mixes.set(rate, source === undefined ? "reads" : guessMix(sketch, source, [...confirmed.values()]));
   }
   const undo = rates.length === 0 ? null : checkpoint(sketch.edges);
   let journeys = withMixes(confirmed, mixes);
@@ -61,15 +54,14 @@ export function inferTraffic(design: Design): Design {
 
 /** Returns a function that undoes all guesses made after this call. */
 function checkpoint(edges: readonly SketchEdge[]): () => void {
-  const saved = edges.map((edge) => ({
-    edge,
-    guesses: [...edge.rules].map(([key, rule]) => ({ key, rule, value: edge.values.get(key) ?? null })),
-  }));
+  const saved = edges.flatMap((edge) =>
+    edge.rules.size === 0
+      ? []
+      : [...edge.rules].map(([key, rule]) => ({ edge, key, rule, value: edge.values.get(key) ?? null })),
+  );
   return () => {
-    for (const { edge, guesses } of saved) {
-      retract(edge, ...edge.rules.keys());
-      for (const { key, value, rule } of guesses) guess(edge, key, value, rule);
-    }
+    for (const edge of edges) retract(edge, ...edge.rules.keys());
+    for (const { edge, key, value, rule } of saved) guess(edge, key, value, rule);
   };
 }
 

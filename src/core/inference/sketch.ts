@@ -1,12 +1,14 @@
 import { catalog } from "#library/catalog.ts";
+import type { EdgeExpectations } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue } from "#src/core/design/document.ts";
-import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeRule } from "./rule-ids.ts";
 import { type Tokens, tokenize } from "./tokens.ts";
 
-/** A mutable working copy of a design that the inference rules fill in. It starts with no guesses. */
+/** A mutable working copy of a design that the inference rules fill in. By default, it starts with no guesses. */
 export interface Sketch {
   readonly nodes: ReadonlyMap<string, SketchNode>;
   readonly edges: readonly SketchEdge[];
@@ -20,6 +22,8 @@ export interface SketchNode {
   /** True if the type was inferred from the node's connections instead of its name. */
   isTypedByPosition: boolean;
   readonly hasJourney: boolean;
+  /** ID of the region that contains the node. */
+  readonly region: string | null;
   /** The calls that routes list for the node, by journey ID. */
   readonly listed: Map<string, readonly RouteCall[]>;
   /** The node's calls. Display-only edges are removed from `outgoing` and `incoming`. */
@@ -39,7 +43,11 @@ export interface SketchEdge {
   readonly rules: Map<string, EdgeRule>;
 }
 
-export function createSketch({ nodes, edges }: Design, journeys: readonly Journey[]): Sketch {
+export function createSketch(
+  { nodes, edges }: Design,
+  journeys: readonly Journey[],
+  { keepsGuesses = false } = {},
+): Sketch {
   const sources = new Set(journeys.map(({ source }) => source));
   const sketchNodes = new Map<string, SketchNode>();
   for (const record of nodes.values()) {
@@ -50,6 +58,7 @@ export function createSketch({ nodes, edges }: Design, journeys: readonly Journe
       role: roleOf(record.kind),
       isTypedByPosition: false,
       hasJourney: sources.has(record.id),
+      region: regionOf(nodes, record),
       listed: new Map(),
       outgoing: [],
       incoming: [],
@@ -66,8 +75,11 @@ export function createSketch({ nodes, edges }: Design, journeys: readonly Journe
   for (const record of edges.values()) {
     const [source, target] = [sketchNodes.get(record.source), sketchNodes.get(record.target)];
     if (source === undefined || target === undefined) continue;
-    const values = new Map(Object.entries(userSettings(record)));
-    if (record.drawnOnly !== undefined && !isGuessed(record, "drawnOnly")) values.set("drawnOnly", record.drawnOnly);
+    const values = new Map<string, JsonValue>();
+    for (const [key, value] of Object.entries(record.settings ?? {}))
+      if (keepsGuesses || !isGuessed(record, key)) values.set(key, value);
+    if (record.drawnOnly !== undefined && (keepsGuesses || !isGuessed(record, "drawnOnly")))
+      values.set("drawnOnly", record.drawnOnly);
     const label = tokenize(record.literalName === true ? "" : (record.name ?? ""));
     const edge = { record, source, target, label, isListed: listedEdges.has(record.id), values, rules: new Map() };
     sketchEdges.push(edge);
@@ -78,8 +90,29 @@ export function createSketch({ nodes, edges }: Design, journeys: readonly Journe
   return { nodes: sketchNodes, edges: sketchEdges };
 }
 
+function regionOf(nodes: Design["nodes"], record: DesignNode): string | null {
+  if (record.parent === undefined) return null;
+  const ancestors = new Set([record]);
+  for (const { id, kind, parent = "" } of ancestors) {
+    if (kind === "region") return id;
+    ancestors.add(nodes.get(parent) ?? record);
+  }
+  return null;
+}
+
+export function areInDifferentRegions(first: SketchNode, second: SketchNode): boolean {
+  return first.region !== null && second.region !== null && first.region !== second.region;
+}
+
 export function roleOf(kind: string): Role {
   return catalog.get(kind)?.role ?? "server";
+}
+
+const edgeRoles = new Map<string, EdgeExpectations | undefined>();
+
+/** Returns what a type with default settings expects of its connections. */
+export function edgeRolesOf(kind: string): EdgeExpectations | undefined {
+  return getOrCreate(edgeRoles, kind, () => catalog.get(kind)?.edges({}));
 }
 
 export function isCall({ values }: SketchEdge): boolean {

@@ -14,13 +14,25 @@ export function tokenize(text: string): Tokens {
   if (cached !== undefined) return cached;
   const spaced = separateCamelCase(text);
   // Include both the split and unsplit forms, because "PagerDuty" is one word but "OrderService" is two.
-  const tokens = new Set(toTokens(spaced === text ? text : `${text} ${spaced}`).map(singular));
+  const tokens = new Set(
+    toTokens(spaced === text ? text : `${text} ${spaced}`)
+      .map(singular)
+      .flatMap(splitJoined),
+  );
   if (cache.size >= maxCacheSize) cache.clear();
   cache.set(text, tokens);
   return tokens;
 }
 
+/** Splits a name such as "paymentservice", so that it means the same as "payment-service". */
+function splitJoined(token: string): readonly string[] {
+  const [, head, noun] =
+    /^(?!micro|fastapi|openapi)(.{3,})(service|svc|server|worker|api|queue|gateway)$/.exec(token) ?? [];
+  return head === undefined || noun === undefined ? [token] : [singular(head), noun];
+}
+
 export function hasAny(tokens: Tokens, vocabulary: Tokens): boolean {
+  if (tokens.size === 0) return false;
   for (const token of tokens) if (vocabulary.has(token)) return true;
   return false;
 }

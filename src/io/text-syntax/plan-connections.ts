@@ -56,6 +56,8 @@ export function planConnections(
     }
   }
 
+  orientJobQueues(plannedEdges, draft);
+
   const findLinks = () => [
     ...[...draft.before.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     ...plannedEdges.filter(({ meaning }) => meaning !== "shows"),
@@ -85,6 +87,32 @@ export function planConnections(
   }
   plan.finish();
   return truncatedAt;
+}
+
+/** A worker whose only input is a cache that it "reads from" takes its jobs from there, as Sidekiq does from Redis. */
+function orientJobQueues(edges: PlannedEdge[], draft: Draft): void {
+  const kindOf = (id: string): string | undefined => draft.nodes.get(id)?.kind;
+  for (const [index, { label, ...edge }] of edges.entries()) {
+    const { meaning, source, target } = edge;
+    if (meaning !== "reads" || kindOf(source) !== "worker" || kindOf(target) !== "cache") continue;
+    const hasInput =
+      [...draft.journeys.values()].some((journey) => journey.source === source) ||
+      [...edges, ...draft.edges.values()].some((other) => other.target === source) ||
+      edges.some(
+        (other) =>
+          other.source === source &&
+          other.meaning === "reads" &&
+          catalog.get(kindOf(other.target) ?? "")?.role === "broker",
+      );
+    if (!hasInput)
+      edges[index] = {
+        ...edge,
+        meaning: "calls",
+        source: target,
+        target: source,
+        ...(label !== undefined && label !== "reads" && { label }),
+      };
+  }
 }
 
 function toPlannedEdge({ at, meaning, label }: ParsedArrow, start: End, end: End, draft: Draft): PlannedEdge {

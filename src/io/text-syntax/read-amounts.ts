@@ -103,17 +103,18 @@ const otherMeasure =
 
 /** Matches numbers such as "10 000", "10,000", and "1.5k". */
 const rateNumber = String.raw`~?(\d{1,3}(?: \d{3})+(?:\.\d+)?|\d[\d.,]*)\s?([kKmMbB]|bn)?`;
-const requests =
-  "requests?|reqs?|queries|calls?|messages?|msgs?|events?|ops|txn?s?|transactions?|jobs?|orders?|uploads?|views?|clicks?|hits?|searches";
+const requests = "requests?|reqs?|queries|calls?|ops|txn?s?|transactions?|views?|clicks?|hits?|searches";
+/** A rate of these is a rate of writes. */
+const writtenItems = "(?:message|msg|event|job|order|upload|span|sample|record|log|email)s?";
 const period = "s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|d|days?|weeks?|months?";
 const operation = "(reads?|writes?)";
-const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|${operation})\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:\s(?:at\s)?peak)?`;
+const rate = String.raw`${rateNumber}\s?(?:(?:${requests}|(reads?|writes?|${writtenItems}))\s?)?(?:(?:\/\s?|per\s|an?\s)(${period})|[rqte]ps|[rqt](pm))(?:\s(?:at\s)?peak)?`;
 
 function readRate(groups: readonly (string | undefined)[], verb: string | undefined, before: string): Amounts | null {
   const [digits = "", multiple = "", noun = verb, per = "s", perMinute] = groups;
   const perSecond = amountOf(`${digits}${multiple}/${perMinute === undefined ? per : "min"}`, "/s");
   if (perSecond === null || otherMeasure.test(before)) return null;
-  const isWrite = /^w/i.test(verb ?? noun ?? "");
+  const isWrite = !/^read/i.test(verb ?? noun ?? "read");
   return {
     rates: [{ operation: isWrite ? "write" : "read", perSecond, ...(noun === undefined && { isTotal: true }) }],
   };

@@ -92,3 +92,10 @@ it("doesn't limit targets with typed percentages to reads or writes", () => {
     [0.5, 0.3, 0.2].map((weight) => ({ weight })),
   );
 });
+
+it("sends a journey only to the router's target whose calls name it", () => {
+  const sketch = sketchFrom(`${both} -> gateway -> menu, cart`);
+  const edge = { id: "gateway-to-cart", source: "gateway", target: "cart", settings: { calls: { "users-writes": 1 } } };
+  const { edges } = inferTraffic({ ...sketch, edges: new Map(sketch.edges).set(edge.id, edge) });
+  expect(edges.get("gateway-to-menu")?.settings).toEqual({ calls: { "users-reads": 1 } });
+});

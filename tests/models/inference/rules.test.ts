@@ -34,7 +34,12 @@ describe("guesses on connections", () => {
       "api > geo service",
       { calls: [0.3, "label"] },
     ],
-    ["a fan-out in a label", `${both} -> api -> geo service: tiles x6`, "api > geo service", { calls: [6, "label"] }],
+    [
+      "a fan-out in a label",
+      `${both} -> api -> geo service: 6x map tiles`,
+      "api > geo service",
+      { calls: [6, "label"] },
+    ],
     [
       "no traffic from a hit rate or a retry count",
       `${both} -> api -> geo service: retry x3, redis: warm 90% hit`,
@@ -69,13 +74,13 @@ describe("guesses on connections", () => {
     ["a batch size in a label", `${both} -> api -> mysql: bulk of 200 rows`, "api > mysql", { batch: [200, "label"] }],
     [
       "a weight behind a router",
-      `${both} -> lb -> canary service: about 5%, stable service`,
+      `${both} -> lb -> canary service: 5% of visitors, stable service`,
       "load balancer > canary service",
       { weight: [0.05, "label"] },
     ],
     [
       "the remaining weight",
-      `${both} -> lb -> canary service: about 5%, stable service`,
+      `${both} -> lb -> canary service: 5% of visitors, stable service`,
       "load balancer > stable service",
       { weight: [0.95, "split"] },
     ],
@@ -106,7 +111,7 @@ describe("guesses on connections", () => {
     ],
     [
       "no end if a percentage damps the cycle",
-      "users writes 5/s -> api -> kafka -> worker -> kafka: about 20%",
+      "users writes 5/s -> api -> kafka -> worker -> kafka: 20% of jobs",
       "worker > kafka",
       { calls: [0.2, "label"] },
     ],

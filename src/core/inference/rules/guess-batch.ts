@@ -19,15 +19,28 @@ export function guessBatch(visit: Visit, edge: SketchEdge): void {
 }
 
 const aggregators = tokenize("aggregator aggregation rollup");
+const transforming = tokenize(
+  "enrich enricher enriched enrichment join joiner joined transform clean cleaned raw router",
+);
 const perEvent = tokenize("each every lookup enrich enrichment score scoring predict model inference feature ml ai");
 
 /** Returns true if the edge carries aggregated output. A stream processor's per-event lookups aren't aggregated. */
 function isAggregate({ source, target, label }: SketchEdge): boolean {
   const aggregates =
     source.kind === "stream-processor" || (source.kind === "worker" && hasAny(source.name, aggregators));
+  // A processor that scores each event publishes a result for each.
+  const isResult =
+    aggregates &&
+    target.role === "broker" &&
+    source.outgoing.some(
+      (call) => call.target.role !== "store" && call.target.role !== "cache" && hasAny(call.target.name, perEvent),
+    );
   return (
     aggregates &&
+    !isResult &&
+    target.kind !== "search-index" &&
     !hasAny(label, perEvent) &&
+    ![source.name, label, target.name].some((name) => hasAny(name, transforming)) &&
     (target.role === "store" || target.role === "broker" || !hasAny(target.name, perEvent))
   );
 }

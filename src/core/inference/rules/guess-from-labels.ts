@@ -1,18 +1,25 @@
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
+import { forwards, guess, isCall, isCoordinator, isStore, type Sketch, type SketchEdge } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { competingCalls } from "./weighted-calls.ts";
 
 const writing = tokenize(
   "write post put patch delete insert upsert update upload create new save store persist charge submit cdc binlog wal",
 );
+/** These are also nouns, or have other uses, so they count only as a label's verb or after "on". */
+const writingVerbs = tokenize(
+  "send publish produce emit ingest enqueue append commit add edit change place reserve pay purchase checkout register signup start trigger invalidate purge",
+);
+export const everyRequest = tokenize(
+  "click clickstream view viewing pageview impression exposure log logging metric telemetry usage trace span",
+);
 const reading = tokenize("read get select view download fetch query search lookup browse list");
-const asynchronous = tokenize("async asynchronous asynchronously webhook callback background");
+const asynchronous = tokenize("async asynchronous asynchronously webhook callback background mirror shadow");
 const watching = tokenize("watch subscribe poll");
 const replicating = tokenize("replication replicate replicated");
 const fallback = tokenize("fallback failover");
 const batched = tokenize(
-  "batch batched bulk hourly daily nightly periodic periodically window windowed rollup aggregate aggregated",
+  "batch batched bulk hourly daily nightly periodic periodically window windowed rollup aggregate aggregated flush checkpoint snapshot",
 );
 /** If a label contains one of these words, its numbers don't describe traffic. */
 const otherAmounts = tokenize("hit sla slo uptime availability cpu retry replica replication faster compression");
@@ -62,12 +69,21 @@ export function followsCache({ source, target }: SketchEdge): boolean {
 }
 
 /** Returns the operation that the edge's label names, or null if it names neither reads nor writes, or both. */
-export function labeledOperation({ label, record }: SketchEdge): "read" | "write" | null {
+export function labeledOperation({
+  label,
+  record,
+  source,
+}: Pick<SketchEdge, "label" | "record"> & Partial<SketchEdge>): "read" | "write" | null {
   if (label.size === 0) return null;
   // In a label such as "GET /posts", use only the HTTP method and ignore the path.
   const method = /^\s*(?:(get)|post|put|patch|delete)\s+\//i.exec(record.name ?? "");
   if (method !== null) return method[1] === undefined ? "write" : "read";
-  const [reads, writes] = [hasAny(label, reading), hasAny(label, writing)];
+  const [first = "", second = ""] = label;
+  // A service also sends events about its reads.
+  const isWriteVerb =
+    writingVerbs.has(first === "on" ? second : first) &&
+    ((source !== undefined && forwards(source)) || !hasAny(label, everyRequest));
+  const [reads, writes] = [hasAny(label, reading), isWriteVerb || hasAny(label, writing)];
   return reads === writes ? null : reads ? "read" : "write";
 }
 
@@ -77,4 +93,16 @@ export function labeledOperation({ label, record }: SketchEdge): "read" | "write
  */
 export function isLabeledBatch({ label, rules }: SketchEdge): boolean {
   return (hasAny(label, batched) || (label.has("total") && label.has("per"))) && rules.get("calls") !== "label";
+}
+
+const toAll = tokenize("parallel scatter fanout fan broadcast quorum dual replicate mirror shadow");
+
+/** Returns true if the caller makes this call together with its peers, instead of picking one of them. */
+export function isFanOut({ source, target, label, values }: SketchEdge): boolean {
+  const order = values.get("order");
+  return (
+    hasAny(label, toAll) ||
+    (order !== undefined &&
+      source.outgoing.some((other) => other.target !== target && other.values.get("order") === order))
+  );
 }

@@ -1,22 +1,34 @@
 import type { Journey } from "#src/core/design/document.ts";
 import {
+  forwards,
   guess,
   isReplication,
-  isStore,
   isTelemetrySink,
+  retract,
   type Sketch,
   type SketchEdge,
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
+import { guessBackgroundCall } from "./background-calls.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { guessByKeywords, hasKeywords } from "./keyword-routing.ts";
-import { type Flow, type History, isOrdinaryCall, operationsOn, restrict, type Visit } from "./node-traffic.ts";
+import {
+  carries,
+  type Flow,
+  type History,
+  isOrdinaryCall,
+  isOverhead,
+  operationsOn,
+  restrict,
+  type Visit,
+} from "./node-traffic.ts";
 import { guessRouting, guessSplits } from "./routing.ts";
 import { guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
-import { dropOverriddenGuesses, guessAroundRoutes } from "./stated-routes.ts";
+import { dropOverriddenGuesses, guessAroundRoutes, guessAroundStatedCalls } from "./stated-routes.ts";
 import { guessTargetGroups } from "./target-groups.ts";
+import { isAdmissionCall } from "./weighted-calls.ts";
 
 interface Arrivals extends History {
   readonly flows: Set<Flow>;
@@ -106,7 +118,7 @@ function historyAfter({ isBatched, isAlert, isSampled }: History, edge: SketchEd
   const isFraction = typeof calls === "number" && calls < 1;
   return {
     isBatched: isBatched || Number(values.get("batch") ?? 1) > 1,
-    isAlert: isAlert || (isFraction && namesAlert(edge)),
+    isAlert: isAlert || ((isFraction || target.role === "broker" || forwards(edge.source)) && namesAlert(edge)),
     isSampled: isSampled || (isFraction && isTelemetrySink(target)),
   };
 }
@@ -115,13 +127,15 @@ function historyAfter({ isBatched, isAlert, isSampled }: History, edge: SketchEd
 function guessCalls(visit: Visit): void {
   for (const edge of visit.calls) {
     guessLabeledOperation(visit, edge);
-    guessChangeStream(edge);
+    guessBackgroundCall(visit, edge);
   }
   const isByKeywords = hasKeywords(visit);
   guessRouting(visit, isByKeywords);
   for (const edge of visit.calls) guessSideCall(visit, edge);
+  reopenDeadEnds(visit);
   if (isByKeywords) guessByKeywords(visit);
   guessAroundRoutes(visit);
+  guessAroundStatedCalls(visit);
   for (const edge of visit.calls) {
     guessEvent(visit, edge);
     guessBatch(visit, edge);
@@ -140,16 +154,12 @@ function guessLabeledOperation(visit: Visit, edge: SketchEdge): void {
   else if (edge.target.role !== "replica") restrict(visit, edge, operation, "label");
 }
 
-/**
- * Treats a data store's outgoing edge as an async change stream that carries only writes, even if the store gets none.
- */
-function guessChangeStream(edge: SketchEdge): void {
-  const { source, target } = edge;
-  const isBackingStore =
-    target.kind === "block-storage" ||
-    target.kind === "file-storage" ||
-    (source.kind === "data-warehouse" && target.kind === "object-storage");
-  if (!isStore(source) || isBackingStore) return;
-  guess(edge, "condition", "write", "change-stream");
-  guess(edge, "mode", "asynchronous", "change-stream");
+/** No request ends at a router. If the guesses leave a journey without a target, drops the weakest of them first. */
+function reopenDeadEnds({ node, flows, calls }: Visit): void {
+  if (!forwards(node) || !calls.some(({ rules }) => rules.has("condition"))) return;
+  const targets = calls.filter((edge) => !isOverhead(edge) && !isAdmissionCall(edge));
+  for (const rule of ["side-effect", "service-name", "label"]) {
+    if (flows.every((flow) => targets.some((edge) => carries(edge, flow)))) return;
+    for (const edge of targets) if (edge.rules.get("condition") === rule) retract(edge, "condition");
+  }
 }

@@ -6,7 +6,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { presetForNode } from "../names/preset-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
-import { isReplication, isStore, type SketchNode } from "../sketch.ts";
+import { areInDifferentRegions, isReplication, isStore, type SketchNode } from "../sketch.ts";
 
 /** Cached because validating settings is slow and an edit leaves most nodes unchanged. */
 const results = new WeakMap<DesignNode, { readonly inputs: string; readonly result: DesignNode }>();
@@ -106,9 +106,23 @@ function replicationSettings(node: SketchNode): Settings {
   const edges = node.role === "replica" ? node.incoming : node.role === "store" ? node.outgoing : [];
   for (const { source, target } of edges.filter(isReplication)) {
     const setting = replicaSetting(withoutGuesses(source), withoutGuesses(target), kindDirectory);
+    if (setting?.key === "readFrom" && source.region !== null && hasOnlyRemoteReplicas(source)) continue;
     if (setting?.node.id === node.record.id) settings[setting.key] = setting.value;
   }
   return settings;
+}
+
+/** Reads stay in their region, so a caller next to the primary doesn't use replicas that are all elsewhere. */
+function hasOnlyRemoteReplicas(primary: SketchNode): boolean {
+  const replicas = primary.outgoing.filter(
+    (edge) =>
+      isReplication(edge) &&
+      replicaSetting(withoutGuesses(primary), withoutGuesses(edge.target), kindDirectory)?.key === "readFrom",
+  );
+  return primary.incoming.some(
+    ({ source }) =>
+      source.region === primary.region && replicas.every(({ target }) => areInDifferentRegions(source, target)),
+  );
 }
 
 function withoutGuesses({ record, kind }: SketchNode): DesignNode {

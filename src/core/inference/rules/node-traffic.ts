@@ -2,7 +2,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "../rule-ids.ts";
-import { guess, isReplication, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import { guess, isReplication, isTelemetrySink, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { followsCache } from "./guess-from-labels.ts";
 import { hasStatedShare } from "./weighted-calls.ts";
 
@@ -43,6 +43,15 @@ export function isOrdinaryCall(edge: SketchEdge): boolean {
   return (
     !isReplication(edge) && edge.values.get("condition") !== "fallback" && edge.target.kind !== "dead-letter-queue"
   );
+}
+
+/**
+ * Returns true for a telemetry or authentication call. A source's only call is never overhead, even if it goes to a log
+ * pipeline.
+ */
+export function isOverhead({ source, target }: SketchEdge): boolean {
+  if (source.hasJourney && source.outgoing.length === 1) return false;
+  return isTelemetrySink(target) || target.kind === "authentication-service";
 }
 
 /** Returns the operations that a flow sends over an edge, by its route or else by the edge's settings. */

@@ -3,8 +3,19 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { parseName } from "../names/parse-name.ts";
 import { recognizeName } from "../names/recognize-name.ts";
-import { depthsFrom, isService, isStore, isTelemetrySink, roleOf, type Sketch, type SketchNode } from "../sketch.ts";
+import {
+  depthsFrom,
+  isService,
+  isStore,
+  isTelemetrySink,
+  roleOf,
+  type Sketch,
+  type SketchEdge,
+  type SketchNode,
+} from "../sketch.ts";
 import { baseName, hasAny, tokenize } from "../tokens.ts";
+import { isFanOut } from "./guess-from-labels.ts";
+import { serviceName } from "./target-groups.ts";
 
 const unknown = "undecided";
 
@@ -22,12 +33,20 @@ export function guessTypesByName({ nodes }: Sketch): void {
     if (node.hasJourney && sendsOnly(node)) setType(node, "client", node.kind !== "client");
     else if (node.role === "source" && !node.hasJourney && isServing(node)) setType(node, "service", true);
     else if (
-      [isNamedForItsData, isApplicationServer, isGatewayService, isSelfHosted, isCoordinator].some((rule) => rule(node))
+      [isNamedForItsData, isApplicationServer, isGatewayService, isSelfHosted, isCoordinator, isAggregator].some(
+        (rule) => rule(node),
+      )
     )
       setType(node, "service", true);
     else if (isDatabaseReplica(node)) setType(node, "read-replica", true);
-    else if (isWholeCluster(node)) setType(node, "relational-database", true);
+    else if (isWholeCluster(node) || isProjection(node)) setType(node, "relational-database", true);
   }
+  for (const node of guessable) {
+    const broker = brokerKindOf(node);
+    if (broker !== null) setType(node, broker, true);
+    else if (isAuthorizer(node)) setType(node, "authentication-service", true);
+  }
+  for (const node of guessable) if (checksRequests(node)) setType(node, "api-gateway", true);
 }
 
 /**
@@ -52,6 +71,7 @@ export function guessTypesByPosition({ nodes }: Sketch): void {
     }
   }
   for (const node of guessable) if (isExternalApi(node)) setType(node, "external-api", true);
+  for (const node of guessable) if (splitsEvents(node) && !node.name.has("sqs")) setType(node, "pub-sub", true);
 }
 
 /** A route's meaning depends on which components are routers, caches, and so on, so a name without a type keeps that. */
@@ -62,7 +82,7 @@ function routedKind({ record, listed, incoming }: SketchNode): string | null {
 
 const namedKinds = new WeakMap<DesignNode, string | null>();
 
-function namedKind(record: DesignNode): string | null {
+export function namedKind(record: DesignNode): string | null {
   if (!namedKinds.has(record)) {
     // The product stands in for a name without a type, so that Redis stays a cache if it's renamed to "Sessions".
     const kind = recognizeName(record.name ?? "").kind ?? recognizeName(record.product ?? "").kind;
@@ -107,6 +127,7 @@ function sendsOnly(node: SketchNode): boolean {
     node.role === "external" ||
     isTelemetrySink(node) ||
     isNamedForItsSenders(node) ||
+    (node.role === "broker" && [...node.name].at(-1) === "event") ||
     ((isService(node) || node.role === "router") &&
       /(?:service|er|or|gateway|app|job|api|backend)s$/i.test(node.record.name ?? ""))
   );
@@ -121,11 +142,19 @@ function isNamedForItsSenders({ record }: SketchNode): boolean {
 const serviceNouns = tokenize("api service server gateway");
 const thirdParties = tokenize("external third 3rd partner vendor");
 
-/** Only its operator knows a service's instance count, so a count overrides a name that merely suggests a third party. */
-function isSelfHosted({ role, name, record }: SketchNode): boolean {
+/**
+ * Only its operator knows a service's instance count and dependencies, so they override a name that merely suggests a
+ * third party.
+ */
+function isSelfHosted({ role, name, record, outgoing }: SketchNode): boolean {
   if (role !== "external" || userSettings(record)["instances"] === undefined) return false;
   const isProduct = parseName(record.name ?? "").entries.some(({ nameClass }) => nameClass === "product");
-  return !isProduct && record.product === undefined && hasAny(name, serviceNouns) && !hasAny(name, thirdParties);
+  return (
+    !isProduct &&
+    record.product === undefined &&
+    (hasAny(name, serviceNouns) || outgoing.length > 0) &&
+    !hasAny(name, thirdParties)
+  );
 }
 
 /** Any cluster can have a "master" or "leader". It isn't a database if it directs others and replicates to none. */
@@ -160,6 +189,13 @@ const replicas = tokenize("replica standby follower secondary");
 
 function isDatabaseReplica({ name, role, incoming }: SketchNode): boolean {
   return role === "server" && replicas.has([...name].at(-1) ?? "") && incoming.some(({ source }) => isStore(source));
+}
+
+/** Data that's read is written somewhere. A "read DB" that a consumer fills is a database, and not a replica. */
+function isProjection({ role, incoming }: SketchNode): boolean {
+  const isFeed = ({ source }: SketchEdge): boolean => isStore(source) || source.role === "broker";
+  const fills = ({ source }: SketchEdge): boolean => source.incoming.some(isFeed) && source.outgoing.length === 1;
+  return role === "replica" && !incoming.some(isFeed) && incoming.some(fills);
 }
 
 const shardedDatabases = tokenize("citus vitess");
@@ -219,4 +255,68 @@ function isGatewayService({ kind, name, incoming, outgoing }: SketchNode): boole
     outgoing.length > 1 &&
     !outgoing.some(({ target }) => isService(target) || target.kind === unknown || target.role === "router")
   );
+}
+
+/** A gateway that calls all of its targets for each request, as in GraphQL federation, works like a service. */
+function isAggregator({ kind, outgoing, listed }: SketchNode): boolean {
+  return (
+    kind === "api-gateway" &&
+    listed.size === 0 &&
+    outgoing.filter((edge) => isFanOut(edge) || edge.target.name.has("subgraph")).length > 1
+  );
+}
+
+const enqueuing = tokenize("enqueue lpush rpush");
+const publishing = tokenize("publish pubsub pub");
+
+/** Returns the type of broker that a cache is used as, or null if it's only a cache. */
+function brokerKindOf({ kind, name, incoming, outgoing }: SketchNode): string | null {
+  if (kind !== "cache" || name.has("cache")) return null;
+  const consumers = outgoing.filter(({ target }) => !incoming.some(({ source }) => source === target));
+  if (consumers.length > 0 && incoming.some(({ label }) => hasAny(label, publishing))) return "pub-sub";
+  const isQueue =
+    incoming.some(({ label }) => hasAny(label, enqueuing)) || consumers.some(({ target }) => target.kind === "worker");
+  return isQueue ? "queue" : null;
+}
+
+const events = tokenize("event topic bus exchange fanout broadcast broker rabbitmq activemq");
+
+/** Returns true if a queue divides events among different services, although each service needs all of them. */
+export function splitsEvents({ kind, name, incoming, outgoing, listed }: SketchNode): boolean {
+  if (kind !== "queue" || listed.size > 0) return false;
+  const isOpen = ({ record }: SketchEdge): boolean =>
+    record.guessed !== undefined &&
+    ["weight", "calls", "condition", "targetGroup"].every((key) => userSettings(record)[key] === undefined);
+  const consumers = outgoing.filter(({ target }) => isService(target));
+  if (consumers.length < 2 || !consumers.every(isOpen)) return false;
+  // An event is named in the past tense, as in "order placed".
+  const hasEvents =
+    hasAny(name, events) ||
+    incoming.some(({ label }) => hasAny(label, events) || /[^e]ed$/.test([...label].at(-1) ?? ""));
+  return hasEvents && new Set(consumers.map(({ target }) => serviceName(target.name))).size === consumers.length;
+}
+
+const authorizing = tokenize("authorize authorizer authenticate authz authn jwt opa");
+const checking = tokenize("auth check verify validate");
+
+function isAuthorizer({ role, name, incoming }: SketchNode): boolean {
+  return (
+    role === "server" &&
+    incoming.length > 0 &&
+    incoming.every(
+      ({ source, label }) =>
+        source.role === "router" &&
+        source.outgoing.length > 1 &&
+        (hasAny(name, authorizing) || hasAny(label, authorizing)),
+    )
+  );
+}
+
+/** A load balancer only picks a target. One that also checks a token or a counter for each request is a gateway. */
+function checksRequests({ kind, outgoing }: SketchNode): boolean {
+  const isCheck = ({ target, label }: SketchEdge): boolean =>
+    target.kind === "authentication-service"
+      ? hasAny(target.name, authorizing) || hasAny(label, authorizing) || hasAny(label, checking)
+      : target.kind === "cache" && target.outgoing.length === 0;
+  return kind === "load-balancer" && outgoing.some(isCheck) && !outgoing.every(isCheck);
 }

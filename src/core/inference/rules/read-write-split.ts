@@ -7,8 +7,6 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { depthsFrom, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
 
 export const defaultWriteFraction = 0.1;
 
@@ -141,32 +139,4 @@ function writeJourneyName({ name }: Journey): string {
   return name === undefined || name === "Reads" || name === "Writes"
     ? "Writes"
     : `${name.replace(suffix, "").slice(0, limits.labelLength - 8)}: writes`;
-}
-
-const devices = tokenize(
-  "sensor device iot camera meter tracker beacon thermostat vehicle agent host producer publisher webhook uploader writer",
-);
-const personal = tokenize("mobile user customer support");
-
-const audiences = tokenize("reader viewer watcher listener searcher analyst dashboard");
-
-export function onlyReads({ name }: SketchNode): boolean {
-  return hasAny(name, audiences);
-}
-
-/** Returns true if the source only writes: it's a device or a producer, or all of its calls end at brokers. */
-export function onlyWrites(source: SketchNode): boolean {
-  if (hasAny(source.name, devices) && !hasAny(source.name, personal)) return true;
-  const reached = depthsFrom([source], (edge) => edge.source.role !== "broker" && !isOverhead(edge));
-  const ends = [...reached.keys()].filter(({ role, outgoing }) => role === "broker" || outgoing.every(isOverhead));
-  return ends.length > 0 && ends.every(({ role }) => role === "broker");
-}
-
-/**
- * Returns true for a telemetry or authentication call. A source's only call is never overhead, even if it goes to a log
- * pipeline.
- */
-function isOverhead({ source, target }: SketchEdge): boolean {
-  if (source.hasJourney && source.outgoing.length === 1) return false;
-  return isTelemetrySink(target) || target.kind === "authentication-service";
 }

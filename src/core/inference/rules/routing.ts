@@ -15,6 +15,7 @@ import {
   takesQueries,
 } from "../sketch.ts";
 import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
+import { isFanOut } from "./guess-from-labels.ts";
 import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./node-traffic.ts";
 import { hasStatedShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
 
@@ -78,7 +79,7 @@ function guessPrimaries(visit: Visit): void {
 }
 
 const separateDataKeywords = tokenize(
-  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token",
+  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
 );
 
 /**
@@ -153,7 +154,7 @@ export function servicesNamedBy({ name = "" }: Journey, services: readonly Sketc
 const readers = tokenize(
   "read reader query search feed newsfeed timeline browse download redirect lookup recommendation autocomplete",
 );
-const writers = tokenize("write writer command upload uploader ingest ingestion checkout");
+const writers = tokenize("write writer command upload uploader ingest ingestion intake collector checkout");
 
 export function operationInName({ name }: SketchNode): "read" | "write" | null {
   const [reads, writes] = [hasAny(name, readers), hasAny(name, writers)];
@@ -170,7 +171,9 @@ function guessByServiceName(visit: Visit, services: readonly SketchEdge[]): void
   const [undecided, ...otherUndecided] = services.filter(isUndecided);
   if (undecided === undefined || otherUndecided.length > 0 || services.length > 2) return;
   const sibling = services.find((edge) => edge !== undecided)?.values.get("condition");
-  if (sibling === "read") restrict(visit, undecided, "write", "service-name");
+  // A service usually combines its calls, so only a router or a web tier picks between two.
+  if (sibling === "read" && (forwards(visit.node) || visit.node.kind === "web-server"))
+    restrict(visit, undecided, "write", "service-name");
   else if (sibling === "write" && forwards(visit.node)) restrict(visit, undecided, "read", "service-name");
 }
 
@@ -195,9 +198,11 @@ export function guessSplits(visit: Visit): void {
 }
 
 /** Returns a key that is the same for interchangeable targets, or null if the target has no peers. */
-function groupKey({ source, target, values }: SketchEdge): string | null {
+function groupKey(edge: SketchEdge): string | null {
+  const { source, target, values } = edge;
   if (values.has("targetGroup") && !forwards(source))
     return targetGroupKey(undefined, values.get("targetGroup"), target.record.id);
+  if (isFanOut(edge)) return null;
   if (target.kind === "shard" || target.name.has("shard")) return `shard ${baseName(target.name)}`;
   if (target.role === "replica") return `replica ${target.incoming.find(isReplication)?.source.record.id ?? ""}`;
   if (
@@ -206,7 +211,7 @@ function groupKey({ source, target, values }: SketchEdge): string | null {
     (isService(target) || isEntry(target) || target.kind === "object-storage")
   )
     return "origin";
-  if (source.role === "source" && (isService(target) || isEntry(target))) return `entry ${target.kind}`;
+  if (source.role === "source" && (isService(target) || isEntry(target))) return "entry";
   // "Service A" and "Service B" are placeholders for different services, so they aren't interchangeable.
   const name = baseName(target.name);
   return name === "service" || name === "" || target.role === "external" ? null : `twin ${target.kind} ${name}`;

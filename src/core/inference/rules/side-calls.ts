@@ -1,6 +1,17 @@
 import { catalog } from "#library/catalog.ts";
-import { forwards, guess, isService, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import {
+  forwards,
+  guess,
+  isCoordinator,
+  isService,
+  isTelemetrySink,
+  type SketchEdge,
+  type SketchNode,
+} from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
+import { startsJob } from "./background-calls.ts";
+import { everyRequest } from "./guess-from-labels.ts";
 import { completeNode } from "./node-settings.ts";
 import { carries, restrict, type Visit } from "./node-traffic.ts";
 
@@ -13,10 +24,47 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
   if (isRetry(edge)) guess(edge, "calls", 0.01, "retry");
   else if (isAlert(visit, edge)) guess(edge, "calls", 0.001, "alert");
   else if (isTelemetry(visit, edge)) guess(edge, "calls", 0.01, "telemetry");
-  else if (isSideEffect(edge) && hasOtherReadRoute(visit, edge)) restrict(visit, edge, "write", "side-effect");
-  else if (visit.calls.length > 1 && !edge.values.has("weight") && isHostedIdentity(edge.target))
-    guess(edge, "calls", 0.01, "token");
-  else if (configKinds.has(edge.target.kind) && isService(edge.source)) guess(edge, "calls", 0.01, "config");
+  else if (isSideEffect(edge)) guessSideEffect(visit, edge);
+  else if (isTokenCheck(visit, edge)) guess(edge, "calls", 0.01, "token");
+  else if (isCachedConfig(visit, edge)) {
+    guess(edge, "calls", 0.01, "config");
+    // A router would otherwise treat the store as one of its targets.
+    if (forwards(edge.source)) guess(edge, "mode", "asynchronous", "config");
+  }
+}
+
+function guessSideEffect(visit: Visit, edge: SketchEdge): void {
+  // If the user gave one rate, a percentage refers to that rate, and not to the writes that were guessed from it.
+  const isShareOfTotal =
+    Number(edge.values.get("calls")) < 1 && visit.flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
+  if (isShareOfTotal) guess(edge, "condition", "always", "percentage");
+  else restrict(visit, edge, "write", "side-effect");
+}
+
+const perRequest = tokenize("each every encrypt decrypt sign tokenize detokenize unwrap introspect introspection");
+const signIn = tokenize("auth authentication login signin");
+const sensitiveData = tokenize("token card pii hsm");
+const settings = tokenize("config configuration flag secret discovery");
+
+function isTokenCheck({ calls }: Visit, { source, target, label, values }: SketchEdge): boolean {
+  return (
+    calls.length > 1 &&
+    !values.has("weight") &&
+    isHostedIdentity(target) &&
+    !hasAny(label, perRequest) &&
+    !hasAny(source.name, signIn)
+  );
+}
+
+function isCachedConfig({ calls }: Visit, { source, target, label, values, isListed }: SketchEdge): boolean {
+  if (!configKinds.has(target.kind) && !isCoordinator(target)) return false;
+  if (hasAny(label, perRequest) || hasAny(target.name, sensitiveData) || hasAny(source.name, settings)) return false;
+  if (forwards(source)) {
+    const isTarget = source.role === "source" || isListed || values.has("weight") || target.outgoing.length > 0;
+    return !isTarget && calls.some((edge) => !isCoordinator(edge.target) && !configKinds.has(edge.target.kind));
+  }
+  // A worker's labeled calls are the steps of each job.
+  return configKinds.has(target.kind) && isService(source) && !(source.kind === "worker" && label.size > 0);
 }
 
 /** If a read emits an event or a metric, downstream components see it as a write. */
@@ -28,6 +76,7 @@ export function guessEvent(visit: Visit, edge: SketchEdge): void {
 }
 
 const configKinds: ReadonlySet<string> = new Set(["secrets-store", "configuration-store", "service-registry"]);
+const queryTools = tokenize("dashboard ui query querier");
 const dashboards = tokenize("grafana kibana dashboard ui");
 
 /** Returns true for a dashboard query, as opposed to the telemetry that the same components ingest. */
@@ -35,7 +84,7 @@ function isDashboardQuery({ node, calls, hasReads, isSampled }: Visit, { target 
   if (!hasReads || isSampled || !(isTelemetrySink(node) || isTelemetrySink(target))) return false;
   if (hasAny(target.name, alerting)) return false;
   if (isTelemetrySink(node)) return true;
-  if (!forwards(node) || !isTelemetrySink(target)) return false;
+  if (!forwards(node)) return hasAny(node.name, queryTools) && calls.every((edge) => isTelemetrySink(edge.target));
   return hasAny(target.name, dashboards) || calls.every((edge) => isTelemetrySink(edge.target));
 }
 
@@ -49,21 +98,28 @@ function isRetry({ source, target, label }: SketchEdge): boolean {
 
 const alerting = tokenize("alert alerting alertmanager alarm pager pagerduty opsgenie oncall victorops");
 
+const evaluating = tokenize("rule evaluator engine detector");
+
 function isAlert({ node, isAlert: isAlertPath }: Visit, edge: SketchEdge): boolean {
-  return (
-    !isAlertPath && !forwards(node) && edge.target.role !== "store" && edge.target.role !== "cache" && namesAlert(edge)
-  );
+  const { role, name } = edge.target;
+  if (isAlertPath || forwards(node) || role === "store" || role === "cache") return false;
+  if (role === "external") return namesAlert(edge) || hasAny(node.name, alerting);
+  // Something must see every event to decide which ones are alerts, and a broker doesn't.
+  return namesAlert(edge) && (node.role !== "broker" || isTelemetrySink(node)) && !hasAny(name, evaluating);
 }
 
 export function namesAlert({ target, label }: SketchEdge): boolean {
   return hasAny(target.name, alerting) || hasAny(label, alerting);
 }
 
+const collecting = tokenize("collector ingest ingester ingestion intake distributor forwarder receiver agent");
+
 function isTelemetry({ node, calls, isSampled, isAlert: isAlertPath }: Visit, { target }: SketchEdge): boolean {
   if (!isTelemetrySink(target) || isSampled || isAlertPath || isTelemetrySink(node) || node.role === "broker")
     return false;
   // Don't sample telemetry if it's the only output of a pipeline stage or router, because it's then the main traffic.
-  const isStage = forwards(node) || node.kind === "worker" || node.kind === "stream-processor";
+  const isStage =
+    forwards(node) || node.kind === "worker" || node.kind === "stream-processor" || hasAny(node.name, collecting);
   return !isStage || calls.some((edge) => !isTelemetrySink(edge.target));
 }
 
@@ -72,38 +128,26 @@ const writtenKinds: ReadonlySet<string> = new Set([
   "notification-provider",
   "id-generator",
   "lock-service",
+  "saga-orchestrator",
 ]);
 const writtenServices = tokenize(
   "payment pay fraud billing invoice invoicing notification notifier notify email mail mailer sms push",
 );
-const everyRequest = tokenize("click clickstream view pageview impression log logging metric telemetry usage trace");
 const viewConsumers = tokenize("click clickstream pageview impression");
 
-export function isSideEffect({ source, target, label }: SketchEdge): boolean {
+export function isSideEffect(edge: SketchEdge): boolean {
+  const { source, target, label } = edge;
   if (source.role === "broker" || isTelemetrySink(target)) return false;
   if (target.role !== "broker") {
     return (
       writtenKinds.has(target.kind) ||
+      startsJob(edge) ||
       ((isService(target) || target.role === "external") && hasAny(target.name, writtenServices))
     );
   }
   const countsViews =
-    target.outgoing.length > 0 && target.outgoing.every((edge) => hasAny(edge.target.name, viewConsumers));
+    target.outgoing.length > 0 && target.outgoing.every((next) => hasAny(next.target.name, viewConsumers));
   return !countsViews && !hasAny(target.name, everyRequest) && !hasAny(label, everyRequest);
-}
-
-/**
- * Returns true if reads still have a route without this edge. A load balancer whose only target is a payment service
- * must also send it reads.
- */
-function hasOtherReadRoute({ node, calls }: Visit, edge: SketchEdge): boolean {
-  const takesReads = (other: SketchEdge): boolean =>
-    other !== edge &&
-    !isSideEffect(other) &&
-    !isTelemetrySink(other.target) &&
-    other.target.kind !== "authentication-service" &&
-    other.values.get("condition") !== "write";
-  return !forwards(node) || calls.some(takesReads);
 }
 
 const identity = tokenize("idp sso oauth oidc identity");

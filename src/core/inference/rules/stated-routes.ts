@@ -2,8 +2,27 @@ import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { forwards, isService, retract, type SketchEdge } from "../sketch.ts";
 import { carries, type Flow, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
 import { isEntry, servicesNamedBy } from "./routing.ts";
-import { serviceName } from "./target-groups.ts";
+import { routedCalls, serviceName } from "./target-groups.ts";
 import { hasStatedShare } from "./weighted-calls.ts";
+
+const serviceOf = ({ target }: SketchEdge): string => serviceName(target.name);
+
+/** If the user's per-journey `calls` name a router's target for a journey, its other services don't get that journey. */
+export function guessAroundStatedCalls({ node, flows, calls }: Visit): void {
+  if (node.role !== "router" || calls.length < 2) return;
+  const backends = routedCalls(node).filter(
+    (edge) => calls.includes(edge) && edge.values.get("mode") !== "asynchronous",
+  );
+  const stated = backends.filter(({ values, rules }) => isPlainRecord(values.get("calls")) && !rules.has("calls"));
+  for (const edge of stated.length === 0 ? [] : backends) {
+    const carried = flows.filter((flow) => carries(edge, flow));
+    const users = carried.filter((flow) => {
+      const services = stated.filter((other) => carries(other, flow)).map(serviceOf);
+      return services.length === 0 || services.includes(serviceOf(edge));
+    });
+    if (users.length < carried.length && !hasStatedShare(edge)) limitToJourneys(edge, users, "route");
+  }
+}
 
 /**
  * If a route sends a journey to one service of a router, guesses that the other journeys use the other services. A
@@ -12,7 +31,6 @@ import { hasStatedShare } from "./weighted-calls.ts";
 export function guessAroundRoutes({ node, flows, calls }: Visit): void {
   if (node.listed.size === 0 || !forwards(node)) return;
   const backends = calls.filter((edge) => (isService(edge.target) || isEntry(edge.target)) && !hasStatedShare(edge));
-  const serviceOf = ({ target }: SketchEdge): string => serviceName(target.name);
   const taken = new Set<string>();
   for (const flow of flows) {
     const [service, other] = new Set(backends.filter((edge) => listedOn(edge, flow)?.length).map(serviceOf));

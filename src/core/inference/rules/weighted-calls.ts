@@ -1,6 +1,5 @@
-import { catalog } from "#library/catalog.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { edgeRolesOf, forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
 export function weightedCalls({ role, kind, record, outgoing }: SketchNode): readonly SketchEdge[] {
@@ -16,8 +15,9 @@ export function weightedCalls({ role, kind, record, outgoing }: SketchNode): rea
 
 /** Whether a gateway makes this call before it routes a request, to authenticate it or to count it for a rate limit. */
 export function isAdmissionCall({ source, target, values }: SketchEdge): boolean {
-  const [caller, callee] = [source, target].map(({ kind }) => catalog.get(kind)?.edges({}).admission);
-  return caller === "asks" && (callee === "answers" || callee === "counts") && !values.has("weight");
+  if (edgeRolesOf(source.kind)?.admission !== "asks" || values.has("weight")) return false;
+  const callee = edgeRolesOf(target.kind)?.admission;
+  return callee === "answers" || callee === "counts";
 }
 
 /**

@@ -15,6 +15,7 @@ import { AutoSizedSection } from "./auto-sized-section.tsx";
 import { DefaultValuesSection } from "./default-values-section.tsx";
 import { focusSectionHeading } from "./focus-section-heading.ts";
 import { GuessList } from "./guess-list.tsx";
+import { TrafficNotices } from "./traffic-notices.tsx";
 import { type Assumptions, useAssumptions } from "./use-assumptions.ts";
 
 const CapacityEstimate = lazyComponent<object>(async () => (await import("./capacity-estimate.tsx")).CapacityEstimate);
@@ -92,6 +93,7 @@ function GuessesSection({ design, guesses, verdictChanges }: Assumptions) {
     <PaneSection id="guesses" count={guesses.length} aside={guesses.length === 0 || isReadOnly ? null : confirmAll}>
       {guesses.length === 0 && !isInferenceOff ? <PaneNote>No values are guessed.</PaneNote> : null}
       <GuessList design={design} guesses={listed} verdictChanges={verdictChanges} />
+      <TrafficNotices level="hint" />
       {settings.length === 0 ? null : (
         <PaneDetails summary={`Presets, traits, and component settings (${settings.length})`}>
           <GuessList design={design} guesses={settings} verdictChanges={verdictChanges} />

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { Suspense, useEffect, useRef } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { headlineNotice } from "#src/core/metrics/headline-notice.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -7,15 +7,21 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { TopAssumptions } from "../assumptions/top-assumptions.tsx";
 import { JourneysSection } from "../journeys/journeys-section.tsx";
+import styles from "../notices.module.css";
 import { TabBody } from "../pane-section.tsx";
 import { usePaneSlots } from "../pane-slots.ts";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
 import { TopRisks } from "../risks/top-risks.tsx";
 import { Bottlenecks } from "./bottlenecks.tsx";
 import { MetricTiles } from "./metric-tiles.tsx";
-import styles from "./notices.module.css";
+
+const TrafficNotices = lazyComponent<{ level: "warning" }>(
+  async () => (await import("../assumptions/traffic-notices.tsx")).TrafficNotices,
+  () => null,
+);
 
 export function OverviewTab() {
   const { aboveOverview } = usePaneSlots();
@@ -25,6 +31,7 @@ export function OverviewTab() {
       {aboveOverview}
       <PinnedTiles />
       {hasResults ? <VerdictNotice /> : null}
+      <Suspense>{hasResults ? <TrafficNotices level="warning" /> : null}</Suspense>
       {hasResults ? <Bottlenecks /> : null}
       <JourneysSection />
       <TopRisks />

@@ -1,0 +1,167 @@
+import { kindDirectory as kinds } from "#library/catalog.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { CommandResult } from "#src/core/design/commands/command-result.ts";
+import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import { changeKind } from "#src/core/design/commands/node-commands.ts";
+import { reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
+import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
+import type { Design, JsonValue } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { nextId } from "#src/core/design/ids.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
+import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
+import { succeed } from "#src/core/util/result.ts";
+
+type Edit = (design: Design) => CommandResult;
+
+interface Description {
+  readonly message: string;
+  /** The most likely fix, as an instruction. */
+  readonly fix: string;
+  /** Applies the fix. Absent if the user must choose something first. */
+  readonly apply?: Edit;
+}
+
+export interface TrafficWarning extends Description {
+  readonly check: TrafficCheck;
+  /** A hint describes something that is normal in an unfinished sketch. */
+  readonly level: "warning" | "hint";
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+}
+
+/** Describes the failed traffic checks, except for those that a risk already reports. */
+export function trafficWarnings(design: Design): readonly TrafficWarning[] {
+  const problems = checkTraffic(design);
+  const warnings = problems.flatMap((problem): TrafficWarning[] => {
+    const { check, node, edges } = problem;
+    const isEffect =
+      check === "unreached" && problems.some((other) => other.check === "dead-end" && other.node === edges[0]?.source);
+    const description = isEffect ? null : describe(design, problem);
+    if (description === null) return [];
+    return [
+      { check, level: "warning", nodes: [node.record.id], edges: edges.map(({ record }) => record.id), ...description },
+    ];
+  });
+  const unwritten = problems.filter(({ check, node }) => check === "unwritten" && node.record.guessed !== undefined);
+  if (unwritten.length > 0) {
+    warnings.push({
+      check: "unwritten",
+      level: "hint",
+      nodes: unwritten.map(({ node }) => node.record.id),
+      edges: [],
+      message: `Nothing writes to ${formatNameList(unwritten.map(({ node }) => nameOf(node)))}.`,
+      fix: "To include the load of writes, add a write journey",
+    });
+  }
+  return warnings;
+}
+
+/** Returns the `trafficWarnings` of the JSON output. */
+export function reportTrafficWarnings(design: Design): readonly Omit<TrafficWarning, "apply">[] {
+  return trafficWarnings(design).map(({ apply: _, ...warning }) => warning);
+}
+
+export function formatTrafficWarnings(design: Design): readonly string[] {
+  return trafficWarnings(design).map(({ level, message, fix }) => `Traffic ${level}: ${message} ${fix}.`);
+}
+
+const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;
+
+const inOrder =
+  (edits: readonly Edit[]): Edit =>
+  (design) =>
+    edits.reduce<CommandResult>((outcome, edit) => (outcome.ok ? edit(outcome.value) : outcome), succeed(design));
+
+const setOn = (edges: readonly SketchEdge[], key: string, value: JsonValue): Edit =>
+  inOrder(
+    edges.map(
+      ({ record: { id } }) =>
+        (design) =>
+          setEdgeSetting(design, { id, key, value }),
+    ),
+  );
+
+function describe(design: Design, { check, node, edges, journeys }: TrafficProblem): Description | null {
+  const [name, id, [edge]] = [nameOf(node), node.record.id, edges];
+  const targets = formatNameList(edges.map(({ target }) => nameOf(target)));
+  if (check === "dead-end") {
+    const message = `Requests of ${formatNameList(journeys.map((journey) => journeyName(design, journey.id)))} end at ${name} and count as successful.`;
+    if (edge === undefined) return { message, fix: `Connect ${name} to a service` };
+    return edges.length > 1 || edge.values.has("calls") || node.listed.size > 0
+      ? { message, fix: "Add one of its connections to each journey" }
+      : { message, fix: `Send them to ${targets}`, apply: setOn(edges, "condition", "always") };
+  }
+  if (edge === undefined) return null;
+  switch (check) {
+    case "client-rate":
+      return {
+        message: `${targets} each get the full rate of ${name}.`,
+        fix: "Split the rate evenly",
+        apply: setOn(edges, "calls", 1 / edges.length),
+      };
+    case "unreached":
+      return describeUnreached(edge);
+    case "reversed-consumer":
+      return {
+        message: `${name} gets no messages, because its connection points to ${targets}.`,
+        fix: "Reverse the connection",
+        apply: (current) => reverseEdge(current, { id: edge.record.id, kinds }),
+      };
+    case "split-events":
+      return {
+        message: `${targets} each get only some of the events, because ${name} is a queue.`,
+        fix: "Change it to pub/sub",
+        apply: (current) => changeKind(current, { id, kind: "pub-sub", kinds }),
+      };
+    case "waits-for-background":
+      return {
+        message: `Users wait for ${name}, which looks like background work.`,
+        fix: `Make the call from ${nameOf(edge.source)} async`,
+        apply: setOn(edges, "mode", "asynchronous"),
+      };
+    case "remote-reads":
+      return describeRemoteReads(edge, node);
+    default:
+      return null;
+  }
+}
+
+/** The "Unused component" risk covers the components that no guess cuts off. */
+function describeUnreached({ record, source, target }: SketchEdge): Description | null {
+  if (!isGuessed(record, "condition") && !isGuessed(record, "calls")) return null;
+  return isStore(source)
+    ? {
+        message: `No traffic reaches ${nameOf(target)}, because ${nameOf(source)} has no changes to send.`,
+        fix: "Add a write journey",
+      }
+    : {
+        message: `No traffic reaches ${nameOf(target)}.`,
+        fix: `Add the connection from ${nameOf(source)} to a journey`,
+      };
+}
+
+function describeRemoteReads(edge: SketchEdge, local: SketchNode): Description {
+  const { source, target } = edge;
+  const { id } = local.record;
+  const text = {
+    message: `${nameOf(source)} reads from another region, although ${nameOf(local)} is in its own.`,
+    fix: `Read from ${nameOf(local)}`,
+  };
+  if (local === target)
+    return { ...text, apply: (design) => setSetting(design, { id, key: "readFrom", value: "primary", kinds }) };
+  const isPlain = !edge.values.has("condition") && !edge.values.has("calls");
+  if (
+    !isPlain ||
+    local.role !== "replica" ||
+    target.role === "replica" ||
+    local.incoming.some((call) => call.source === source)
+  )
+    return text;
+  const connect: Edit = (design) =>
+    addEdge(design, {
+      edge: { id: nextId(design, `${source.record.id}-to-${id}`), source: source.record.id, target: id, guessed: {} },
+    });
+  return { ...text, apply: inOrder([connect, setOn([edge], "condition", "write")]) };
+}

@@ -1,0 +1,219 @@
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { isChangeStream, startsJob } from "./rules/background-calls.ts";
+import { isFanOut } from "./rules/guess-from-labels.ts";
+import { type Flow, isOrdinaryCall, listedOn, type Operation, operationsOn } from "./rules/node-traffic.ts";
+import { splitsEvents } from "./rules/node-types.ts";
+import { isEntry } from "./rules/routing.ts";
+import {
+  areInDifferentRegions,
+  createSketch,
+  edgeRolesOf,
+  isReplication,
+  isService,
+  isStore,
+  isTelemetrySink,
+  type SketchEdge,
+  type SketchNode,
+} from "./sketch.ts";
+
+export type TrafficCheck =
+  /** A client sends its whole rate over each of `edges`. */
+  | "client-rate"
+  /** Requests end at a client or router, and use none of its `edges`. */
+  | "dead-end"
+  /** A component gets no traffic, although the sources of `edges` do. Those behind it aren't listed. */
+  | "unreached"
+  /** An idle worker calls a broker over `edges`, and probably consumes from it. */
+  | "reversed-consumer"
+  | "unwritten"
+  | "unconsumed"
+  /** A queue divides events among different services. */
+  | "split-events"
+  /** Users wait for a change stream or a job over `edges`. */
+  | "waits-for-background"
+  /** Reads over `edges` leave their region, although the component has the data there. */
+  | "remote-reads";
+
+export interface TrafficProblem {
+  readonly check: TrafficCheck;
+  readonly node: SketchNode;
+  readonly edges: readonly SketchEdge[];
+  readonly journeys: readonly Journey[];
+}
+
+interface TracedFlow extends Flow {
+  readonly isAwaited: boolean;
+}
+
+type Traffic = ReadonlyMap<SketchNode, readonly TracedFlow[]>;
+
+/** Checks that a design's traffic is plausible as a whole, whether it's stated or guessed. It needs no solve. */
+export function checkTraffic(design: Design): readonly TrafficProblem[] {
+  const journeys = [...design.journeys.values()];
+  const { nodes } = createSketch(design, journeys, { keepsGuesses: true });
+  const traffic = traceFlows(nodes, journeys);
+  return [...nodes.values()].flatMap((node) => {
+    const flows = traffic.get(node);
+    if (flows === undefined) return checkIdle(node, traffic);
+    return [checkClientRate, checkDeadEnd, checkData, checkBackground, checkRegion].flatMap((check) =>
+      check(node, flows),
+    );
+  });
+}
+
+function traceFlows(nodes: ReadonlyMap<string, SketchNode>, journeys: readonly Journey[]): Traffic {
+  const traffic = new Map<SketchNode, TracedFlow[]>();
+  for (const journey of journeys) {
+    const source = nodes.get(journey.source);
+    if (source === undefined) continue;
+    const pending: [SketchNode, Operation, boolean][] = [
+      [source, journey.operation ?? "read", source.role === "source"],
+    ];
+    const seen = new Set<string>();
+    for (const [node, operation, isAwaited] of pending) {
+      const key = `${node.record.id} ${operation} ${isAwaited}`;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const flow = { journey, operation, isAwaited };
+      getOrCreate(traffic, node, () => []).push(flow);
+      for (const edge of node.outgoing)
+        for (const next of operationsOn(edge, flow)) pending.push([edge.target, next, isAwaited && isSync(edge)]);
+    }
+  }
+  return traffic;
+}
+
+function isSync(edge: SketchEdge): boolean {
+  const { source, target, values } = edge;
+  if (source.role === "broker" || isReplication(edge) || Number(values.get("batch")) > 1) return false;
+  const mode = values.get("mode") ?? edgeRolesOf(target.kind)?.incomingMode;
+  return mode === undefined ? target.role !== "broker" : mode === "synchronous";
+}
+
+const uses = (edge: SketchEdge, flow: Flow): boolean => operationsOn(edge, flow).length > 0;
+
+/** Returns the problem if any flow has it. */
+function problem(
+  check: TrafficCheck,
+  node: SketchNode,
+  edges: readonly SketchEdge[],
+  flows: readonly Flow[],
+): TrafficProblem[] {
+  return flows.length === 0 ? [] : [{ check, node, edges, journeys: unique(flows.map(({ journey }) => journey)) }];
+}
+
+function checkClientRate(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  if (node.role !== "source") return [];
+  const entries = node.outgoing.filter(
+    (edge) =>
+      (isService(edge.target) || isEntry(edge.target)) &&
+      isOrdinaryCall(edge) &&
+      !isFanOut(edge) &&
+      !edge.values.has("calls") &&
+      !edge.values.has("order"),
+  );
+  for (const flow of flows) {
+    const used = entries.filter((edge) => listedOn(edge, flow) === null && uses(edge, flow));
+    if (unique(used.map(({ target }) => target)).length > 1) return problem("client-rate", node, used, [flow]);
+  }
+  return [];
+}
+
+/** Other routers can respond on their own, as a DNS server or a rate limiter does. */
+const needsTarget: ReadonlySet<string> = new Set([
+  "client",
+  "load-balancer",
+  "api-gateway",
+  "reverse-proxy",
+  "firewall",
+]);
+
+function checkDeadEnd(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  const targets = node.outgoing.filter((edge) => isOrdinaryCall(edge));
+  // A proxy without targets serves files, and the verdict's coverage reports a client without any.
+  if (!needsTarget.has(node.kind) || (targets.length === 0 && node.role !== "router")) return [];
+  const backends = targets.filter(({ target }) => !isTelemetrySink(target));
+  const isServed = (flow: Flow): boolean =>
+    targets.some((edge) => uses(edge, flow) && !(isTelemetrySink(edge.target) && Number(edge.values.get("calls")) < 1));
+  return problem(
+    "dead-end",
+    node,
+    backends,
+    flows.filter((flow) => !isServed(flow)),
+  );
+}
+
+function checkIdle(node: SketchNode, traffic: Traffic): TrafficProblem[] {
+  const flowsAt = (other: SketchNode): readonly Flow[] => traffic.get(other) ?? [];
+  if (node.incoming.some(isReplication)) return [];
+  const calls = node.incoming.filter((edge) => isOrdinaryCall(edge) && traffic.has(edge.source));
+  if (node.incoming.length > 0)
+    return problem(
+      "unreached",
+      node,
+      calls,
+      calls.flatMap(({ source }) => flowsAt(source)),
+    );
+  const pull = node.outgoing.find(
+    ({ target }) => target.role === "broker" && !isTelemetrySink(target) && traffic.has(target),
+  );
+  return pull === undefined || node.kind !== "worker"
+    ? []
+    : problem("reversed-consumer", node, [pull], flowsAt(pull.target));
+}
+
+function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  if (splitsEvents(node)) return problem("split-events", node, node.outgoing, flows);
+  if (["queue", "stream", "pub-sub"].includes(node.kind))
+    return node.outgoing.some((edge) => flows.some((flow) => uses(edge, flow)))
+      ? []
+      : problem("unconsumed", node, node.outgoing, flows);
+  // A warehouse can query data that is written to the storage behind it.
+  const isWritten =
+    flows.some(({ operation }) => operation === "write") || node.outgoing.some((edge) => !isChangeStream(edge));
+  return node.role === "store" && !isWritten ? problem("unwritten", node, [], flows) : [];
+}
+
+function checkBackground(node: SketchNode, flows: readonly TracedFlow[]): TrafficProblem[] {
+  return node.outgoing.flatMap((edge) => {
+    const isStated = edge.values.has("mode") && !isGuessed(edge.record, "mode");
+    const isBackground = (isChangeStream(edge) && !isStore(edge.target)) || startsJob(edge);
+    if (isStated || !isBackground || !isSync(edge)) return [];
+    return problem(
+      "waits-for-background",
+      edge.target,
+      [edge],
+      flows.filter((flow) => flow.isAwaited && uses(edge, flow)),
+    );
+  });
+}
+
+function checkRegion(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  if (node.region === null) return [];
+  return node.outgoing.flatMap((edge) => {
+    const { target } = edge;
+    if (!isStore(target) || !isOrdinaryCall(edge)) return [];
+    const copies = copiesOf(target);
+    const usesReplicas =
+      (target.record.settings?.["readFrom"] ?? "primary") !== "primary" &&
+      !node.outgoing.some((other) => other.target !== target && copies.includes(other.target));
+    const servers = usesReplicas ? copies.filter(({ role }) => role === "replica") : [target];
+    const local = [...servers, ...copies].find(({ region }) => region === node.region);
+    if (local === undefined || !servers.some((server) => areInDifferentRegions(node, server))) return [];
+    // A write's own reads, and those that a route lists, may need the primary.
+    const reads = flows.filter(
+      (flow) => flow.operation === "read" && listedOn(edge, flow) === null && operationsOn(edge, flow).includes("read"),
+    );
+    return problem("remote-reads", local, [edge], reads);
+  });
+}
+
+/** Returns the data stores that can serve the same reads. */
+function copiesOf(store: SketchNode): readonly SketchNode[] {
+  const found = new Set([store]);
+  for (const { incoming, outgoing } of found)
+    for (const { source, target } of [...incoming, ...outgoing].filter(isReplication)) found.add(source).add(target);
+  return [...found].filter(({ record }) => record.settings?.["failoverOnly"] !== true);
+}

@@ -1,0 +1,66 @@
+import { userSettings } from "#src/core/design/guesses.ts";
+import { sumBy, unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { forwards, guess, isStore, type SketchEdge } from "../sketch.ts";
+import { hasAny, tokenize } from "../tokens.ts";
+import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
+import type { Visit } from "./node-traffic.ts";
+
+/** Takes change streams, jobs, and scheduled calls out of the user's request. */
+export function guessBackgroundCall(visit: Visit, edge: SketchEdge): void {
+  if (isChangeStream(edge)) {
+    // A change stream carries only writes, even if the store gets none.
+    guess(edge, "condition", "write", "change-stream");
+    guess(edge, "mode", "asynchronous", "change-stream");
+  } else if (startsJob(edge)) guess(edge, "mode", "asynchronous", "job");
+  else guessSchedule(visit, edge);
+}
+
+export function isChangeStream({ source, target }: SketchEdge): boolean {
+  const isBackingStore =
+    target.kind === "block-storage" ||
+    target.kind === "file-storage" ||
+    (source.kind === "data-warehouse" && target.kind === "object-storage");
+  return isStore(source) && !isBackingStore;
+}
+
+const starting = tokenize("start trigger schedule enqueue kick launch");
+const jobs = tokenize("job cron batch background nightly etl");
+
+export function startsJob({ source, target, label }: SketchEdge): boolean {
+  if (source.role !== "server" || source.kind === "task-scheduler" || source.kind === "worker") return false;
+  if (target.kind === "worker" && hasAny(target.name, jobs)) return true;
+  return ["worker", "saga-orchestrator", "task-scheduler"].includes(target.kind) && hasAny(label, starting);
+}
+
+const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, n: 86_400, w: 604_800, p: 60 };
+
+/** Returns the seconds between the calls that a label describes. Assumes that an instance starts once a day. */
+function periodOf(label: string): number | null {
+  if (/\b(?:at|on|during) (?:start-?up|start$|boot|init|deploy|cold start)/.test(label)) return 86_400;
+  const [, count = "1", unit, adverb] =
+    /\b(?:(?:every|once an?|once per) (\d{1,6})? ?(s|secs?|seconds?|m|mins?|minutes?|h|hours?|days?|night|weeks?)|(hourly|daily|nightly|weekly|periodic(?:ally)?))\b/.exec(
+      label,
+    ) ?? [];
+  const seconds = unitSeconds[(unit ?? adverb ?? "").charAt(0)];
+  return seconds === undefined ? null : Number(count) * seconds;
+}
+
+const refreshing = tokenize("refresh reload poll sync load pull scrape");
+
+/** Each instance makes a scheduled call once per period. The model has only calls per request, so convert at peak load. */
+function guessSchedule({ node, flows, calls, hasWrites }: Visit, edge: SketchEdge): void {
+  const { label, record, target } = edge;
+  if (label.size === 0 || edge.isListed || node.role === "broker" || node.hasJourney) return;
+  const period = periodOf((record.name ?? "").toLowerCase());
+  if (period === null || (hasWrites && isLabeledBatch(edge))) return;
+  // In "update location every 4 s", the period is each client's, and is already part of the rate.
+  const isPerClient =
+    forwards(node) || labeledOperation(edge) === "write" || target.role === "cache" || target.role === "broker";
+  if (isPerClient && (calls.length === 1 || !hasAny(label, refreshing))) return;
+  const rate = sumBy(unique(flows.map(({ journey }) => journey)), ({ ratePerSecond = 0 }) => ratePerSecond);
+  const fraction = Number(userSettings(node.record)["instances"] ?? 1) / (period * rate);
+  if (!(fraction < 1)) return;
+  guess(edge, "calls", roundToDigits(fraction, 1), "schedule");
+  guess(edge, "mode", "asynchronous", "schedule");
+}

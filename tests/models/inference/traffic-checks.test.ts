@@ -1,0 +1,103 @@
+import { describe, expect, it } from "vitest";
+import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
+import { formatTrafficWarnings, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { checkTraffic } from "#src/core/inference/check-traffic.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { callRates, idleReport } from "../../support/call-rates.ts";
+import { sketchFrom } from "../../support/sketches.ts";
+
+const both = "users reads 90/s writes 10/s";
+const open = (text: string): Design => sketchFrom(text.replaceAll("; ", "\n"));
+const warningsOf = (design: Design) => trafficWarnings(design).filter(({ level }) => level === "warning");
+const latenciesOf = (text: string) => idleReport(open(text)).journeys.map(({ latencyMs }) => latencyMs.p50?.toFixed(1));
+
+describe("a plausible reading", () => {
+  it.each<[text: string, connection: string, rate: number]>([
+    ["partners 500/s -> lb -> api: POST /orders; api -> mysql, kafka", "api-to-kafka", 500],
+    [`${both} -> lb -> api: POST /orders`, "load-balancer-to-api", 100],
+    ["apps 100/s -> api: send event; api -> redis, kafka", "api-to-kafka", 100],
+    ["apps 100 events/s -> api -> mysql, kafka", "api-to-kafka", 100],
+    ["apps 100/s -> api -> kafka; api -> redis: rate limit", "api-to-kafka", 100],
+    ["card network 80 tps -> api -> fraud check, mysql", "api-to-fraud-check", 80],
+    ["sellers 50/s -> api -> mysql, kafka; buyers reads 9/s -> shop -> mysql", "api-to-kafka", 50],
+    ["users 50/s -> api -> mysql, kafka; analysts 9/s -> reports -> mysql", "api-to-kafka", 5],
+    ["users 100/s -> api -> mysql; api -> stripe: 5%", "api-to-stripe", 5],
+    [`${both} -> api -> mysql; api ~> step functions: start workflow`, "api-to-step-functions", 10],
+    ["users 1000/s -> api x6 -> mysql: refresh every 30s", "api-to-mysql", 0.2],
+    ["users 1000/s -> api -> models: load model at startup", "api-to-models", 0.00001],
+    ["sensors 1000/s -> api -> mysql: update position every 4s", "api-to-mysql", 1000],
+    ["sensors 1000/s -> nats -> alert rules -> pagerduty", "nats-to-alert-rules", 1000],
+    ["sensors 1000/s -> nats -> alert rules -> twilio", "alert-rules-to-twilio", 1],
+    [`${both} -> api -> redis: enqueue job; redis -> sidekiq -> sendgrid`, "sidekiq-to-sendgrid", 10],
+    [`${both} -> api -> redis: enqueue job; sidekiq reads from redis; sidekiq -> sendgrid`, "sidekiq-to-sendgrid", 10],
+    ["users 500/s -> web (web server), streaming (service)", "users-to-web", 250],
+    ["users 500/s -> shop -> catalogservice, paymentservice", "shop-to-paymentservice", 50],
+    [`${both} -> api -> queue: order placed; queue -> dispatcher, notifier`, "queue-to-notifier", 10],
+    [`${both} -> api -> queue: order placed; queue -> worker 1, worker 2`, "queue-to-worker-1", 5],
+    [`${both} -> envoy -> api; envoy -> policies: authorize`, "envoy-to-api", 100],
+    [`${both} -> envoy -> api, etcd`, "envoy-to-api", 100],
+    [`${both} -> gateway -> menu subgraph, cart subgraph`, "gateway-to-menu-subgraph", 100],
+    [`${both} -> api -> kafka -> projector -> read db`, "projector-to-read-db", 10],
+  ])("of %s gives %s %d req/s", (text, connection, rate) => {
+    const design = open(text);
+    expect(callRates(design)).toMatchObject({ [connection]: rate });
+    expect(warningsOf(design)).toEqual([]);
+  });
+
+  it.each([
+    ["a change stream", "api -> dynamodb", "dynamodb -> dynamodb streams -> lambda"],
+    ["a job in Redis", "api -> redis: enqueue job", "redis -> sidekiq -> sendgrid"],
+    ["a background job", "api -> mysql", "api -> export job"],
+    ["a remote replica", "api; us-east-1 { api -> mysql }", "eu-west-1 { replica }; mysql => replica"],
+  ])("adds no latency for %s", (_, request, addition) => {
+    expect(latenciesOf(`${both} -> ${request}; ${addition}`)).toEqual(latenciesOf(`${both} -> ${request}`));
+  });
+
+  it("guesses no cache miss if only writes arrive", () => {
+    const design = open("users writes 9/s -> api -> redis, mysql");
+    expect(listGuesses(design, idleReport(design)).flatMap(({ rules }) => rules)).not.toContain("cache-miss");
+  });
+});
+
+function withoutEdgeGuesses(design: Design): Design {
+  const edges = [...design.edges].map(
+    ([id, edge]) => [id, { ...edge, settings: userSettings(edge), guessed: {} }] as const,
+  );
+  return { ...design, edges: new Map(edges) };
+}
+
+describe("traffic warnings", () => {
+  it.each<[check: string, text: string, change?: (design: Design) => Design]>([
+    ["client-rate", `${both} -> menu, cart`, withoutEdgeGuesses],
+    ["dead-end", `${both} -> lb -> api: on write`],
+    ["reversed-consumer", `${both} -> api -> kafka; worker -> kafka`],
+    ["split-events", `${both} -> api -> order events (queue) -> dispatch worker, notification worker`],
+    ["waits-for-background", `${both} -> api -> mysql -> audit service`, withoutEdgeGuesses],
+    [
+      "remote-reads",
+      `us-east-1 { api -> mysql }; eu-west-1 { shop, replica }; mysql => replica; ${both} -> shop -> mysql`,
+    ],
+  ])("reports %s once, and its fix removes it", (check, text, change = (design) => design) => {
+    const design = change(open(text));
+    const warnings = warningsOf(design);
+    expect(warnings).toMatchObject([{ check }]);
+    const fixed = warnings[0]?.apply?.(design);
+    expect(fixed?.ok && warningsOf(fixed.value)).toEqual([]);
+    expect(fixed?.ok && warningsOf(inferTraffic(fixed.value))).toEqual([]);
+  });
+
+  it("names only the first idle component, and hints at unwritten data", () => {
+    expect(formatTrafficWarnings(open("users reads 9/s -> api -> mysql -> kafka -> worker"))).toEqual([
+      "Traffic warning: No traffic reaches Kafka, because MySQL has no changes to send. Add a write journey.",
+      "Traffic hint: Nothing writes to MySQL. To include the load of writes, add a write journey.",
+    ]);
+  });
+
+  it("leaves a missing consumer to the risk list", () => {
+    const design = open(`${both} -> api -> kafka`);
+    expect(checkTraffic(design).map(({ check }) => check)).toEqual(["unconsumed"]);
+    expect(trafficWarnings(design)).toEqual([]);
+  });
+});
