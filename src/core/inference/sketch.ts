@@ -1,5 +1,5 @@
 import { catalog } from "#library/catalog.ts";
-import type { EdgeExpectations } from "#src/core/component-api/kind.ts";
+import type { EdgeHints } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -108,10 +108,10 @@ export function roleOf(kind: string): Role {
   return catalog.get(kind)?.role ?? "server";
 }
 
-const edgeRoles = new Map<string, EdgeExpectations | undefined>();
+const edgeRoles = new Map<string, EdgeHints | undefined>();
 
 /** Returns what a type with default settings expects of its connections. */
-export function edgeRolesOf(kind: string): EdgeExpectations | undefined {
+export function edgeRolesOf(kind: string): EdgeHints | undefined {
   return getOrCreate(edgeRoles, kind, () => catalog.get(kind)?.edges({}));
 }
 

@@ -36,7 +36,7 @@ describe("guesses on connections", () => {
     ],
     [
       "a fan-out in a label",
-      `${both} -> api -> geo service: 6x map tiles`,
+      `${both} -> api -> geo service: tiles x6 of the map`,
       "api > geo service",
       { calls: [6, "label"] },
     ],
