@@ -4,6 +4,7 @@ import { countTargetInstances, targetsOf } from "#src/core/component-api/rules/p
 import type { CallFacts, ChangedDesign, JourneyFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { checksDependencies } from "#src/core/component-api/upstream-settings.ts";
 import type { DesignEdge } from "#src/core/design/document.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import {
   formatDurationMs,
@@ -212,6 +213,10 @@ function buildSlowInstanceScenario({ id, from, to, definition, weight }: CallFac
         },
         ...to.callees.map((call) => ({ ...cloneEdge(call.definition), source: slowNodeId })),
       ],
+      routeCalls: to.visits.flatMap(({ journey }) => {
+        const calls = listedCalls(journey.definition, to.id)?.map((call) => ({ ...call, edge: `${call.edge}-slow` }));
+        return calls === undefined ? [] : [{ journey: journey.id, caller: slowNodeId, calls }];
+      }),
       nodeSettings: { [to.id]: { instances: instances - 1 } },
       edgeSettings: { [id]: { weight: (weight * (instances - 1)) / instances } },
     },

@@ -9,6 +9,8 @@ import {
   designOf,
   type EdgeText,
   type NodeText,
+  present,
+  reportAfter,
   reportOf,
   serves,
   type TestReport,
@@ -246,6 +248,14 @@ describe("listed calls", () => {
     expect(rulesOf(["db", "stripe", "db"])).toContain("structure.call-in-transaction");
     expect(rulesOf(["db", "db", "stripe"])).not.toContain("structure.call-in-transaction");
     expect(rulesOf([["db", { calls: 20 }]])).toContain("structure.calls-in-turn");
+  });
+
+  it("move out of a transaction with the risk's fix", () => {
+    const text = routed("api", ["db", "stripe", "db"], "write", [["api", "db", { transaction: true }]]);
+    const { rule, fix } = present(
+      reportOf(text).report.risks.find(({ title }) => title.includes("inside a transaction")),
+    );
+    expect(reportAfter(text, present(fix).edit).risks.map((risk) => risk.rule)).not.toContain(rule);
   });
 
   it.each<[string, DesignText, string]>([

@@ -1,4 +1,5 @@
 import type { DesignEdge, DesignNode, Settings } from "./document.ts";
+import type { RouteEntry } from "./route.ts";
 
 /** An atomic edit that sets values, adds nodes and edges, and redirects edges. */
 export interface DesignEdit {
@@ -10,4 +11,6 @@ export interface DesignEdit {
   readonly newEdges?: readonly DesignEdge[];
   /** The new target of existing edges, by edge ID. */
   readonly edgeTargets?: Readonly<Record<string, string>>;
+  /** Lists that replace a caller's calls in a journey's route. They're applied last. */
+  readonly routeCalls?: readonly (RouteEntry & { readonly journey: string })[];
 }

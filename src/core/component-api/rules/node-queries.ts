@@ -1,5 +1,5 @@
 import { reachableFrom } from "#src/core/util/graph.ts";
-import type { ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
+import type { CallFacts, ChangedDesign, DesignFacts, NodeFacts } from "./rule-facts.ts";
 
 /** Returns a node and all nodes downstream of it. */
 export function downstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
@@ -20,7 +20,7 @@ export function upstreamNodes(node: NodeFacts): ReadonlySet<NodeFacts> {
  * I/O or connection pools.
  */
 export function mayOverload(node: NodeFacts, factor: number): boolean {
-  for (const { from } of node.callers) {
+  for (const { from } of lookupsOf(node)) {
     for (const { metrics } of downstreamNodes(from)) {
       const scaledUtilization = metrics.offeredUtilization * factor;
       // 0 × Infinity is NaN, so assume that overload is possible.
@@ -78,4 +78,11 @@ export function isJustBelowCapacity(node: {
 /** Returns true if the node avoids overload only because callers time out and skip their remaining calls. */
 export function isCappedByTimeouts(metrics: NodeFacts["metrics"]): boolean {
   return !metrics.saturated && isJustBelowCapacity(metrics) && metrics.unclippedUtilization > 1 / nearSaturation;
+}
+
+/** Returns the calls to a cache. If it's behind a proxy, they're the calls to the proxy. */
+export function lookupsOf(cache: NodeFacts): readonly CallFacts[] {
+  const before = ({ from }: CallFacts) =>
+    from.role === "router" ? from.callers.filter(({ cacheId }) => cacheId !== null) : [];
+  return [...reachableFrom(cache.callers, before)].filter((call) => before(call).length === 0);
 }

@@ -2,6 +2,7 @@ import { succeed } from "#src/core/util/result.ts";
 import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
+import { withListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
@@ -43,6 +44,11 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     const outcome = step(changed);
     if (!outcome.ok) return outcome;
     changed = outcome.value;
+  }
+  for (const { journey: id, caller, calls } of edit.routeCalls ?? []) {
+    const journey = changed.journeys.get(id);
+    if (journey === undefined) continue;
+    changed = { ...changed, journeys: new Map(changed.journeys).set(id, withListedCalls(journey, caller, calls)) };
   }
   return succeed(changed);
 };

@@ -1,6 +1,8 @@
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { downstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -45,7 +47,6 @@ function checkCall(call: CallFacts, first: CallFacts, around: readonly CallFacts
   const callMs = meanCallMs(call, new Set([from]));
   if (!isExternal && callMs < slowCallMs) return [];
   const connections = (callsPerSecond * callMs) / 1000;
-  const lastOrder = Math.max(...around.filter((other) => other.to === first.to).map(({ order }) => order));
   const isSteady = Number.isFinite(callMs);
   return {
     nodes: [from.id, to.id],
@@ -59,9 +60,31 @@ function checkCall(call: CallFacts, first: CallFacts, around: readonly CallFacts
     prevention: "Commit before the call, and record its result in a second transaction.",
     fix: {
       title: `Call ${to.name} after the transaction`,
-      edit: { edgeSettings: { [id]: { order: lastOrder + 0.5 } } },
+      edit: moveAfter(
+        call,
+        around.filter((other) => other.to === first.to),
+      ),
     },
   };
+}
+
+/** Moves a call after a transaction's last call, in each route that lists both, and in the connections' order. */
+function moveAfter({ id, from }: CallFacts, transaction: readonly CallFacts[]): DesignEdit {
+  const isMember = (edge: string): boolean => transaction.some((member) => member.id === edge);
+  const routeCalls = from.visits.flatMap(({ journey }) => {
+    const listed = listedCalls(journey.definition, from.id) ?? [];
+    const [first, last] = [listed.find(({ edge }) => isMember(edge)), listed.findLast(({ edge }) => isMember(edge))];
+    if (first === undefined || last === undefined) return [];
+    const isInside = ({ parallel }: (typeof listed)[number], index: number): boolean =>
+      (index > listed.indexOf(first) && index < listed.lastIndexOf(last)) ||
+      (parallel !== undefined && [first.parallel, last.parallel].includes(parallel));
+    const moved = listed.filter((call, index) => call.edge === id && isInside(call, index));
+    const rest = listed.filter((call) => !moved.includes(call));
+    const calls = rest.toSpliced(rest.lastIndexOf(last) + 1, 0, ...moved.map(({ parallel: _, ...call }) => call));
+    return moved.length === 0 ? [] : [{ journey: journey.id, caller: from.id, calls }];
+  });
+  const lastOrder = Math.max(...from.callees.filter((call) => isMember(call.id)).map(({ order }) => order));
+  return { edgeSettings: { [id]: { order: lastOrder + 0.5 } }, ...(routeCalls.length > 0 && { routeCalls }) };
 }
 
 /** Sums the mean latencies of a call's target and its sync dependencies, counting each component once. */

@@ -9,9 +9,8 @@ import {
   minutesToShedLoad,
 } from "../failure-impact.ts";
 import { type FailureRule, type Finding, solveWhatIf } from "../failure-rule.ts";
-import { affectedJourneys, isJustBelowCapacity, mayOverload } from "../node-queries.ts";
+import { affectedJourneys, isJustBelowCapacity, lookupsOf, mayOverload } from "../node-queries.ts";
 import type { ChangedDesign, NodeFacts } from "../rule-facts.ts";
-import { lookupsOf } from "./cache-helpers.ts";
 
 interface CacheReliabilitySettings {
   readonly mtbfHours: number;

@@ -1,13 +1,6 @@
 import { zipfDemand } from "#src/core/engine/caching/cache-demand.ts";
-import { reachableFrom } from "#src/core/util/graph.ts";
+import { lookupsOf } from "../node-queries.ts";
 import type { CallFacts, NodeFacts } from "../rule-facts.ts";
-
-/** Returns the calls to a cache. If it's behind a proxy, they're the calls to the proxy. */
-export function lookupsOf(cache: NodeFacts): readonly CallFacts[] {
-  const before = ({ from }: CallFacts) =>
-    from.role === "router" ? from.callers.filter(({ cacheId }) => cacheId !== null) : [];
-  return [...reachableFrom(cache.callers, before)].filter((call) => before(call).length === 0);
-}
 
 /** Returns the calls that a cache miss triggers. With cache-aside, the callers make them. Otherwise the cache does. */
 export function callsOnMiss(cache: NodeFacts): readonly CallFacts[] {

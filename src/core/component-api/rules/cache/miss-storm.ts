@@ -1,7 +1,7 @@
 import { formatMultiple, formatPercent } from "#src/core/util/format.ts";
 import { minutesToShedLoad } from "../failure-impact.ts";
 import { type FailureRule, solveWhatIf } from "../failure-rule.ts";
-import { downstreamNodes, mayOverload } from "../node-queries.ts";
+import { downstreamNodes, lookupsOf, mayOverload } from "../node-queries.ts";
 import type { ChangedDesign, NodeFacts } from "../rule-facts.ts";
 
 export const missStormRule: FailureRule<object> = {
@@ -54,7 +54,7 @@ function findMissBottleneck(
   hitRatio: number,
 ): MissBottleneck | null {
   let first: MissBottleneck | null = null;
-  const reached = new Set(node.callers.flatMap(({ from }) => [...downstreamNodes(from)]));
+  const reached = new Set(lookupsOf(node).flatMap(({ from }) => [...downstreamNodes(from)]));
   for (const downstream of reached) {
     // Compare utilization with a warm and an empty cache. Both ignore throttling by an overloaded upstream node.
     const warmUtilization = load / downstream.saturationLoad;

@@ -1,3 +1,4 @@
+import { listedCalls } from "#src/core/design/route.ts";
 import { formatAvailability, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { expectedDowntimeMinutes, minutesPerAverageYear } from "../failure-impact.ts";
 import type { FailureRule, Finding } from "../failure-rule.ts";
@@ -62,8 +63,23 @@ const fallbackId = (id: string): string => `${id.slice(-55)}-fallback`;
  * Returns true if a fallback edge would cover only this call. On a router or in a parallel group, it would cover the
  * other calls too.
  */
-function canHaveOwnFallback({ id, from, order }: CallFacts): boolean {
-  return from.callees.every((other) => other.id === id || (from.role === "server" && other.order !== order));
+function canHaveOwnFallback({ id, from }: CallFacts): boolean {
+  return [from.callees, ...from.visits.map(({ journey }) => from.calleesFor(journey.id))].every((calls) => {
+    const order = calls.find((call) => call.id === id)?.order;
+    return calls.every((other) => other.id === id || (from.role === "server" && other.order !== order));
+  });
+}
+
+/** Routes don't list fallbacks, so a fallback's connection needs each journey's call count. */
+function routedCounts(from: NodeFacts, edgeId: string): { readonly calls?: Readonly<Record<string, number>> } {
+  if (from.visits.every(({ journey }) => listedCalls(journey.definition, from.id) === null)) return {};
+  const counts = from.visits.flatMap(({ journey }) => {
+    const calls = from.calleesFor(journey.id).find(({ id }) => id === edgeId)?.calls;
+    return calls === undefined
+      ? []
+      : [[journey.id, typeof calls === "number" ? calls : (calls[journey.id] ?? 0)] as const];
+  });
+  return { calls: Object.fromEntries(counts) };
 }
 
 /** A circuit breaker only makes the calls fail faster. To succeed during the outage, they need another provider. */
@@ -74,7 +90,7 @@ function fallbackProvider({ id, name, kind, definition, callers }: NodeFacts): P
   const newEdges = calls.map(({ id: edgeId, from, order, definition: { settings = {} } }) => {
     // Drop the `of` setting, because a fallback call doesn't depend on a cache hit or miss.
     const { of: _cache, ...copied } = settings;
-    const fallback = { ...copied, condition: "fallback", order };
+    const fallback = { ...copied, ...routedCounts(from, edgeId), condition: "fallback", order };
     return { id: fallbackId(edgeId), source: from.id, target: provider.id, settings: fallback };
   });
   return {
