@@ -1,0 +1,27 @@
+import { journeySchema } from "../design-schema.ts";
+import type { Command } from "../document.ts";
+import { checkRoute } from "../file/check-routes.ts";
+import { ValidationErrorList } from "../file/validation-error.ts";
+import { confirmGuesses } from "../guesses.ts";
+import { type RouteCall, withListedCalls } from "../route.ts";
+import { applyIfValid, checkRecord, put, recordPath, rejectUnknownId } from "./command-result.ts";
+
+/** Replaces a caller's calls in a journey's route. With null, the caller follows its connections' settings again. */
+export const setRouteCalls: Command<{
+  readonly journeyId: string;
+  readonly callerId: string;
+  readonly calls: readonly RouteCall[] | null;
+}> = (design, { journeyId, callerId, calls }) => {
+  const before = design.journeys.get(journeyId);
+  if (before === undefined) return rejectUnknownId("journeys", journeyId);
+  const journey = withListedCalls(before, callerId, calls);
+  const errors = new ValidationErrorList();
+  const path = recordPath(design, "journeys", journeyId);
+  const checked = checkRecord(journeySchema, journey, path, errors);
+  checkRoute(checked?.route ?? [], [...path, "route"], design, errors);
+  // Inference could otherwise drop or merge the journeys that it split from one rate.
+  const confirmed = [...put(design.journeys, checked ?? journey).values()]
+    .filter(({ source }) => source === journey.source)
+    .map((sibling) => confirmGuesses(sibling, Object.keys(sibling.guessed ?? {})));
+  return applyIfValid(errors, () => ({ ...design, journeys: confirmed.reduce(put, design.journeys) }));
+};
