@@ -32,6 +32,17 @@ test("searchTemplates ranks title matches first, then tags, group, and summary",
   expect(search("zebra")).toEqual([]);
 });
 
+test("every journey of an application has a route with labeled calls", async () => {
+  const applications = templates.filter(({ group }) => group === "Applications");
+  expect(applications.length).toBeGreaterThan(0);
+  for (const { id } of applications)
+    for (const { route = [], name } of (await templateDesign(id)).journeys.values()) {
+      const labels = route.flatMap(({ calls }) => calls.map(({ label }) => label));
+      expect(labels, `${id}: ${name}`).not.toEqual([]);
+      expect(labels, `${id}: ${name}`).not.toContain(undefined);
+    }
+});
+
 /**
  * The number of unavoidable edge crossings, by template ID. Two callers that call the same two components force one.
  */
