@@ -14,6 +14,7 @@ import {
   journeySteps,
   journeyToFeature,
 } from "#src/core/metrics/journey-steps.ts";
+import { handledByOf, movedJourneys } from "#src/core/planning/journeys/handled-by.ts";
 import { applyConnectionEdit, planConnectionToggle } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
@@ -192,11 +193,10 @@ describe("toggling a connection", () => {
         const after = reportOf(edited, 0.01);
         const subject = `${edit.action} ${edgeId} in ${journeyId}`;
         expect(inferTraffic(edited), subject).toBe(edited);
-        // Choosing a route doesn't say whether its target is a copy.
-        const { targetGroup: _group, ...guessedTraffic } = edited.edges.get(edgeId)?.guessed ?? {};
-        expect(guessedTraffic, subject).toEqual({});
         expect(stepsOf(after, journeyId).edgeIds.has(edgeId), subject).toBe(edit.action === "add");
-        for (const { id } of before.journeys.filter((other) => other.id !== journeyId))
+        const moved = movedJourneys(design, edited, journeyId);
+        for (const id of moved) expect(handledByOf(edited, id)?.isGuess, subject).toBe(true);
+        for (const { id } of before.journeys.filter((other) => other.id !== journeyId && !moved.includes(other.id)))
           expect(stepsOf(after, id).edgeIds, subject).toEqual(stepsOf(before, id).edgeIds);
       }
     }

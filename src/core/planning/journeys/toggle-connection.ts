@@ -1,31 +1,32 @@
 import { catalog } from "#library/catalog.ts";
-import { rejectUnknownId } from "#src/core/design/commands/command-result.ts";
-import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
-import type { Command, Design, DesignEdge, Journey, JsonValue, Settings } from "#src/core/design/document.ts";
-import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
-import { confirmGuesses, type Guessable } from "#src/core/design/guesses.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { picksOneTarget } from "#src/core/compile/resolve/copies.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
-import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
+import { listCalls, withOperation } from "./call-commands.ts";
+import { finishRouteEdit } from "./finish-route-edit.ts";
+import { leadToCopies, routableEdges } from "./pass-through-path.ts";
+import { isAlternative, routeThrough } from "./route-through.ts";
 
-export interface ConnectionEdit {
+interface JourneyEdge {
+  readonly journeyId: string;
+  readonly edgeId: string;
+}
+
+interface ConnectionEdit extends JourneyEdge {
   readonly action: "add" | "remove";
-  /** The settings to store, by edge ID. A router's other connections can need changes to keep their traffic. */
-  readonly settingsByEdge: ReadonlyMap<string, Settings>;
-  /** IDs of the components whose outgoing traffic must stay as it is, because other journeys use them. */
-  readonly sharedNodeIds: readonly string[];
 }
 
 export type ConnectionToggle = ConnectionEdit | { readonly action: null; readonly reason: string };
-
-type Paths = ReadonlyMap<string, JourneySteps>;
 
 /**
  * Plans adding a connection to a journey, or removing it if the journey already uses it. If neither is possible, returns
@@ -38,154 +39,99 @@ export function planConnectionToggle(
   edgeId: string,
 ): ConnectionToggle {
   const reject = (reason: string): ConnectionToggle => ({ action: null, reason });
-  const paths = new Map(report.journeys.flatMap(({ id, flow }) => (flow ? [[id, journeySteps(flow)] as const] : [])));
-  const [edge, journey, path] = [design.edges.get(edgeId), design.journeys.get(journeyId), paths.get(journeyId)];
+  const edge = design.edges.get(edgeId);
   if (edge?.drawnOnly === true) return reject("This connection is display-only, so it carries no traffic.");
-  const edgeReport = itemById(report.edges, edgeId);
-  if (!edge || !journey || !path || !edgeReport) return reject("The analysis hasn't finished yet.");
+  const [flow, edgeReport] = [itemById(report.journeys, journeyId)?.flow, itemById(report.edges, edgeId)];
+  if (!edge || !flow || !edgeReport) return reject("The analysis hasn't finished yet.");
   if (edgeReport.mode === "replication") return reject("Replication carries the writes of every journey.");
-
-  const action = path.edgeIds.has(edgeId) ? "remove" : "add";
-  const peers = routerPeersOf(design, edge);
-  const counts = callCounts(design, edge);
-  const count = counts.get(journeyId) ?? 0;
-  const { condition } = edgeReport;
-  const isFiltered =
-    action === "add" &&
-    (condition === "read" || condition === "write") &&
-    (count > 0 || condition !== (journey.operation ?? "read"));
-  if (action === "add") {
-    const reason = findObstacle(design, journey, path, edge, condition);
-    if (reason !== null) return reject(reason);
-    if (count > 0 && !isFiltered && !peers.some(listsJourneys))
-      return reject(`The settings of ${nodeName(design, edge.source)} make this journey skip the connection.`);
-  }
-
-  const others = new Map([...paths].filter(([id]) => id !== journeyId));
-  if (isFiltered || peers.length > 0) excludeNonUsers(counts, others, edge);
-  // Lifting "reads only" or "writes only" must not let in the other journeys that it excluded.
-  if (isFiltered)
-    for (const { id, operation = "read" } of design.journeys.values()) {
-      if (operation !== condition && others.get(id)?.edgeIds.has(edgeId) === false) counts.set(id, 0);
-    }
-  counts.set(journeyId, action === "remove" ? 0 : count || 1);
-  const calls = (peers.some(listsJourneys) ? null : sharedCount(counts)) ?? listOf(counts);
-  const settingsByEdge = new Map<string, Settings>([[edgeId, { ...(isFiltered && { condition: "always" }), calls }]]);
-  // Some routers prefer a connection that lists a journey. If journeys share their requests between this connection and
-  // another, that one must list them too.
-  for (const peer of typeof calls === "number" || listsJourneys(edge) ? [] : peers) {
-    const isShared = [...others.values()].some(({ edgeIds }) => edgeIds.has(edgeId) && edgeIds.has(peer.id));
-    if (isShared && !listsJourneys(peer))
-      settingsByEdge.set(peer.id, { calls: listOf(excludeNonUsers(callCounts(design, peer), paths, peer)) });
-  }
-  const sharedNodeIds = unique([edge.source, ...[...others.values()].flatMap(({ nodeIds }) => [...nodeIds])]);
-  return { action, settingsByEdge, sharedNodeIds };
+  if (edgeReport.condition === "fallback") return reject("This fallback is used only if another call fails.");
+  const { nodeIds, edgeIds } = journeySteps(flow);
+  const caller = nodeName(design, edge.source);
+  if (edgeIds.has(edgeId)) return { action: "remove", journeyId, edgeId };
+  if (!nodeIds.has(edge.source)) return reject(`${journeyName(design, journeyId)} doesn't reach ${caller} yet.`);
+  if (edge.settings?.["weight"] === 0) return reject("This connection has a weight of 0, so it gets no traffic.");
+  if (isCalled(design, { journeyId, edgeId }))
+    return reject(`The settings of ${caller} make this journey skip the connection.`);
+  return { action: "add", journeyId, edgeId };
 }
 
-/** Returns the reason that no call count can make a journey use a connection, or null if there is none. */
-function findObstacle(
-  design: Design,
-  { id, operation = "read" }: Journey,
-  path: JourneySteps,
-  edge: DesignEdge,
-  reportedCondition: string,
-): string | null {
-  const name = journeyName(design, id);
-  const settings = edgeSettingsOf(edge);
-  const [condition, cacheId = ""] = reportedCondition.split(" of ");
-  if (!path.nodeIds.has(edge.source)) return `${name} doesn't reach ${nodeName(design, edge.source)} yet.`;
-  if (condition === "fallback") return "This fallback is used only if another call fails.";
-  if (settings.weight === 0) return "This connection has a weight of 0, so it gets no traffic.";
-  if ((settings.operation ?? operation) === "write" && !acceptsWrites(design, edge.target))
-    return `${nodeName(design, edge.target)} doesn't take writes.`;
-  const readsCache = operation === "read" && path.nodeIds.has(cacheId);
-  const needsCache = settings.condition === "hit" || (settings.condition === "miss" && operation === "read");
-  return needsCache && !readsCache ? `This connection needs a cache ${condition}, and ${name} reads no cache.` : null;
+function isCalled(design: Design, { journeyId, edgeId }: JourneyEdge): boolean {
+  const callerId = design.edges.get(edgeId)?.source ?? "";
+  return journeyCallsOf(design, catalog, journeyId, callerId).some(({ edge }) => edge === edgeId);
 }
 
-/** Returns the other calls of a connection's source, if it's a router. */
-function routerPeersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
-  if (kindOfNode(design, catalog, edge.source)?.role !== "router") return [];
-  return callsFrom(design, edge.source).filter(({ id }) => id !== edge.id);
+function findRoutable(design: Design, edgeId: string): ResolvedEdge | undefined {
+  return routableEdges(design, design.edges.get(edgeId)?.source ?? "").find(({ edge }) => edge.id === edgeId);
 }
 
-function listsJourneys({ settings }: DesignEdge): boolean {
-  return isPlainRecord(settings?.["calls"]);
-}
-
-/** Returns a connection's calls per request, by journey ID. */
-function callCounts({ journeys }: Design, edge: DesignEdge): Map<string, number> {
-  const { calls = 1 } = edgeSettingsOf(edge);
-  const countOf = (id: string): number =>
-    typeof calls === "number" ? calls : Object.hasOwn(calls, id) ? (calls[id] ?? 0) : 0;
-  return new Map([...journeys.keys()].map((id) => [id, countOf(id)]));
-}
-
-/** Sets the count to 0 for each journey that reaches the connection but doesn't use it. */
-function excludeNonUsers(counts: Map<string, number>, paths: Paths, edge: DesignEdge): Map<string, number> {
-  for (const [id, { nodeIds, edgeIds }] of paths)
-    if (nodeIds.has(edge.source) && !edgeIds.has(edge.id)) counts.set(id, 0);
-  return counts;
-}
-
-/** Returns the count if it's the same for all journeys. Storing one number makes it apply to new journeys too. */
-function sharedCount(counts: ReadonlyMap<string, number>): number | null {
-  const [first = 0, ...rest] = counts.values();
-  return first > 0 && rest.every((count) => count === first) ? first : null;
-}
-
-function listOf(counts: ReadonlyMap<string, number>): JsonValue {
-  return Object.fromEntries([...counts].filter(([, count]) => count > 0));
-}
-
-function acceptsWrites({ nodes }: Design, id: string): boolean {
-  const node = nodes.get(id);
-  const kind = catalog.get(node?.kind ?? "");
-  if (kind?.role === "cache") return kind.edges(node?.settings ?? {}).writes !== "around";
-  return kind?.role !== "replica";
-}
-
-/** Settings that have the same effect as leaving them unset, but stop inference from guessing. */
-const neutralSettings: Settings = { condition: "always", calls: 1, weight: 1, batch: 1 };
-/** Pinning one connection can change the guesses downstream of it, so repeat up to this many times. */
-const maxRounds = 8;
-
-/** Applies a planned edit as confirmed values. It also confirms any guess whose change would reroute other journeys. */
-export const applyConnectionEdit: Command<ConnectionEdit> = (design, { settingsByEdge, sharedNodeIds }) => {
-  // A guessed write journey would disappear with the last connection that treats writes differently.
-  let current: Design = {
-    ...design,
-    journeys: new Map([...design.journeys].map(([id, item]) => [id, confirmAll(item)])),
-  };
-  for (const [id, settings] of settingsByEdge) {
-    const edge = current.edges.get(id);
-    if (edge === undefined) return rejectUnknownId("edges", id);
-    current = withEdges(current, [confirmAll(edge)]);
-    for (const [key, value] of Object.entries(settings)) {
-      const outcome = setEdgeSetting(current, { id, key, value });
-      if (!outcome.ok) return outcome;
-      current = outcome.value;
-    }
-  }
-  const shared = new Set(sharedNodeIds);
-  for (let round = 0; round < maxRounds; round += 1) {
-    const inferred = inferTraffic(current);
-    const pinned = [...current.edges.values()].flatMap((before) => {
-      const after = inferred.edges.get(before.id);
-      if (after === undefined || !shared.has(before.source) || sameJson(after.settings, before.settings)) return [];
-      const neutral = Object.entries(neutralSettings).filter(([key]) => after.guessed?.[key] !== undefined);
-      return [{ ...confirmAll(before), settings: { ...Object.fromEntries(neutral), ...before.settings } }];
-    });
-    if (pinned.length === 0) return succeed(inferred);
-    current = withEdges(current, pinned);
-  }
-  return succeed(inferTraffic(current));
+/** Adds a connection to a journey's route or removes it. At a router, the connections to copies go with it. */
+export const applyConnectionEdit: Command<ConnectionEdit> = (design, { action, journeyId, edgeId }) => {
+  const chosen = findRoutable(design, edgeId);
+  if (chosen === undefined) return rejectUnknownId("edges", edgeId);
+  const callerId = chosen.edge.source;
+  const siblings = routableEdges(design, callerId);
+  const edges = picksOneTarget(chosen.source)
+    ? siblings.filter((edge) => leadToCopies(design, chosen, edge))
+    : [chosen];
+  const listed = listCalls(design, { journeyId, callerId }, (calls) => {
+    const others = calls.filter((call) => edges.every(({ edge }) => edge.id !== call.edge));
+    if (action === "remove") return others;
+    const called = others.map((call) => siblings.find(({ edge }) => edge.id === call.edge));
+    // The call takes its connection's place in the order, but doesn't split a parallel group.
+    let index = called.findLastIndex((edge) => (edge?.order ?? 0) <= chosen.order) + 1;
+    while (others[index]?.parallel !== undefined && others[index]?.parallel === others[index - 1]?.parallel) index += 1;
+    const readsCache = (cacheId: string | null): boolean =>
+      design.journeys.get(journeyId)?.operation !== "write" && called.some((edge) => edge?.edge.target === cacheId);
+    return others.toSpliced(index, 0, ...edges.map((edge) => callOver(design, edge, readsCache(edge.of))));
+  });
+  return finishRouteEdit(design, journeyId, listed);
 };
 
-function confirmAll<Item extends Guessable>(record: Item): Item {
-  return confirmGuesses(record, Object.keys(record.guessed ?? {}));
+/** Returns a call with its connection's count, operation, and cache condition. */
+function callOver(design: Design, resolved: ResolvedEdge, readsCache: boolean): RouteCall {
+  const { edge, calls, condition, conditionInferred, of } = resolved;
+  const isConditional = readsCache && !conditionInferred && (condition === "hit" || condition === "miss");
+  const call = {
+    edge: edge.id,
+    ...(typeof calls === "number" && calls > 0 && calls !== 1 && { calls }),
+    ...(isConditional && of !== null && { condition, of }),
+  };
+  return withOperation(design, call, edge.target);
 }
 
-function withEdges(design: Design, edges: readonly DesignEdge[]): Design {
-  return { ...design, edges: new Map([...design.edges, ...edges.map((edge) => [edge.id, edge] as const)]) };
+/** Sets a journey's calls per request over a connection. At a router, 1 sends all of its requests that way. */
+export const setJourneyCalls: Command<JourneyEdge & { readonly count: number }> = (design, { count, ...args }) => {
+  const { journeyId, edgeId } = args;
+  const chosen = findRoutable(design, edgeId);
+  if (chosen === undefined || count === 0) return applyConnectionEdit(design, { ...args, action: "remove" });
+  const { source: callerId, target: toId } = chosen.edge;
+  const isRouter = chosen.source.kind.role === "router" && picksOneTarget(chosen.source);
+  const added =
+    count >= 1 && isRouter && isAlternative(design, chosen)
+      ? routeThrough(design, { journeyId, fromId: callerId, toId, includesStart: true })
+      : isCalled(design, args)
+        ? succeed(design)
+        : applyConnectionEdit(design, { ...args, action: "add" });
+  if (!added.ok) return added;
+  const listed = listCalls(added.value, { journeyId, callerId }, (calls) =>
+    calls.map((call) => (call.edge !== edgeId ? call : count === 1 ? omit(call, "calls") : { ...call, calls: count })),
+  );
+  return finishRouteEdit(design, journeyId, listed);
+};
+
+/** Wraps a command so that the connections that it adds join a journey, if that journey reaches their callers. */
+export function joiningJourney<Args>(command: Command<Args>, journeyId: string | undefined): Command<Args> {
+  return (design, args) => {
+    const drawn = command(design, args);
+    if (!drawn.ok || journeyId === undefined) return drawn;
+    let current = inferTraffic(drawn.value);
+    for (const { id: edgeId, source } of drawn.value.edges.values()) {
+      if (design.edges.has(edgeId) || !reachedBy(current, journeyId).has(source)) continue;
+      if (isCalled(current, { journeyId, edgeId })) continue;
+      // A connection that can't be a call of this journey, such as a reply, is still drawn.
+      const joined = applyConnectionEdit(current, { action: "add", journeyId, edgeId });
+      if (joined.ok) current = joined.value;
+    }
+    return succeed(current);
+  };
 }

@@ -1,0 +1,104 @@
+import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import { getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { edgesBehind, forwardsRequests, leadToCopies, routableEdges } from "./pass-through-path.ts";
+import { forwardingEdges, isAlternative } from "./route-through.ts";
+
+/** A service behind a client's routers and proxies. */
+export interface Handler {
+  /** ID of the first copy. */
+  readonly id: string;
+  readonly label: string;
+  readonly copyIds: readonly string[];
+}
+
+export interface HandledBy {
+  readonly choices: readonly Handler[];
+  /** Several if they share the requests, and none if the requests end at a router. */
+  readonly current: readonly Handler[];
+  readonly isGuess: boolean;
+  /** IDs of the routers, proxies, or client whose choice is a guess. */
+  readonly guessedCallerIds: readonly string[];
+}
+
+const cache = new WeakMap<Design, Map<string, HandledBy | null>>();
+
+/** Returns the service that handles a journey, or null if its source can reach only one. */
+export function handledByOf(design: Design, journeyId: string): HandledBy | null {
+  const journey = design.journeys.get(journeyId);
+  if (journey === undefined) return null;
+  const byJourney = getOrCreate(cache, design, () => new Map());
+  return getOrCreate(byJourney, journeyId, () => findHandledBy(design, journey));
+}
+
+const routingKeys = ["calls", "condition", "weight"];
+
+function findHandledBy(design: Design, journey: Journey): HandledBy | null {
+  const choices = handlersBehind(design, journey.source);
+  if (choices.length === 0) return null;
+  const handlersAt = (edges: readonly ResolvedEdge[]): readonly Handler[] => {
+    const targetIds = new Set(edges.map(({ edge }) => edge.target));
+    return choices.filter(({ copyIds }) => copyIds.some((id) => targetIds.has(id)));
+  };
+  const leadApart = (edges: readonly ResolvedEdge[]): boolean =>
+    new Set(edges.map((edge) => handlersAt(edgesBehind(design, [edge])).reduce((key, { id }) => `${key} ${id}`, "")))
+      .size > 1;
+  const follow = (id: string): readonly ResolvedEdge[] => forwardingEdges(design, journey.id, id);
+  const taken = edgesBehind(design, follow(journey.source), follow);
+  const guessedCallerIds = [...groupBy(taken, ({ edge }) => edge.source)].flatMap(([callerId, used]) => {
+    const isSet = used.every(({ edge }) => routingKeys.some((key) => key in userSettings(edge)));
+    if (isSet || listedCalls(journey, callerId) !== null) return [];
+    const options = routableEdges(design, callerId).filter(
+      (edge) => used.includes(edge) || isAlternative(design, edge),
+    );
+    const hasGuess = options.some(({ edge }) => routingKeys.some((key) => isGuessed(edge, key)));
+    const isDefaultSplit = used[0]?.source.kind.role === "router" && leadApart(used);
+    return isDefaultSplit || (hasGuess && leadApart(options)) ? [callerId] : [];
+  });
+  return { choices, current: handlersAt(taken), isGuess: guessedCallerIds.length > 0, guessedCallerIds };
+}
+
+/** Returns the services that a client can reach, or none if there is nothing to choose. */
+function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
+  const awaited = (id: string): readonly ResolvedEdge[] =>
+    routableEdges(design, id).filter((edge) => callerWaits(edge));
+  const first = awaited(sourceId);
+  // A service or job that starts a journey handles it itself.
+  if (first.some(({ source }) => source.kind.role !== "source" && !forwardsRequests(design, source))) return [];
+  const groups: ResolvedEdge[][] = [];
+  for (const edge of edgesBehind(design, first, awaited)) {
+    const { target, isAdmissionCheck } = edge;
+    const isCounter = isAdmissionCheck && target.expectations.admission === "counts";
+    if (forwardsRequests(design, target) || target.kind.id === "dns" || isCounter) continue;
+    const group = groups.find((members) => members.some((other) => leadToCopies(design, other, edge)));
+    if (group === undefined) groups.push([edge]);
+    else group.push(edge);
+  }
+  if (groups.filter((group) => group.some(({ isAdmissionCheck }) => !isAdmissionCheck)).length < 2) return [];
+  const isService = ([edge]: readonly ResolvedEdge[]): number => Number(edge?.target.kind.role === "server");
+  return groups
+    .sort((one, other) => isService(other) - isService(one))
+    .map((group) => {
+      const copyIds = unique(group.map(({ edge }) => edge.target));
+      const [id = "", ...others] = copyIds;
+      const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
+      return { id, copyIds, label: nodeName(design, id) + copies };
+    });
+}
+
+export function formatHandlers({ current }: HandledBy): string {
+  return current.map(({ label }) => label).join(", ") || "No service";
+}
+
+/** Returns the IDs of the other journeys that have a different service after an edit of one journey. */
+export function movedJourneys(before: Design, after: Design, editedId: string): readonly string[] {
+  const keyOf = (design: Design, id: string) =>
+    handledByOf(design, id)
+      ?.current.map((handler) => handler.id)
+      .join();
+  return [...after.journeys.keys()].filter((id) => id !== editedId && keyOf(before, id) !== keyOf(after, id));
+}

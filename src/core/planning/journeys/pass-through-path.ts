@@ -1,0 +1,101 @@
+import { catalog } from "#library/catalog.ts";
+import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
+import { modeledDesign } from "#src/core/compile/resolve/modeled-design.ts";
+import { resolveDesign } from "#src/core/compile/resolve/resolve-design.ts";
+import { type ResolvedEdge, type ResolvedNode, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { ancestorsOf } from "#src/core/design/queries.ts";
+import { serviceName } from "#src/core/inference/rules/target-groups.ts";
+import { tokenize } from "#src/core/inference/tokens.ts";
+import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+
+const graphs = new WeakMap<Design, ReadonlyMap<string, readonly ResolvedEdge[]>>();
+
+/** Returns the connections that a route can list for a caller: all but replication, fallbacks, and display-only ones. */
+export function routableEdges(design: Design, callerId: string): readonly ResolvedEdge[] {
+  const graph = getOrCreate(graphs, design, () => {
+    const nodes = resolveNodes(design, catalog);
+    const edges = nodes.ok
+      ? resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing).edges
+      : [];
+    return groupBy(edges.filter(isListable), ({ edge }) => edge.source);
+  });
+  return graph.get(callerId) ?? [];
+}
+
+const proxyKinds: ReadonlySet<string> = new Set(["cdn", "reverse-proxy", "forward-proxy", "client-side-cache"]);
+
+/** Whether a component is a router or proxy that passes each request on to one target. */
+export function forwardsRequests(design: Design, { node, kind, expectations }: ResolvedNode): boolean {
+  const isForwarder = kind.role === "router" || proxyKinds.has(kind.id);
+  return isForwarder && expectations.callsAllTargets !== true && routableEdges(design, node.id).length > 0;
+}
+
+/** Returns the connections, and those behind them through routers and proxies, nearest first. */
+export function edgesBehind(
+  design: Design,
+  first: readonly ResolvedEdge[],
+  edgesOf: (callerId: string) => readonly ResolvedEdge[] = (id) => routableEdges(design, id),
+): readonly ResolvedEdge[] {
+  return [...reachableFrom(first, ({ target }) => (forwardsRequests(design, target) ? edgesOf(target.node.id) : []))];
+}
+
+function serviceNameOf(design: Design, id: string): string {
+  const locations = ancestorsOf(design, id).filter((parent) =>
+    ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
+  );
+  const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
+  return serviceName(tokenize(nodeName(design, id)), location);
+}
+
+/**
+ * Whether two connections lead to deployments of one service. Target groups aren't enough to tell: they don't span
+ * routers, and inference sets them only if they affect failover.
+ */
+export function leadToCopies(design: Design, first: ResolvedEdge, second: ResolvedEdge): boolean {
+  if (first.target === second.target) return true;
+  const [name, otherName] = [serviceNameOf(design, first.edge.target), serviceNameOf(design, second.edge.target)];
+  const isAlike = first.target.kind === second.target.kind && name === otherName;
+  if (first.source !== second.source) return isAlike;
+  const { source } = first;
+  const [own, other] = [userSettings(first.edge), userSettings(second.edge)];
+  if (first.copyGroup !== second.copyGroup) {
+    if (source.kind.role === "router" && source.kind.category === "data") return true;
+    const isSeparated = own["targetGroup"] !== undefined || other["targetGroup"] !== undefined;
+    return (
+      isAlike && name !== "" && !isSeparated && (source.kind.role === "source" || forwardsRequests(design, source))
+    );
+  }
+  if (isAlike || first.targetGroup?.trim() || first.weight === 0 || second.weight === 0) return true;
+  if (first.primary === second.primary || source.kind.category === "data") return true;
+  if (first.edge.guessed !== undefined && source.kind.id !== "dns")
+    return first.target.kind === second.target.kind && (name === "" || otherName === "");
+  const isRoutedApart = [...design.journeys.values()].some(({ route = [] }) =>
+    route.some(
+      ({ calls }) => calls.filter(({ edge }) => edge === first.edge.id || edge === second.edge.id).length === 1,
+    ),
+  );
+  return !isRoutedApart && first.condition === second.condition && sameJson(first.calls, second.calls);
+}
+
+/**
+ * Returns the connections that lead from one component to another or its copies, directly or through routers and
+ * proxies, nearest to the target first. Returns null if there is no such path.
+ */
+export function passThroughPath(design: Design, fromId: string, toId: string): readonly DesignEdge[] | null {
+  const edges = edgesBehind(design, routableEdges(design, fromId), (id) =>
+    id === toId ? [] : routableEdges(design, id),
+  );
+  const exact = edges.filter(({ edge }) => edge.target === toId);
+  if (exact.length === 0) return null;
+  const copies = edges.filter((edge) => exact.some((other) => leadToCopies(design, other, edge)));
+  const incoming = groupBy(edges, ({ edge }) => edge.target);
+  const path = reachableFrom([...exact, ...copies], ({ edge }) =>
+    edge.source === fromId ? [] : incoming.get(edge.source),
+  );
+  return [...path].map(({ edge }) => edge);
+}

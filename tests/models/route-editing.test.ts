@@ -1,0 +1,138 @@
+import { describe, expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import {
+  addCall,
+  moveCall,
+  removeCall,
+  resetRoute,
+  setCallParallel,
+  setHandledBy,
+  updateCall,
+} from "#src/core/planning/journeys/call-commands.ts";
+import { formatHandlers, handledByOf } from "#src/core/planning/journeys/handled-by.ts";
+import { joiningJourney, setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { sketchFrom } from "../support/sketches.ts";
+
+/** Adds "browse" (100 reads/s) and "buy" (10 writes/s) from `app`. */
+function shop(text: string): Design {
+  const journeys = [
+    { id: "browse", source: "app", ratePerSecond: 100, guessed: {} },
+    { id: "buy", source: "app", operation: "write", ratePerSecond: 10, guessed: {} },
+  ] as const;
+  const design = sketchFrom(`app (client)\n${text}`);
+  return inferTraffic({ ...design, journeys: new Map(journeys.map((journey) => [journey.id, journey])) });
+}
+
+function run<Args>(design: Design, command: Command<Args>, args: NoInfer<Args>): Design {
+  const outcome = command(design, args);
+  if (!outcome.ok) throw new Error(outcome.problem.message);
+  return inferTraffic(outcome.value);
+}
+
+const reportOf = (design: Design) => evaluateVariant({ design, catalog, whatIfEffects: [] }, {}, 1)?.report();
+const ratesOf = (design: Design) =>
+  Object.fromEntries(reportOf(design)?.nodes.map((node) => [node.id, Math.round(node.arrivalsPerSecond)]) ?? []);
+const edgeTo = (design: Design, id: string) => [...design.edges.values()].find(({ target }) => target === id)?.id ?? "";
+const send = (design: Design, journeyId: string, handlerId: string | null) =>
+  run(design, setHandledBy, { journeyId, handlerId });
+
+const gateway = "app -> lb -> api gateway -> menu, orders, stock";
+
+describe("Handled by", () => {
+  it.each([
+    [gateway, "orders", { orders: 110, menu: 0 }],
+    ["app -> lb -> menu, orders", "orders", { orders: 110, menu: 0 }],
+    ["app -> api gateway -> auth, menu, orders", "orders", { auth: 110, orders: 110, menu: 0 }],
+    ["app -> lb -> menu 1, menu 2, orders 1, orders 2", "orders-2", { "orders-1": 55, "orders-2": 55, "menu-1": 0 }],
+    ["app -> api gateway -> menu, lb\nlb -> orders 1, orders 2", "orders-1", { "orders-1": 55, "orders-2": 55 }],
+    ["app -> nginx -> menu, orders", "orders", { orders: 110, menu: 0 }],
+    ["app -> cdn -> s3\napp -> lb -> menu, orders", "orders", { orders: 110, menu: 0 }],
+    ["app -> cdn -> s3\napp -> lb -> menu, orders", "s3", { cdn: 110, lb: 0 }],
+    [
+      "app -> dns -> us lb, eu lb\nus lb -> us menu, us orders\neu lb -> eu menu, eu orders",
+      "us-orders",
+      { "us-orders": 55, "eu-orders": 55, "eu-menu": 0 },
+    ],
+  ])("sends all requests of %j to %s", (text, handlerId, rates) => {
+    const design = send(send(shop(text), "buy", handlerId), "browse", handlerId);
+    expect(ratesOf(design)).toMatchObject(rates);
+    expect(handledByOf(design, "buy")).toMatchObject({
+      isGuess: false,
+      current: [{ copyIds: expect.arrayContaining([handlerId]) }],
+    });
+  });
+
+  it("isn't a field if all targets are copies or checks", () => {
+    expect(handledByOf(shop("app -> lb -> api 1, api 2"), "buy")).toBeNull();
+    expect(handledByOf(shop("app -> api gateway -> auth, api"), "buy")).toBeNull();
+  });
+
+  it("confirms a guess without changing a rate or confirming other journeys", () => {
+    const design = shop(gateway);
+    const confirmed = send(design, "buy", null);
+    expect(ratesOf(confirmed)).toEqual(ratesOf(design));
+    expect([design, confirmed].map((each) => handledByOf(each, "buy")?.isGuess)).toEqual([true, false]);
+    expect(handledByOf(confirmed, "browse")?.isGuess).toBe(true);
+  });
+
+  it("follows a count of 1 on a router's connection", () => {
+    const design = shop(gateway);
+    const handledBy = handledByOf(
+      run(design, setJourneyCalls, { journeyId: "buy", edgeId: edgeTo(design, "stock"), count: 1 }),
+      "buy",
+    );
+    expect(handledBy && formatHandlers(handledBy)).toBe(nodeName(design, "stock"));
+  });
+});
+
+describe("call commands", () => {
+  const design = shop("app -> api -> redis, postgres, pricing\npricing -> lb -> tax 1, tax 2\nfraud");
+  const at = { journeyId: "browse", callerId: "api" };
+  const callsOf = (edited: Design) => journeyCallsOf(edited, catalog, "browse", "api");
+
+  it("adds a connection that only one journey uses", () => {
+    expect(ratesOf(run(design, addCall, { ...at, targetId: "fraud" }))["fraud"]).toBe(100);
+  });
+
+  it("reuses a path through a router", () => {
+    const edited = run(design, addCall, { ...at, callerId: "pricing", targetId: "tax-1" });
+    expect(edited.edges.size).toBe(design.edges.size);
+    expect(ratesOf(edited)).toMatchObject({ "tax-1": 105, "tax-2": 105 });
+  });
+
+  it("reads the database on every request if the cache is removed or comes later", () => {
+    expect(ratesOf(design)["postgres"]).toBeLessThan(50);
+    expect(ratesOf(run(design, removeCall, { ...at, index: 0 }))["postgres"]).toBe(110);
+    expect(ratesOf(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))["postgres"]).toBe(110);
+  });
+
+  it("joins and splits parallel calls, sets and clears fields, and resets", () => {
+    const joined = run(design, setCallParallel, { ...at, index: 2, isParallel: true });
+    expect(callsOf(joined).map(({ parallel }) => parallel)).toEqual([undefined, 1, 1]);
+    expect(callsOf(run(joined, setCallParallel, { ...at, index: 2, isParallel: false }))).toEqual(callsOf(design));
+    const tripled = run(design, updateCall, { ...at, index: 2, fields: { calls: 3, label: "Get price" } });
+    expect(ratesOf(tripled)["pricing"]).toBe(310);
+    expect(callsOf(run(tripled, updateCall, { ...at, index: 2, fields: { calls: null, label: " " } }))).toEqual(
+      callsOf(design),
+    );
+    expect(run(tripled, resetRoute, { journeyId: "browse" })).toEqual(design);
+  });
+
+  it("rejects an endless route, a missing call, and a call to a client", () => {
+    expect(() => run(design, addCall, { ...at, callerId: "pricing", targetId: "api" })).toThrow(/never end/);
+    expect(() => run(design, removeCall, { ...at, index: 3 })).toThrow(/has no call 4 in browse/);
+    expect(() => run(design, addCall, { ...at, targetId: "app" })).toThrow(/can't be called/);
+  });
+
+  it("adds a drawn connection to the selected journey's route", () => {
+    const listed = run(design, removeCall, { ...at, index: 2 });
+    const args = { edge: { id: "new", source: "api", target: "fraud", guessed: {} } };
+    expect(callsOf(run(listed, joiningJourney(addEdge, "browse"), args)).at(-1)).toEqual({ edge: "new" });
+  });
+});
