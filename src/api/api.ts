@@ -7,6 +7,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignValue } from "#src/core/design/file/read-design-file.ts";
 import { simulationResultsJson } from "#src/core/metrics/simulation/simulation-results-json.ts";
 import { computeInstancePlan } from "#src/core/planning/instances/plan-instances.ts";
+import { withHandledBy } from "#src/core/planning/journeys/guessed-routes.ts";
 import { computeScalingPlan } from "#src/core/planning/scaling/plan-scaling.ts";
 import { whatIf as consequencesOf } from "#src/core/what-if/what-if.ts";
 import { openFiles } from "#src/io/open-file.ts";
@@ -48,7 +49,7 @@ export const analyze: typeof Promised.analyze = (file, options = {}) => {
   const design = validateInput(file, options);
   const state = solvedStateOf(design, options);
   const analysis = {
-    ...refinedReport(state),
+    ...withHandledBy(design, refinedReport(state)),
     guesses: analyzeGuesses(state),
     trafficWarnings: reportTrafficWarnings(design),
     ...measurementsField(design),

@@ -146,6 +146,8 @@ export interface AnalysedJourney {
   readonly bottleneck: string | null;
   /** True if the journey meets all of its SLOs or has none. */
   readonly meetsTargets: boolean;
+  /** The service that handles the journey, with its copies. Absent if the journey's client can reach only one. */
+  readonly handledBy?: Readonly<{ nodes: readonly string[]; isGuess: boolean }>;
   readonly targets: readonly Readonly<{ percentile: number; ms: number; actualMs: number | null; met: boolean }>[];
   /** The paths that the journey's requests take. */
   readonly paths: readonly Readonly<{

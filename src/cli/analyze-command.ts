@@ -26,6 +26,7 @@ import { describePartialCoverage, formatHeadline, formatSlo, missedSlos } from "
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
+import { describeGuessedRoutes, withHandledBy, withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { formatCount, formatMultiple } from "#src/core/util/format.ts";
@@ -86,7 +87,7 @@ export async function analyze(file: string, options: AnalyzeOptions, print: (tex
   const measured = measurementsField(design);
   if (options.json === true) {
     const json = {
-      ...report,
+      ...withHandledBy(design, report),
       guesses: analyzeGuesses(state),
       trafficWarnings: reportTrafficWarnings(design),
       ...measured,
@@ -146,6 +147,8 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
     `${design.name} at ${formatMultiple(report.load)} peak load`,
   ];
   if (unsolved === null) lines.push(formatHeadline(design, report, "at this load"));
+  const guessedRoutes = describeGuessedRoutes(design, report);
+  if (guessedRoutes !== "") lines.push(guessedRoutes);
   const missed = missedSlos(report.verdict);
   if (missed.length > 1 && !report.verdict.overloaded)
     lines.push(...missed.slice(1).map((slo) => `Also missed: ${formatSlo(design, slo)}.`));
@@ -163,7 +166,7 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
         report.journeys,
         [["Journey", ({ id }) => journeyName(design, id)]],
         [offeredPerSecond, completedPerSecond, p50, p95, p99, answeredRatio],
-        [["SLOs", (journey) => targetLabels[journeySloVerdict(journey)]]],
+        [["SLOs", (journey) => withRouteNote(targetLabels[journeySloVerdict(journey)], design, journey.id)]],
       ),
     ),
     "",

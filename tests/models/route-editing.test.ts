@@ -1,8 +1,13 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { edgeTextOf } from "#src/core/appearance/edge-text.ts";
+import { findGuess } from "#src/core/assumptions/list-guesses.ts";
+import { tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
@@ -14,6 +19,8 @@ import {
   setHandledBy,
   updateCall,
 } from "#src/core/planning/journeys/call-commands.ts";
+import { setEdgeParallel, sharedCallNumbers } from "#src/core/planning/journeys/call-order.ts";
+import { describeGuessedRoutes, withHandledBy } from "#src/core/planning/journeys/guessed-routes.ts";
 import { formatHandlers, handledByOf } from "#src/core/planning/journeys/handled-by.ts";
 import { joiningJourney, setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
@@ -52,8 +59,8 @@ describe("Handled by", () => {
     ["app -> lb -> menu 1, menu 2, orders 1, orders 2", "orders-2", { "orders-1": 55, "orders-2": 55, "menu-1": 0 }],
     ["app -> api gateway -> menu, lb\nlb -> orders 1, orders 2", "orders-1", { "orders-1": 55, "orders-2": 55 }],
     ["app -> nginx -> menu, orders", "orders", { orders: 110, menu: 0 }],
-    ["app -> cdn -> s3\napp -> lb -> menu, orders", "orders", { orders: 110, menu: 0 }],
-    ["app -> cdn -> s3\napp -> lb -> menu, orders", "s3", { cdn: 110, lb: 0 }],
+    ["app -> cdn -> files (object storage)\napp -> lb -> menu, orders", "orders", { orders: 110, menu: 0 }],
+    ["app -> cdn -> files (object storage)\napp -> lb -> menu, orders", "files", { cdn: 110, menu: 0, orders: 0 }],
     [
       "app -> dns -> us lb, eu lb\nus lb -> us menu, us orders\neu lb -> eu menu, eu orders",
       "us-orders",
@@ -91,6 +98,67 @@ describe("Handled by", () => {
   });
 });
 
+describe("views of routes", () => {
+  function textOf(design: Design, targetId: string) {
+    const edge = design.edges.get(edgeTo(design, targetId));
+    const report = reportOf(design)?.edges.find(({ id }) => id === edge?.id);
+    return edge && edgeTextOf(design, edge, report, { hasMetrics: true, hasChips: true, hitRatio: null, isCut: false });
+  }
+
+  it("labels connections with the calls of routes, not with replaced settings", () => {
+    const design = shop("app -> api -> redis, postgres\napi -> pricing: x3");
+    const at = { journeyId: "browse", callerId: "api", index: 2 };
+    const routed = run(run(design, removeCall, at), updateCall, { ...at, journeyId: "buy", fields: { calls: null } });
+    expect(textOf(routed, "pricing")).toEqual({ chip: "", label: "buy only" });
+    expect(textOf(routed, "postgresql")).toEqual({ chip: "", label: "on cache miss" });
+    expect(textOf(run(routed, removeCall, { ...at, journeyId: "buy" }), "pricing")?.label).toBe("not in any journey");
+  });
+
+  it("shows a typed share at a router as a percentage", () => {
+    expect(textOf(shop(`${gateway}\napi gateway -> menu: 50%`), "menu")?.label).toBe("50% of requests");
+  });
+
+  it("numbers calls only if all journeys agree, and makes them parallel in routes too", () => {
+    const at = { journeyId: "buy", callerId: "api", index: 0 };
+    const design = run(shop("app -> api -> menu, pricing, stock"), removeCall, at);
+    const joined = run(design, setEdgeParallel, { id: edgeTo(design, "stock"), with: edgeTo(design, "pricing") });
+    expect([...sharedCallNumbers(joined, "api").values()]).toEqual([1, 2, 2]);
+    const split = run(joined, setEdgeParallel, { id: edgeTo(design, "stock"), with: null });
+    expect([...sharedCallNumbers(split, "api").values()]).toEqual([1, 2, 3]);
+    expect(sharedCallNumbers(run(design, moveCall, { ...at, toIndex: 1 }), "api").size).toBe(0);
+  });
+
+  const text = readFileSync(new URL("../support/realistic/food-guessed.plimsoll.json", import.meta.url), "utf8");
+  const opened = readDesignFile(text, kindDirectory);
+  if (!opened.ok) throw new Error("The fixture didn't open.");
+  const food = opened.value;
+
+  it("offers each journey for a guessed connection of a gateway, with its whole rate", () => {
+    const guess = { type: "connection", record: edgeTo(food, "service-2") } as const;
+    const offered = findGuess(food, null, guess)?.alternatives ?? [];
+    const alternatives = offered.map(({ values }) => values);
+    const [, ...outcomes] = tryAlternatives(food, catalog, { load: 1, whatIfEffects: [], guess, alternatives });
+    expect(offered.map(({ label }, index) => [label, Math.round(outcomes[index]?.traffic ?? 0)])).toEqual([
+      ["Browse only", 2000],
+      ["Checkout only", 60],
+      ["Track order only", 1500],
+      ["Courier location only", 3000],
+    ]);
+  });
+
+  it("says that an SLO result uses a guessed route until the service is chosen", () => {
+    const [before, after] = [food, send(food, "client-writes", "service-2")].map((design) => {
+      const report = reportOf(design);
+      return report && [describeGuessedRoutes(design, report), withHandledBy(design, report).journeys[1]];
+    });
+    expect(before).toMatchObject([
+      expect.stringContaining("Checkout uses a guessed route"),
+      { handledBy: { isGuess: true } },
+    ]);
+    expect(after).toMatchObject(["", { meetsTargets: false, handledBy: { nodes: ["service-2"], isGuess: false } }]);
+  });
+});
+
 describe("call commands", () => {
   const design = shop("app -> api -> redis, postgres, pricing\npricing -> lb -> tax 1, tax 2\nfraud");
   const at = { journeyId: "browse", callerId: "api" };
@@ -107,9 +175,9 @@ describe("call commands", () => {
   });
 
   it("reads the database on every request if the cache is removed or comes later", () => {
-    expect(ratesOf(design)["postgres"]).toBeLessThan(50);
-    expect(ratesOf(run(design, removeCall, { ...at, index: 0 }))["postgres"]).toBe(110);
-    expect(ratesOf(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))["postgres"]).toBe(110);
+    expect(ratesOf(design)["postgresql"]).toBeLessThan(50);
+    expect(ratesOf(run(design, removeCall, { ...at, index: 0 }))["postgresql"]).toBe(110);
+    expect(ratesOf(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))["postgresql"]).toBe(110);
   });
 
   it("joins and splits parallel calls, sets and clears fields, and resets", () => {

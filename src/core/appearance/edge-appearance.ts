@@ -1,3 +1,4 @@
+import { weightFractionOf } from "#src/core/assumptions/connection-guess.ts";
 import { conditionLabels, formatBatch, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
@@ -5,7 +6,7 @@ import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { arrowSize } from "#src/core/design/geometry/arrow-heads.ts";
 import type { StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { listedCallCounts } from "#src/core/design/route.ts";
+import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import { formatConditionOverrides } from "#src/core/metrics/format-condition.ts";
 import { isLiveOverloaded, type LiveNode, type LiveState } from "#src/core/metrics/simulation/live-state.ts";
 import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
@@ -38,7 +39,7 @@ export const edgeWidths: Readonly<Record<EdgeState, number>> = {
 export const edgeLayers: Readonly<Record<EdgeState, number>> = { down: 0, normal: 0, journey: 1, over: 2 };
 
 /** The fields of a connection's report that affect its appearance. They don't change with the load. */
-export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio" | "followsRoutes">;
+export type EdgeRouting = Pick<EdgeReport, "mode" | "condition" | "conditionByJourney" | "hitRatio">;
 
 type KindOf = (id: string) => ComponentKind | undefined;
 
@@ -52,7 +53,10 @@ export function edgeAppearance(
   return {
     strokeStyle: strokeStyleOf(edge, report),
     state: edge.drawnOnly === true ? "normal" : stateOfEdgesInto(target),
-    label: edge.drawnOnly === true ? (edge.name ?? "") : labelOf(design, edge, kindOf, report),
+    label:
+      edge.drawnOnly === true
+        ? (edge.name ?? "")
+        : edgeLabelOf(design, routedEdgeOf(design, edge).edge, kindOf, report),
   };
 }
 
@@ -96,16 +100,14 @@ export function withHitRatio(label: string, hitRatio: number | null): string {
     .replace("on cache hit", `${formatPercent(hitRatio)} hits`);
 }
 
-function labelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeRouting | undefined): string {
+/** `edge` must come from `routedEdgeOf`. */
+export function edgeLabelOf(design: Design, edge: DesignEdge, kindOf: KindOf, report: EdgeRouting | undefined): string {
   const settings = edgeSettingsOf(edge);
   const name = edge.name ?? "";
   const labels: string[] = [];
   if (report !== undefined)
     labels.push(conditionLabel(design, kindOf, report), ...formatConditionOverrides(design, report));
-  if (report?.followsRoutes === true) {
-    const [count = 1, other] = new Set(listedCallCounts(design.journeys, edge).values());
-    if (count !== 1 && other === undefined) labels.push(formatCalls(design, count));
-  } else if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
+  if (edge.guessed !== undefined) labels.push(confirmedLabel(design, edge));
   else if (typeof settings.calls === "number" && settings.calls !== 1) labels.push(formatCalls(design, settings.calls));
   if (settings.batch !== undefined && settings.batch > 1) labels.push(formatBatch(settings.batch));
   if (settings.endsLoop === true) labels.push("ends loop");
@@ -137,10 +139,11 @@ function conditionLabel({ nodes }: Design, kindOf: KindOf, report: EdgeRouting):
 }
 
 /** Labels a guess that the user has confirmed, so that the connection still shows which requests use it. */
-function confirmedLabel(design: Design, { settings = {} }: DesignEdge): string {
-  const { condition, calls = 1, weight = 1 } = settings;
+function confirmedLabel(design: Design, edge: DesignEdge): string {
+  const { condition, calls = 1, weight = 1 } = edge.settings ?? {};
   const isOnceForAll = isPlainRecord(calls) ? [...design.journeys.keys()].every((id) => calls[id] === 1) : calls === 1;
   if (!isOnceForAll) return formatCalls(design, calls);
+  if (Number(weight) > 0 && Number(weight) < 1) return formatCalls(design, weightFractionOf(design, edge));
   if (weight !== 1) return `weight ${formatNumber(Number(weight))}`;
   return condition === "always" ? "every request" : "";
 }

@@ -3,9 +3,11 @@ import { formatGuessedTraffic, guessedTraffic } from "#src/core/assumptions/gues
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
+import { listedCalls } from "#src/core/design/route.ts";
+import { isUnusedEdge, routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { edgeAppearance, withHitRatio } from "./edge-appearance.ts";
+import { edgeLabelOf, withHitRatio } from "./edge-appearance.ts";
 
 export interface EdgeText {
   /** The guessed values, which appear in a clickable chip. */
@@ -35,8 +37,16 @@ function withoutGuesses(edge: DesignEdge): DesignEdge {
 }
 
 /** A write journey still checks the cache before a read, or before a write whose miss condition the user set. */
-function dependsOnCacheForWrites({ edges, nodes }: Design, { source, settings = {} }: DesignEdge): boolean {
-  if (settings["operation"] === "read") return true;
+function dependsOnCacheForWrites(
+  { edges, nodes, journeys }: Design,
+  { id, source, settings = {} }: DesignEdge,
+): boolean {
+  const isReadInRoute = [...journeys.values()].some(
+    (journey) =>
+      journey.operation === "write" &&
+      listedCalls(journey, source)?.some(({ edge, operation }) => edge === id && operation === "read"),
+  );
+  if (isReadInRoute || settings["operation"] === "read") return true;
   if (settings["condition"] !== "miss" && settings["condition"] !== "hit") return false;
   return [...edges.values()].some(
     (other) =>
@@ -54,16 +64,20 @@ export function edgeTextOf(
 ): EdgeText {
   if (isCut) return { chip: "", label: "partitioned" };
   if (!hasMetrics) return { chip: "", label: edge.name ?? "" };
-  const guesses = hasChips ? guessedTraffic(edge, report) : [];
-  const { label } = edgeAppearance(
-    design,
-    guesses.length === 0 ? edge : withoutGuesses(edge),
-    (id) => kindOfNode(design, catalog, id),
-    guesses.some(({ key }) => key === "condition") ? undefined : report,
-    undefined,
-  );
+  const guesses = hasChips ? guessedTraffic(design, edge, report) : [];
+  const routed = routedEdgeOf(design, edge).edge;
+  const isUnused = isUnusedEdge(design, edge, report);
+  const label =
+    isUnused || edge.drawnOnly === true
+      ? [edge.name, isUnused && "not in any journey"].filter(Boolean).join(", ")
+      : edgeLabelOf(
+          design,
+          guesses.length === 0 ? routed : withoutGuesses(routed),
+          (id) => kindOfNode(design, catalog, id),
+          guesses.some(({ key }) => key === "condition") ? undefined : report,
+        );
   const chip = formatGuessedTraffic(design, guesses).replaceAll("\n", " ");
-  const isAlwaysCalled = hasWrites && !dependsOnCacheForWrites(design, edge);
+  const isAlwaysCalled = hasWrites && !dependsOnCacheForWrites(design, routed);
   const adjust = (text: string): string =>
     withHitRatio(isAlwaysCalled ? text.replace(/on cache (miss|hit)/, "on write or $1") : text, hitRatio);
   return { chip: adjust(chip), label: adjust(label) };

@@ -1,12 +1,16 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
+import { edgeUsesOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 import type { TrafficRule } from "./guessed-traffic.ts";
@@ -65,7 +69,7 @@ function isKnownRule(rule: string): rule is TrafficRule {
 }
 
 export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeReport | undefined): Guess | null {
-  const guesses = guessedTraffic(edge, report);
+  const guesses = guessedTraffic(design, edge, report);
   if (guesses.length === 0) return null;
   const [source, target] = [nodeName(design, edge.source), nodeName(design, edge.target)];
   const cache = inferredCache(edge, report);
@@ -119,9 +123,39 @@ function peersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
   return call === undefined ? [] : competingCalls(call).map(({ record }) => record);
 }
 
+/** Returns the fraction of a router's requests that a connection's weight gives it. */
+export function weightFractionOf(design: Design, edge: DesignEdge): number {
+  const weightOf = ({ settings }: DesignEdge): number => Number(settings?.["weight"] ?? 1);
+  return weightOf(edge) / sumBy([edge, ...peersOf(design, edge)], weightOf);
+}
+
+const maxJourneyAlternatives = 8;
+
+/** At a router with different services, offers to send just one journey over the connection. */
+function journeyAlternatives(design: Design, edge: DesignEdge, guessed: Settings): Alternative[] {
+  // With one read and one write journey, "reads only" and "writes only" say the same.
+  const operations = new Set([...design.journeys.values()].map(({ operation = "read" }) => operation));
+  const isSplit = ("weight" in guessed || "condition" in guessed) && design.journeys.size > operations.size;
+  if (roleOf(design, edge.source) !== "router" || !(isSplit || isPlainRecord(guessed["calls"]))) return [];
+  if (["calls", "condition"].some((key) => key in userSettings(edge))) return [];
+  const uses = edgeUsesOf(design, edge);
+  const routed = uses.filter(({ isListed, calls }) => isListed && calls.length > 0);
+  return uses
+    .filter(({ isListed }) => !isListed && uses.length > 1)
+    .map((use) => Object.fromEntries([...routed, use].map(({ journey }) => [journey.id, 1])))
+    .filter((calls) => "weight" in guessed || !sameJson(calls, guessed["calls"]))
+    .slice(0, maxJourneyAlternatives)
+    .map((calls) => ({
+      label: `${joinWithAnd(Object.keys(calls).map((id) => journeyName(design, id)))} only`,
+      values: { calls, ...("condition" in guessed && { condition: "always" }) },
+    }));
+}
+
 function alternativesTo(design: Design, edge: DesignEdge, guessed: Settings): readonly Alternative[] {
   if ("drawnOnly" in guessed) return [{ label: "a separate call", values: { drawnOnly: false } }];
-  const alternatives: Alternative[] = [];
+  const alternatives = journeyAlternatives(design, edge, guessed);
+  // The router's other connections name their journeys, so a filter on reads or writes would attract none of them.
+  if (alternatives.length > 0 && isPlainRecord(guessed["calls"])) return alternatives;
   const offer = (label: string, values: Settings): void => {
     alternatives.push({ label, values: { ...guessed, ...values } });
   };

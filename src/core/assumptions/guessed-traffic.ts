@@ -2,6 +2,7 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
+import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 
@@ -24,12 +25,17 @@ const keys = ["drawnOnly", "condition", "calls", "weight", "batch", "mode", "end
  * Returns the guesses on a connection that the user can accept or replace. Excludes "push" guesses, which mark
  * connections that can't be calls, such as one to a client.
  */
-export function guessedTraffic(edge: DesignEdge, report: EdgeReport | undefined): readonly GuessedValue[] {
+export function guessedTraffic(
+  design: Design,
+  stored: DesignEdge,
+  report: EdgeReport | undefined,
+): readonly GuessedValue[] {
+  const { edge, isStated } = routedEdgeOf(design, stored);
   const { guessed, settings = {}, drawnOnly } = edge;
   if (guessed === undefined) return [];
   return keys.flatMap((key): readonly GuessedValue[] => {
     if (drawnOnly === true && key !== "drawnOnly") return [];
-    if (key === "condition" && inferredCache(edge, report) !== null)
+    if (key === "condition" && !isStated && inferredCache(edge, report) !== null)
       return [{ key, value: "miss", rule: "cache-miss" }];
     const [rule, value] = [guessed[key], key === "drawnOnly" ? drawnOnly : settings[key]];
     return rule === undefined || rule === "push" || value === undefined ? [] : [{ key, value, rule }];
@@ -105,6 +111,9 @@ export function formatCalls(design: Design, calls: JsonValue): string {
     return count < 1 ? `${formatPercent(count)} of requests` : `${formatNumber(count)} per request`;
   }
   const journeys = Object.keys(calls);
+  const [only = ""] = journeys;
+  if (journeys.length === 1 && calls[only] !== 1)
+    return `${formatCalls(design, Number(calls[only]))}, ${journeyName(design, only)} only`;
   if (Object.values(calls).some((count) => count !== 1)) return "varies by journey";
   if (journeys.length === 0) return "no journey";
   if (journeys.length > 2) return `${journeys.length} journeys only`;

@@ -5,6 +5,7 @@ import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { routingDesignOf } from "./routing-design.ts";
 
 /** The connection settings that a route replaces. */
 export const routedSettings: readonly string[] = ["calls", "condition", "of", "operation", "order"];
@@ -31,8 +32,9 @@ export function reachedBy(design: Design, journeyId: string, startId?: string): 
 }
 
 /** Returns the calls over a connection for each journey that reaches its caller. */
-export function edgeUsesOf(design: Design, { id, source }: DesignEdge): readonly EdgeUse[] {
-  return [...design.journeys.values()]
+export function edgeUsesOf(current: Design, { id, source }: DesignEdge): readonly EdgeUse[] {
+  const design = routingDesignOf(current);
+  return [...current.journeys.values()]
     .filter((journey) => reachedBy(design, journey.id).has(source))
     .map((journey) => ({
       journey,
@@ -68,7 +70,7 @@ const routedEdges = new WeakMap<Design, Map<DesignEdge, RoutedEdge>>();
 /** Returns a connection for display, with the calls that the journeys make in place of the settings that routes replace. */
 export function routedEdgeOf(design: Design, edge: DesignEdge): RoutedEdge {
   if (!isCallerListed(design, edge.source)) return { edge, isStated: false };
-  const byEdge = getOrCreate(routedEdges, design, () => new Map());
+  const byEdge = getOrCreate(routedEdges, routingDesignOf(design), () => new Map());
   return getOrCreate(byEdge, edge, () => applyRoutes(design, edge));
 }
 
@@ -101,7 +103,8 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   const countOf = (use: EdgeUse): number =>
     !use.isListed && "weight" in settings ? Math.ceil(callCountOf(use)) : callCountOf(use);
   const [count = 1, ...otherCounts] = new Set((isFilterTrue ? allowed : uses).map(countOf));
-  if (otherCounts.length > 0) settings["calls"] = Object.fromEntries(users.map((use) => [use.journey.id, countOf(use)]));
+  if (otherCounts.length > 0)
+    settings["calls"] = Object.fromEntries(users.map((use) => [use.journey.id, countOf(use)]));
   else if (count === 1 || count === 0) drop("calls");
   else settings["calls"] = count;
   return { edge: { ...edge, settings, ...(edge.guessed !== undefined && { guessed }) }, isStated };

@@ -10,6 +10,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
+import { routedSettings } from "#src/core/metrics/edge-uses.ts";
 import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -18,10 +19,12 @@ import { simulateFailure } from "#src/editor/shared/simulate.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { SwitchField } from "#src/editor/widgets/fields/switch-field.tsx";
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { AnalysisErrors } from "./analysis-errors.tsx";
+import { EdgeJourneys, routableUsesOf } from "./edge-journeys.tsx";
 import { EdgeMetricList } from "./edge-metric-list.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
@@ -123,12 +126,16 @@ interface CallSettingsProps extends EdgeInspectorProps {
 }
 
 function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JSX.Element {
-  const { run } = useSessionCommands();
+  const { run, runOrNotify } = useSessionCommands();
   const settings = edge.settings ?? {};
   const isPerJourney = (name: string): boolean =>
     settingsByJourney.includes(name) && typeof settings[name] === "object";
+  const uses = routableUsesOf(design, edge);
+  const isRouted = uses.length > 0 && uses.every(({ isListed }) => isListed);
+  const isReplaced = (name: string): boolean => isRouted && routedSettings.includes(name);
+  const isListedByJourney = isPerJourney("calls") && !isRouted;
   const form: SettingsForm = {
-    fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name)),
+    fields: edgeSettingFields.filter(({ name }) => !isPerJourney(name) && !isReplaced(name)),
     values: settings,
     guessed: edge.guessed,
     inferred: inferredSettings(design, edge, report),
@@ -154,14 +161,32 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
   const callsByJourney = <PerJourneySetting design={design} edge={edge} setting="calls" />;
   return (
     <>
+      <EdgeJourneys design={design} edge={edge} />
       <InspectorSection title="Settings">
         <SettingInput form={form} name="mode" segments={modes} fallback={report?.mode ?? "synchronous"} />
         {keySettings.slice(1).map((name) => (
           <SettingInput key={name} form={form} name={name} />
         ))}
-        {isPerJourney("calls") ? callsByJourney : null}
-        {isPerJourney("calls") && isGuessed(edge, "calls") ? (
-          <p className={styles["remark"]}>Calls by journey are guessed.</p>
+        {isRouted ? (
+          <Button
+            size="small"
+            variant="quiet"
+            onClick={() =>
+              runOrNotify(`Make ${edgeName} a fallback`, setEdgeSetting, {
+                id: edge.id,
+                key: "condition",
+                value: "fallback",
+              })
+            }
+          >
+            Use only as a fallback
+          </Button>
+        ) : null}
+        {isListedByJourney ? callsByJourney : null}
+        {isListedByJourney && isGuessed(edge, "calls") ? (
+          <p className={styles["remark"]}>
+            Calls by journey are guessed{uses.some(({ isListed }) => isListed) ? ", unless a route sets them" : ""}.
+          </p>
         ) : null}
       </InspectorSection>
       {report === undefined ? null : (
@@ -176,9 +201,9 @@ function CallSettings({ design, edge, edgeName, report }: CallSettingsProps): JS
         <SettingsGroup key={title} form={form} title={title} fields={fields}>
           {title === "Calls" ? (
             <>
-              {isPerJourney("calls") ? null : callsByJourney}
+              {isPerJourney("calls") || isRouted ? null : callsByJourney}
               <PerJourneySetting design={design} edge={edge} setting="work" />
-              <EdgeOrder design={design} edge={edge} />
+              {isRouted ? null : <EdgeOrder design={design} edge={edge} />}
             </>
           ) : null}
         </SettingsGroup>

@@ -7,9 +7,12 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
+import { withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
+import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { RateLink } from "#src/editor/shared/journeys/rate-link.tsx";
+import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { showDesignSettings } from "#src/editor/shared/show-settings.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -78,7 +81,15 @@ function JourneyForm({ design, stored }: { readonly design: Design; readonly sto
         </FieldRow>
         {journey.users === undefined ? <RateRow design={design} editor={editor} /> : <UserRows editor={editor} />}
       </InspectorSection>
-      <InspectorSection title="SLOs">
+      <InspectorSection title="Route">
+        <HandledByField journeyId={id} />
+        <div className={styles["inline"]}>
+          <Button size="small" onClick={() => showSequence(session, id)}>
+            Show sequence
+          </Button>
+        </div>
+      </InspectorSection>
+      <InspectorSection title={withRouteNote("SLOs", design, id)}>
         <FieldRow isWide>
           <NumberField
             label="p99 latency SLO"

@@ -1,10 +1,14 @@
 import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { callCountOf } from "#src/core/metrics/edge-uses.ts";
+import { setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
+import { routableUsesOf } from "./edge-journeys.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 
@@ -72,6 +76,24 @@ export function PerJourneySetting({ design, edge, setting }: PerJourneySettingPr
       </div>
     );
   }
+  // A count that replaces a guess goes into that journey's route, so that the other journeys' counts stay guesses.
+  const routed = (setting === "calls" ? routableUsesOf(design, edge) : []).filter(
+    ({ isListed }) => isListed || isGuessed(edge, "calls"),
+  );
+  const amountOf = (id: string): number | null => {
+    const use = routed.find(({ journey, isListed }) => journey.id === id && isListed);
+    return use === undefined ? (byJourney.get(id) ?? null) : callCountOf(use) || null;
+  };
+  const setAmount = (journeyId: string, amount: number | null): void => {
+    if (routed.some(({ journey }) => journey.id === journeyId)) {
+      session.runOrNotify("Set calls by journey", setJourneyCalls, { journeyId, edgeId: edge.id, count: amount ?? 0 });
+      return;
+    }
+    const amounts = new Map(byJourney);
+    if (amount === null) amounts.delete(journeyId);
+    else amounts.set(journeyId, amount);
+    set(Object.fromEntries(amounts), journeyId);
+  };
   return (
     <section className={styles["section"]}>
       <div className={styles["bar"]}>
@@ -85,11 +107,11 @@ export function PerJourneySetting({ design, edge, setting }: PerJourneySettingPr
           <FieldRow>
             <NumberField
               label={setting === "work" ? `Work for ${journeyName(design, id)}` : journeyName(design, id)}
-              value={byJourney.get(id) ?? null}
+              value={amountOf(id)}
               placeholder={emptyPlaceholder}
               min={setting === "work" ? 1e-6 : 0}
-              onCommit={(amount) => set(Object.fromEntries(new Map([...byJourney, [id, amount]])), id)}
-              onClear={() => set(Object.fromEntries([...byJourney].filter(([journey]) => journey !== id)), id)}
+              onCommit={(amount) => setAmount(id, amount)}
+              onClear={() => setAmount(id, null)}
             />
           </FieldRow>
         </FieldScope>

@@ -111,6 +111,8 @@ export const addCall: Command<Caller & { readonly targetId: string; readonly ind
   const sharedIds = unique(path?.map(({ source }) => source) ?? []).filter((id) => id !== callerId && reached.has(id));
   // A router has one list of targets per journey, so the one that leads to the caller can't also lead away from it.
   const isRouted = path !== null && !sharedIds.some((id) => reachedBy(design, journeyId, id).has(callerId));
+  if (path === null && reachedBy(design, journeyId, targetId).has(callerId))
+    return refuse(`The route would never end, because ${target} already leads to ${caller}. Choose another component.`);
   const direct = path?.find((edge) => edge.source === callerId && edge.target === targetId);
   const id = direct?.id ?? nextId(design, `${callerId}-to-${targetId}`);
   let outcome = listAsIs(design, journeyId, isRouted ? sharedIds : []);

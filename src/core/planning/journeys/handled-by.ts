@@ -1,12 +1,12 @@
-import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
+import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import { getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
 import { edgesBehind, forwardsRequests, leadToCopies, routableEdges } from "./pass-through-path.ts";
-import { forwardingEdges, isAlternative } from "./route-through.ts";
+import { canForward, forwardingEdges, isAlternative } from "./route-through.ts";
 
 /** A service behind a client's routers and proxies. */
 export interface Handler {
@@ -25,10 +25,12 @@ export interface HandledBy {
   readonly guessedCallerIds: readonly string[];
 }
 
+const handlers = new WeakMap<Design, Map<string, readonly Handler[]>>();
 const cache = new WeakMap<Design, Map<string, HandledBy | null>>();
 
 /** Returns the service that handles a journey, or null if its source can reach only one. */
-export function handledByOf(design: Design, journeyId: string): HandledBy | null {
+export function handledByOf(current: Design, journeyId: string): HandledBy | null {
+  const design = routingDesignOf(current);
   const journey = design.journeys.get(journeyId);
   if (journey === undefined) return null;
   const byJourney = getOrCreate(cache, design, () => new Map());
@@ -38,7 +40,11 @@ export function handledByOf(design: Design, journeyId: string): HandledBy | null
 const routingKeys = ["calls", "condition", "weight"];
 
 function findHandledBy(design: Design, journey: Journey): HandledBy | null {
-  const choices = handlersBehind(design, journey.source);
+  const choices = getOrCreate(
+    getOrCreate(handlers, design, () => new Map<string, readonly Handler[]>()),
+    journey.source,
+    () => handlersBehind(design, journey.source),
+  );
   if (choices.length === 0) return null;
   const handlersAt = (edges: readonly ResolvedEdge[]): readonly Handler[] => {
     const targetIds = new Set(edges.map(({ edge }) => edge.target));
@@ -64,8 +70,7 @@ function findHandledBy(design: Design, journey: Journey): HandledBy | null {
 
 /** Returns the services that a client can reach, or none if there is nothing to choose. */
 function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
-  const awaited = (id: string): readonly ResolvedEdge[] =>
-    routableEdges(design, id).filter((edge) => callerWaits(edge));
+  const awaited = (id: string): readonly ResolvedEdge[] => routableEdges(design, id).filter(canForward);
   const first = awaited(sourceId);
   // A service or job that starts a journey handles it itself.
   if (first.some(({ source }) => source.kind.role !== "source" && !forwardsRequests(design, source))) return [];

@@ -44,12 +44,25 @@ export function edgesBehind(
   return [...reachableFrom(first, ({ target }) => (forwardsRequests(design, target) ? edgesOf(target.node.id) : []))];
 }
 
-function serviceNameOf(design: Design, id: string): string {
-  const locations = ancestorsOf(design, id).filter((parent) =>
-    ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
-  );
-  const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
-  return serviceName(tokenize(nodeName(design, id)), location);
+const serviceNames = new WeakMap<ResolvedNode, string>();
+
+function serviceNameOf(design: Design, target: ResolvedNode): string {
+  return getOrCreate(serviceNames, target, () => {
+    const locations = ancestorsOf(design, target.node.id).filter((parent) =>
+      ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
+    );
+    const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
+    return serviceName(tokenize(nodeName(design, target.node.id)), location);
+  });
+}
+
+/** Behind a gateway, numbered services in one location are different services if each has its own database. */
+function haveOwnData(design: Design, first: ResolvedEdge, second: ResolvedEdge): boolean {
+  if (first.source.kind.balancesTargets || first.target.node.parent !== second.target.node.parent) return false;
+  const storesOf = ({ edge }: ResolvedEdge): readonly ResolvedNode[] =>
+    routableEdges(design, edge.target).flatMap(({ primary }) => (primary.kind.role === "store" ? primary : []));
+  const [own, other] = [storesOf(first), storesOf(second)];
+  return own.some((store) => !other.includes(store)) && other.some((store) => !own.includes(store));
 }
 
 /**
@@ -58,17 +71,15 @@ function serviceNameOf(design: Design, id: string): string {
  */
 export function leadToCopies(design: Design, first: ResolvedEdge, second: ResolvedEdge): boolean {
   if (first.target === second.target) return true;
-  const [name, otherName] = [serviceNameOf(design, first.edge.target), serviceNameOf(design, second.edge.target)];
+  const [name, otherName] = [serviceNameOf(design, first.target), serviceNameOf(design, second.target)];
   const isAlike = first.target.kind === second.target.kind && name === otherName;
   if (first.source !== second.source) return isAlike;
   const { source } = first;
-  const [own, other] = [userSettings(first.edge), userSettings(second.edge)];
   if (first.copyGroup !== second.copyGroup) {
     if (source.kind.role === "router" && source.kind.category === "data") return true;
-    const isSeparated = own["targetGroup"] !== undefined || other["targetGroup"] !== undefined;
-    return (
-      isAlike && name !== "" && !isSeparated && (source.kind.role === "source" || forwardsRequests(design, source))
-    );
+    if (!isAlike || name === "" || haveOwnData(design, first, second)) return false;
+    const isSeparated = [first, second].some(({ edge }) => "targetGroup" in userSettings(edge));
+    return !isSeparated && (source.kind.role === "source" || forwardsRequests(design, source));
   }
   if (isAlike || first.targetGroup?.trim() || first.weight === 0 || second.weight === 0) return true;
   if (first.primary === second.primary || source.kind.category === "data") return true;

@@ -18,8 +18,15 @@ interface Leg {
   readonly toId: string;
 }
 
+/** Whether a call can carry the request itself. A proxy's calls to a log or a session store are side calls. */
+export function canForward(edge: ResolvedEdge): boolean {
+  const { source, target, mode } = edge;
+  if (source.kind.role !== "cache") return callerWaits(edge);
+  return mode === "synchronous" && target.expectations.admission === undefined;
+}
+
 /** Whether a connection leads to application code or a queue, rather than only to files, DNS, or an auth check. */
-export function leadsToService(design: Design, edge: ResolvedEdge): boolean {
+function leadsToService(design: Design, edge: ResolvedEdge): boolean {
   return edgesBehind(design, [edge]).some(({ target: { kind, expectations } }) => {
     const isService = kind.role === "server" || kind.role === "broker" || expectations.callsAllTargets === true;
     return isService && expectations.admission !== "answers";
@@ -32,7 +39,7 @@ export function leadsToService(design: Design, edge: ResolvedEdge): boolean {
  */
 export function forwardingEdges(design: Design, journeyId: string, callerId: string): readonly ResolvedEdge[] {
   const calls = new Map(journeyCallsOf(design, catalog, journeyId, callerId).map((call) => [call.edge, call]));
-  const awaited = routableEdges(design, callerId).filter((edge) => calls.has(edge.edge.id) && callerWaits(edge));
+  const awaited = routableEdges(design, callerId).filter((edge) => calls.has(edge.edge.id) && canForward(edge));
   const targets = awaited.filter((edge) =>
     edge.source.kind.role === "source"
       ? leadsToService(design, edge) || (calls.get(edge.edge.id)?.calls ?? 1) < 1
@@ -49,7 +56,9 @@ function callsAlong(design: Design, journeyId: string, callerId: string, path: r
   if (nearest === undefined) return [];
   const before = journeyCallsOf(design, catalog, journeyId, callerId);
   const used = candidates.flatMap(({ edge }) => before.find((call) => call.edge === edge.id) ?? []);
-  const copies = candidates.filter((edge) => edge.copyGroup === nearest.copyGroup || leadToCopies(design, nearest, edge));
+  const copies = candidates.filter(
+    (edge) => edge.copyGroup === nearest.copyGroup || leadToCopies(design, nearest, edge),
+  );
   const calls: readonly RouteCall[] = used.length > 0 ? used : copies.map(({ edge }) => ({ edge: edge.id }));
   const total = sumBy(calls, (call) => call.calls ?? 1);
   const isEvenSplit = nearest.source.kind.role === "router" && calls.every((call) => call.calls === calls[0]?.calls);
@@ -107,5 +116,7 @@ export const routeThrough: Command<RouteThroughArgs> = (design, args) => {
 
 /** Whether a caller could pass a request on over this connection instead of another. */
 export function isAlternative(design: Design, edge: ResolvedEdge): boolean {
-  return callerWaits(edge) && (edge.source.kind.role === "source" ? leadsToService(design, edge) : !edge.isAdmissionCheck);
+  return (
+    canForward(edge) && (edge.source.kind.role === "source" ? leadsToService(design, edge) : !edge.isAdmissionCheck)
+  );
 }

@@ -120,10 +120,10 @@ export const setJourneyCalls: Command<JourneyEdge & { readonly count: number }> 
 };
 
 /** Wraps a command so that the connections that it adds join a journey, if that journey reaches their callers. */
-export function joiningJourney<Args>(command: Command<Args>, journeyId: string | undefined): Command<Args> {
+export function joiningJourney<Args>(command: Command<Args>, journeyId: string): Command<Args> {
   return (design, args) => {
     const drawn = command(design, args);
-    if (!drawn.ok || journeyId === undefined) return drawn;
+    if (!drawn.ok) return drawn;
     let current = inferTraffic(drawn.value);
     for (const { id: edgeId, source } of drawn.value.edges.values()) {
       if (design.edges.has(edgeId) || !reachedBy(current, journeyId).has(source)) continue;

@@ -6,8 +6,11 @@ import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
 import { formatCompactDuration, NO_VALUE } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
+import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
+import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -18,6 +21,7 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { TextField } from "#src/editor/widgets/fields/text-field.tsx";
 import { MetricValue } from "#src/editor/widgets/metric-value.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
+import { PaneLink } from "../pane-text.tsx";
 import styles from "./journeys.module.css";
 import { StepWaterfall } from "./step-waterfall.tsx";
 
@@ -26,9 +30,10 @@ interface JourneyRowProps {
   readonly isSelected: boolean;
   /** A journey that was just added takes the focus, and shows its name and operation as fields. */
   readonly isNew: boolean;
+  readonly isRouteGuessed: boolean;
 }
 
-export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew }: JourneyRowProps) {
+export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew, isRouteGuessed }: JourneyRowProps) {
   const session = useSessionCommands();
   const row = useRef<HTMLLIElement>(null);
   const { id, name = id } = journey;
@@ -51,6 +56,11 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
           >
             {name}
           </button>
+          {isRouteGuessed ? (
+            <span className={styles["guess"]} role="img" aria-label={guessedRouteText} title={guessedRouteText}>
+              <GuessMark />
+            </span>
+          ) : null}
           <Tooltip content="Journey settings">
             <button
               type="button"
@@ -67,7 +77,13 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew 
         <JourneySloField journey={journey} />
       </div>
       {isNew ? <NewJourneyFields journey={journey} /> : null}
+      {isSelected ? <HandledByField journeyId={id} isNew={isNew} /> : null}
       {isSelected && !isSimulating ? <StepWaterfall journeyId={id} name={name} /> : null}
+      {isSelected ? (
+        <div className={styles["links"]}>
+          <PaneLink onClick={() => showSequence(session, id)}>Show sequence</PaneLink>
+        </div>
+      ) : null}
     </li>
   );
 });
@@ -103,6 +119,7 @@ function SimulatedP99Latency({ journey }: { readonly journey: Journey }) {
   );
 }
 
+const guessedRouteText = "Latency and SLO status use a guessed route";
 const missedSloText = "Misses its latency SLO";
 
 function P99Cell({ problem, children }: { readonly problem: string | null; readonly children: ReactNode }) {

@@ -1,14 +1,18 @@
 import { type CSSProperties, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
+import { isRouteGuessed } from "#src/core/planning/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
+import type { SessionState } from "#src/editor/session/session.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";
 import { FirstRateField } from "#src/editor/shared/journeys/first-rate-field.tsx";
+import { isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { addJourneyFrom, findClient, findLikelySource } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { PaneSection } from "../pane-section.tsx";
 import { PaneLink, PaneNote } from "../pane-text.tsx";
@@ -22,6 +26,9 @@ export function JourneysSection() {
   const session = useSessionCommands();
   const table = useSession(({ design }) => design.journeys);
   const isIdle = useSession(({ design }) => !hasTraffic(design));
+  const guessedIds = useSession(
+    useShallow(({ design }: SessionState) => [...design.journeys.keys()].filter((id) => isRouteGuessed(design, id))),
+  );
   const isReadOnly = useIsReadOnly();
   const selectedId = useUi(selectedJourneySlice);
   const [addedId, setAddedId] = useState<string | null>(null);
@@ -68,9 +75,16 @@ export function JourneysSection() {
             journey={journey}
             isSelected={journey.id === selectedId}
             isNew={journey.id === addedId}
+            isRouteGuessed={guessedIds.includes(journey.id)}
           />
         ))}
       </ul>
+      {guessedIds.length === 0 ? null : (
+        <PaneNote>
+          {guessedIds.length === 1 ? "1 route is a guess." : `${guessedIds.length} routes are guesses.`}{" "}
+          <PaneLink onClick={() => uiStore(session).set(isHandledByOpenSlice, true)}>Choose services</PaneLink>
+        </PaneNote>
+      )}
       {isIdle ? <PaneNote>Enter a rate to see throughput, latency, and risks.</PaneNote> : null}
       {shown.length < journeys.length ? (
         <PaneLink onClick={() => setIsExpanded(true)}>All {formatNumber(journeys.length)} journeys</PaneLink>

@@ -3,6 +3,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { liveTiles } from "#src/core/metrics/live-tiles.ts";
 import type { MetricTile, MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";
+import { markGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -37,7 +38,8 @@ function useTiles(): Tiles {
   const journeyId = useUi(selectedJourneySlice);
   const live = useUi(playbackSlice, (state) => state.live);
   const tiles = useMemo(
-    () => (headline === null ? emptyTiles(reason) : headlineTiles(design, headline, journeyId)),
+    () =>
+      headline === null ? emptyTiles(reason) : markGuessedRoutes(design, headlineTiles(design, headline, journeyId)),
     [design, headline, journeyId, reason],
   );
   // Max throughput arrives shortly after the rest of the report. Keep its last value, so that edits don't blank it.

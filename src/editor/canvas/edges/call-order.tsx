@@ -1,9 +1,9 @@
 import { type CSSProperties, type PointerEvent, useMemo } from "react";
-import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Position } from "#src/core/design/document.ts";
 import { distanceBetween, routeLength } from "#src/core/design/geometry/box.ts";
 import type { EdgeRoute } from "#src/core/design/geometry/edge-routing.ts";
 import { pointAlong } from "#src/core/metrics/simulation/request-dot-position.ts";
+import { setEdgeParallel } from "#src/core/planning/journeys/call-order.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { useJourneyRole } from "#src/editor/shared/journeys/journey-highlight.ts";
@@ -113,8 +113,8 @@ function dragCallNumber(session: Session, id: string, isParallel: boolean, downE
         .map((element) => element.getAttribute("data-call"))
         .find((found) => found !== null && found !== id);
       const isAway = Math.hypot(clientX - downEvent.clientX, clientY - downEvent.clientY) > badge.offsetWidth;
-      if (other != null) session.runOrNotify(parallelCallsLabel, makeCallsParallel, { id, with: other });
-      else if (isParallel && isAway) session.runOrNotify(sequentialCallLabel, makeCallSequential, { id });
+      if (other != null) session.runOrNotify(parallelCallsLabel, setEdgeParallel, { id, with: other });
+      else if (isParallel && isAway) session.runOrNotify(sequentialCallLabel, setEdgeParallel, { id, with: null });
     },
   );
 }

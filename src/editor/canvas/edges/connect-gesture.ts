@@ -5,6 +5,7 @@ import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
+import { inSelectedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -114,7 +115,8 @@ export function connect(session: Session, { from, edge }: Pick<PendingConnection
   }
   const added = newEdge(design, from, to);
   const label = `Connect ${nameOf(design, from)} to ${nameOf(design, to)}`;
-  if (!session.runOrNotify(label, connectNodes, { edge: added, kinds: kindDirectory })) return;
+  if (!session.runOrNotify(label, inSelectedJourney(session, connectNodes), { edge: added, kinds: kindDirectory }))
+    return;
   session.select([], withMergedEdges(session, [added.id]));
   notifyIfDrawnOnly(session, added.id);
 }

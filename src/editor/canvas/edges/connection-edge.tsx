@@ -6,6 +6,7 @@ import { type EdgeText, edgeTextOf } from "#src/core/appearance/edge-text.ts";
 import type { Design, DesignEdge, Position } from "#src/core/design/document.ts";
 import { endBeforeCard, noDecorations } from "#src/core/design/geometry/card-decorations.ts";
 import { type EdgeRoute, roundedPath } from "#src/core/design/geometry/edge-routing.ts";
+import { isUnusedEdge } from "#src/core/metrics/edge-uses.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -54,12 +55,13 @@ const journeyKeys = new WeakMap<Design["journeys"], string>();
 /** Identifies the journeys without their rates, so that typing a rate doesn't render every connection. */
 function journeyKeyOf({ journeys }: Design): string {
   return getOrCreate(journeyKeys, journeys, () =>
-    JSON.stringify([...journeys.values()].map(({ id, name }) => [id, name])),
+    JSON.stringify([...journeys.values()].map(({ id, name, route }) => [id, name, route])),
   );
 }
 
 /** Selects what a connection shows. None of it changes with the load, unless the target becomes overloaded. */
-function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge) {
+function sessionFactsOf(state: SessionState, edge: DesignEdge) {
+  const { id, source, target } = edge;
   const { design, headline } = state;
   const hasMetrics = shouldShowMetrics(state);
   const { mode, condition, conditionByJourney, hitRatio } = edgeReport(headline, id) ?? {};
@@ -71,6 +73,7 @@ function sessionFactsOf(state: SessionState, { id, source, target }: DesignEdge)
     targetState: stateOfEdgesInto(hasMetrics ? nodeReport(headline, target) : undefined),
     // The label depends on these.
     journeys: journeyKeyOf(design),
+    isUnused: isUnusedEdge(design, edge, edgeReport(headline, id)),
     mode,
     condition,
     conditionByJourney,

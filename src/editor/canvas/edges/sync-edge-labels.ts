@@ -216,10 +216,11 @@ function titleAndDecorationBoxes(canvas: CanvasStore, session: Session): readonl
 function hasSameRouting(first: HeadlineReport | null, second: HeadlineReport | null): boolean {
   if (first === second) return true;
   if (first === null || first.edges.length !== second?.edges.length) return false;
-  return first.edges.every(({ id, condition, conditionByJourney, hitRatio }, index) => {
+  return first.edges.every(({ id, condition, conditionByJourney, hitRatio, callsPerSecond }, index) => {
     const other = second.edges[index];
     const isSameCondition = other?.condition === condition && other.conditionByJourney === conditionByJourney;
-    return isSameCondition && other.id === id && other.hitRatio === hitRatio;
+    const isSameUse = (other?.callsPerSecond === 0) === (callsPerSecond === 0);
+    return isSameCondition && isSameUse && other.id === id && other.hitRatio === hitRatio;
   });
 }
 

@@ -5,6 +5,7 @@ import {
   planConnectionToggle,
 } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { describeMovedJourneys } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -47,9 +48,10 @@ export function toggleConnection(session: Session, edgeId: string): void {
       ? [`Add ${connection} to ${journey}`, `Added ${connection} to ${journey}.`]
       : [`Remove ${connection} from ${journey}`, `Removed ${connection} from ${journey}.`];
   if (!session.runOrNotify(label, applyConnectionEdit, plan)) return;
+  const moved = describeMovedJourneys(design, session.store.getState().design, plan.journeyId);
   const undo = (): void => {
     if (session.store.getState().undoLabel === label) session.undo();
     else session.notify("info", "The design has changed since then. Use Undo in the top bar.");
   };
-  session.notify("info", message, { label: "Undo", run: undo });
+  session.notify("info", `${message} ${moved}`.trim(), { label: "Undo", run: undo });
 }

@@ -1,6 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { pinSegments } from "#src/core/design/commands/edge-commands.ts";
-import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import {
   buildReversedEdge,
   invalidCallReason,
@@ -9,6 +8,8 @@ import {
 } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
+import { setEdgeParallel } from "#src/core/planning/journeys/call-order.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
@@ -30,6 +31,13 @@ function getSiblingCalls(
   const all = edge === null ? [] : numberCalls(current.design, edge.source);
   const own = all.find(({ id }) => id === edge?.id);
   return own === undefined ? null : { own, all };
+}
+
+function requireSharedOrder(current: SessionState): string | null {
+  const isRouted = isCallerListed(current.design, getSelectedEdge(current)?.source ?? "");
+  return isRouted && getSiblingCalls(current) === null
+    ? "Routes set the order of these calls. Use the Sequence view."
+    : null;
 }
 
 function findPreviousCall(current: SessionState): string | null {
@@ -100,10 +108,11 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       keywords: ["parallel", "order", "together", "concurrent"],
       disabledReason: (current) =>
         requireEditableEdge(current) ??
+        requireSharedOrder(current) ??
         (findPreviousCall(current) === null ? "This connection has no previous call." : null),
       run: withSelectedEdge(({ id }) => {
         const before = findPreviousCall(state());
-        if (before !== null) session.runOrNotify(parallelCallsLabel, makeCallsParallel, { id, with: before });
+        if (before !== null) session.runOrNotify(parallelCallsLabel, setEdgeParallel, { id, with: before });
       }),
     },
     {
@@ -114,8 +123,9 @@ export function edgeActions({ session }: CanvasTools): readonly Action[] {
       keywords: ["parallel", "order", "sequential", "alone"],
       disabledReason: (current) =>
         requireEditableEdge(current) ??
+        requireSharedOrder(current) ??
         (isParallelCall(current) ? null : "This call doesn't run in parallel with another."),
-      run: withSelectedEdge(({ id }) => session.runOrNotify(sequentialCallLabel, makeCallSequential, { id })),
+      run: withSelectedEdge(({ id }) => session.runOrNotify(sequentialCallLabel, setEdgeParallel, { id, with: null })),
     },
     {
       id: "free-route",

@@ -10,6 +10,7 @@ import type { Box, Size } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { addConnectedNode, createNode, initialNodeSize } from "#src/editor/shared/components/node-creation.ts";
+import { inSelectedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { gridStep } from "../alignment.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -104,7 +105,7 @@ export function placeConnectedNode(
   const node = createConnectedNode(tools, from, nodeSpec, placement, name);
   if (node === null) return;
   const label = `Add ${node.name ?? node.id} after ${nameOf(session.store.getState().design, from)}`;
-  if (!session.runOrNotify(label, addConnectedNode, { node, source: from })) return;
+  if (!session.runOrNotify(label, inSelectedJourney(session, addConnectedNode), { node, source: from })) return;
   session.select([node.id], []);
   const box = boundsOfItems(tools, [node.id]);
   if (box !== null && typeof placement === "string") revealWithDiagram(tools, box, true);

@@ -1,9 +1,10 @@
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
+import { joiningJourney } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -32,6 +33,12 @@ export function selectFeaturedJourney(session: Session, featuredId?: string): vo
     if (uiStore(session).get(selectedJourneySlice) === firstId)
       selectJourney(session, journeyToFeature(state.report.journeys));
   });
+}
+
+/** Makes the connections that a command draws join the selected journey, in the same undo step. */
+export function inSelectedJourney<Args>(session: Session, command: Command<Args>): Command<Args> {
+  const journeyId = uiStore(session).get(selectedJourneySlice);
+  return journeyId === null ? command : joiningJourney(command, journeyId);
 }
 
 /** Adds a journey that starts at a component, and selects it. Returns its ID, or null if the edit is rejected. */

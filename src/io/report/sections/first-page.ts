@@ -2,6 +2,7 @@ import { describeActionLimit, formatActionCost } from "#src/core/advice/top-acti
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { markGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
@@ -78,7 +79,7 @@ function titleBlocks({ design, report, writtenOn, whatIfEffects }: ReportContext
 }
 
 function tiles({ design, report }: ReportContext): Block {
-  const items = Object.values(headlineTiles(design, report, null)).map(
+  const items = Object.values(markGuessedRoutes(design, headlineTiles(design, report, null))).map(
     ({ label, value, unit, subject = "", detail, status }) => ({
       label,
       value,

@@ -1,6 +1,7 @@
 import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatSloValues, sloMetric, sloUsage, sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
+import { withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
@@ -68,6 +69,7 @@ function sloRow({ design }: ReportContext, row: RankedJourney): readonly Cell[] 
   const predicted = (slo: SloResult): Cell =>
     slo.met || !isEvaluated(slo) ? formatSloValues(slo).actual : { text: formatSloValues(slo).actual, tone: "missed" };
   const { p99 } = journey.latencyMs;
+  const status = statusOf(row);
   const p99Text = p99 !== null ? `p99: ${formatDurationMs(p99)}` : journey.saturated ? "unbounded" : NO_VALUE;
   return [
     journeyName(design, journey.id),
@@ -78,7 +80,7 @@ function sloRow({ design }: ReportContext, row: RankedJourney): readonly Cell[] 
     ...(availability === undefined
       ? ["none", formatAvailability(journey.answeredRatio)]
       : [`≥ ${formatSloValues(availability).target}`, predicted(availability)]),
-    statusOf(row),
+    slos.length === 0 ? status : { ...status, text: withRouteNote(status.text, design, journey.id) },
   ];
 }
 

@@ -16,6 +16,7 @@ import {
   verdictStatus,
 } from "#src/core/metrics/format-verdict.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { describeGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { openRisks, riskSections } from "#src/core/risks/open-risks.ts";
@@ -96,7 +97,7 @@ export function verdictOf(context: Pick<ReportContext, "design" | "report">): st
   const isNamed = first === undefined || first === report.loadLimit?.node || report.verdict.overloaded;
   const bottleneck = isNamed ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
   const omitted = report.omitted === undefined ? "" : ` ${formatOmissions(design, report.omitted)}`;
-  return `${formatHeadline(design, report, formatLoad(report))}${bottleneck}${omitted}`;
+  return `${formatHeadline(design, report, formatLoad(report))}${bottleneck}${omitted} ${describeGuessedRoutes(design, report)}`.trim();
 }
 
 /** Builds the banner that says whether the design passes, and what fails first as its load grows. */
@@ -111,7 +112,7 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report">)
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info: "No verdict" }[tone],
     text: formatOutcome(design, report, formatLoad(report)),
-    detail: `${describeFirstLimit(context)} ${omitted}`.trim(),
+    detail: [describeGuessedRoutes(design, report), describeFirstLimit(context), omitted].filter(Boolean).join(" "),
     ...singlePointWarning(context),
   };
 }

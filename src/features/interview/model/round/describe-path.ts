@@ -26,7 +26,7 @@ export function describePath(design: Design, journeyId: string, path: JourneySte
     const report = routing.value.edges.find(({ id }) => id === call.id);
     const condition = report?.conditionByJourney?.[journeyId] ?? report?.condition ?? "";
     const isOnMiss = condition.startsWith("miss") && journey?.operation !== "write";
-    const amounts = guessedTraffic(call, undefined).filter(
+    const amounts = guessedTraffic(design, call, undefined).filter(
       ({ key, value }) => ["calls", "batch"].includes(key) && typeof value === "number" && value !== 1,
     );
     return [isOnMiss ? "on cache miss" : "", formatGuessedTraffic(design, amounts)].filter(Boolean).join(", ");

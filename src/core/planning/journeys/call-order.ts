@@ -1,0 +1,54 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
+import type { Command, Design } from "#src/core/design/document.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { maxBy } from "#src/core/util/collections.ts";
+import { listCalls } from "./call-commands.ts";
+
+/** Numbers a caller's connections as its journeys call them. It's empty unless one numbering is true of all of them. */
+export function sharedCallNumbers(design: Design, callerId: string): ReadonlyMap<string, number> {
+  const lists = [...design.journeys.keys()]
+    .filter((id) => reachedBy(design, id).has(callerId))
+    .map((id) => {
+      let number = 0;
+      return journeyCallsOf(design, catalog, id, callerId).map(({ edge, parallel }, index, calls) => {
+        if (parallel === undefined || parallel !== calls[index - 1]?.parallel) number += 1;
+        return [edge, number] as const;
+      });
+    });
+  const numbers = new Map(maxBy(lists, ({ length }) => length));
+  const agrees = (list: (typeof lists)[number]): boolean =>
+    list.every(([edge, number], index) => {
+      const [previousEdge, previous] = list[index - 1] ?? ["", 0];
+      return Math.sign((numbers.get(edge) ?? Number.NaN) - (numbers.get(previousEdge) ?? 0)) === number - previous;
+    });
+  return lists.every(agrees) ? numbers : new Map();
+}
+
+/** Runs a connection in parallel with another, or after its group if `with` is null, in its settings and all routes. */
+export const setEdgeParallel: Command<{ readonly id: string; readonly with: string | null }> = (design, args) => {
+  const { id, with: otherId } = args;
+  const callerId = design.edges.get(id)?.source ?? "";
+  let outcome =
+    otherId === null ? makeCallSequential(design, { id }) : makeCallsParallel(design, { id, with: otherId });
+  for (const journey of design.journeys.values())
+    if (outcome.ok && listedCalls(journey, callerId) !== null)
+      outcome = listCalls(outcome.value, { journeyId: journey.id, callerId }, (calls) => regroup(calls, id, otherId));
+  return outcome;
+};
+
+function regroup(calls: readonly RouteCall[], id: string, otherId: string | null): readonly RouteCall[] {
+  const call = calls.find(({ edge }) => edge === id);
+  const rest = calls.filter((other) => other !== call);
+  const anchor = rest.findLast(({ edge, parallel }) =>
+    otherId === null ? parallel !== undefined && parallel === call?.parallel : edge === otherId,
+  );
+  if (call === undefined || anchor === undefined) return calls;
+  // `listCalls` renumbers the groups, and no stored group is 0.
+  const { parallel = 0 } = anchor;
+  const moved = otherId === null ? omit(call, "parallel") : { ...call, parallel };
+  return rest.flatMap((other) => (other === anchor ? [{ ...anchor, parallel }, moved] : other));
+}

@@ -1,0 +1,76 @@
+import { conditionLabels, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
+import { type EdgeUse, edgeUsesOf } from "#src/core/metrics/edge-uses.ts";
+import { routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { applyConnectionEdit } from "#src/core/planning/journeys/toggle-connection.ts";
+import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import styles from "./inspector.module.css";
+import { InspectorSection } from "./inspector-group.tsx";
+
+/** Returns no uses for replication and fallbacks, which routes don't list. */
+export function routableUsesOf(design: Design, edge: DesignEdge): readonly EdgeUse[] {
+  return routableEdges(design, edge.source).some((other) => other.edge.id === edge.id) ? edgeUsesOf(design, edge) : [];
+}
+
+/** Shows which journeys' routes decide a connection's calls, and offers to add an unused connection to a journey. */
+export function EdgeJourneys({ design, edge }: { readonly design: Design; readonly edge: DesignEdge }) {
+  const session = useSessionCommands();
+  const isReadOnly = useIsReadOnly();
+  const uses = routableUsesOf(design, edge);
+  const isUnused = uses.every(({ calls }) => calls.length === 0) && edge.settings?.["weight"] !== 0;
+  const rows = uses.filter(({ isListed }) => isListed || isUnused);
+  if (rows.length === 0) return null;
+  const rest = rows.length < uses.length ? " Other journeys follow the settings below." : "";
+  return (
+    <InspectorSection title="Journeys">
+      <p className={styles["remark"]} role="status">
+        {isUnused
+          ? "No journey uses this connection."
+          : `The routes of these journeys set the calls of ${nodeName(design, edge.source)}.${rest}`}
+      </p>
+      {rows.map(({ journey: { id: journeyId }, calls }) => {
+        const name = journeyName(design, journeyId);
+        const isUsed = calls.length > 0;
+        const add = () =>
+          session.runOrNotify(`Add connection to ${name}`, applyConnectionEdit, {
+            action: "add",
+            journeyId,
+            edgeId: edge.id,
+          });
+        return (
+          <div key={journeyId} className={styles["journeyUse"]}>
+            <span>
+              <span translate="no">{name}</span>{" "}
+              <span className={styles["quiet"]}>
+                {calls.map((call) => formatCall(design, call)).join("; ") || "no calls"}
+              </span>
+            </span>
+            <Button
+              size="small"
+              aria-label={isUsed ? `Show sequence of ${name}` : `Add to ${name}`}
+              disabled={isReadOnly && !isUsed}
+              onClick={isUsed ? () => showSequence(session, journeyId) : add}
+            >
+              {isUsed ? "Show sequence" : "Add"}
+            </Button>
+          </div>
+        );
+      })}
+    </InspectorSection>
+  );
+}
+
+function formatCall(design: Design, { label, calls, operation, condition, parallel }: RouteCall): string {
+  const details = [
+    label,
+    calls && formatCalls(design, calls),
+    operation && `as ${operation}`,
+    condition && conditionLabels[condition],
+    parallel && "in parallel",
+  ];
+  return details.filter(Boolean).join(", ") || "on the route";
+}

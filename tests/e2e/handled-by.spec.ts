@@ -1,0 +1,76 @@
+import { readFileSync } from "node:fs";
+import type { Page } from "@playwright/test";
+import { expectNoViolations } from "./support/accessibility.ts";
+import { inspectorPane, paneSection } from "./support/analysis-pane.ts";
+import { dropFile, openHome } from "./support/editor.ts";
+import { InputCounter } from "./support/input-counter.ts";
+import { expect, test } from "./support/test.ts";
+
+test.use({ viewport: { width: 1440, height: 900 } });
+
+const food = readFileSync(new URL("../support/realistic/food-guessed.plimsoll.json", import.meta.url));
+const services = [
+  ["Browse", "Menu service", "2,000"],
+  ["Checkout", "Order service", "60"],
+  ["Track order", "Tracking service", "1,500"],
+  ["Courier location", "Location service", "3,000"],
+] as const;
+
+const connection = (page: Page, name: string) => page.getByRole("group", { name: new RegExp(`^${name}`) });
+const guessMarks = (page: Page) => paneSection(page, "Journeys").getByRole("img", { name: /guessed route/ });
+
+test.beforeEach(async ({ page }) => {
+  await openHome(page);
+  await dropFile(page, "food.plimsoll.json", food);
+  await expect(guessMarks(page)).toHaveCount(4, { timeout: 30_000 });
+});
+
+async function expectRouted(page: Page): Promise<void> {
+  await expect(guessMarks(page)).toHaveCount(0);
+  for (const [, service, rate] of services)
+    await expect(connection(page, `API gateway to ${service}`)).toHaveAccessibleName(new RegExp(` ${rate}\\s`));
+  await expect(connection(page, "Payment service to Stripe")).toHaveAccessibleName(/ 60\s/);
+}
+
+test("four journeys get their services in at most 12 clicks", { tag: "@prove" }, async ({ page }) => {
+  const input = new InputCounter(page);
+  const section = paneSection(page, "Journeys");
+  for (const [journey, label] of services) {
+    await input.clickOn(section.getByRole("button", { name: journey, exact: true }));
+    await section.getByRole("combobox", { name: `${journey} is handled by` }).selectOption({ label });
+    // One click opens the native list, and another picks the option.
+    input.clicks += 2;
+  }
+  expect(input.actions).toBeLessThanOrEqual(12);
+  await expectRouted(page);
+
+  const search = connection(page, "API gateway to Search service");
+  await expect(search).toHaveAccessibleName(/not in any journey/);
+  await search.focus();
+  await page.keyboard.press("Space");
+  await expect(inspectorPane(page)).toContainText("No journey uses this connection.");
+  await inspectorPane(page).getByRole("button", { name: "Add to Browse" }).click();
+  await expect(search).toHaveAccessibleName(/ 1,000\s/);
+});
+
+test("four journeys get their services in at most 12 keyboard actions", async ({ page }) => {
+  // Each shortcut, key, or typed phrase is one action.
+  let actions = 0;
+  const act = (method: "press" | "type", keys: string): Promise<void> => {
+    actions += 1;
+    return page.keyboard[method](keys);
+  };
+  await act("press", "ControlOrMeta+k");
+  await expect(page.getByRole("dialog").getByRole("combobox")).toBeFocused();
+  await act("type", "handled by");
+  await expect(page.getByRole("option", { name: /^Choose services/, selected: true })).toBeVisible();
+  await act("press", "Enter");
+  await expectNoViolations(page, "Handled by", "dialog[open]");
+  for (const [index, [journey, service]] of services.entries()) {
+    await expect(page.getByRole("combobox", { name: `${journey} is handled by` })).toBeFocused();
+    await act("press", service.charAt(0));
+    await act("press", index < services.length - 1 ? "Tab" : "Escape");
+  }
+  expect(actions).toBeLessThanOrEqual(12);
+  await expectRouted(page);
+});
