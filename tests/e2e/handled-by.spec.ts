@@ -4,6 +4,7 @@ import { expectNoViolations } from "./support/accessibility.ts";
 import { inspectorPane, paneSection } from "./support/analysis-pane.ts";
 import { dropFile, openHome } from "./support/editor.ts";
 import { InputCounter } from "./support/input-counter.ts";
+import { quickAdd } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -51,6 +52,23 @@ test("four journeys get their services in at most 12 clicks", { tag: "@prove" },
   await expect(inspectorPane(page)).toContainText("No journey uses this connection.");
   await inspectorPane(page).getByRole("button", { name: "Add to Browse" }).click();
   await expect(search).toHaveAccessibleName(/ 1,000\s/);
+});
+
+test("a new connection joins the selected journey, or offers to", { tag: "@prove" }, async ({ page }) => {
+  await page.getByRole("button", { name: "Choose services" }).click();
+  for (const [journey, label] of services) await page.getByLabel(`${journey} is handled by`).selectOption({ label });
+  await page.keyboard.press("Escape");
+  const help = connection(page, "API gateway to Help");
+  await quickAdd(page, "API gateway -> Help");
+  await expect(help).toHaveAccessibleName(/not in any journey/);
+  await page.getByRole("button", { name: "Add to 4 journeys" }).click();
+  await expect(help).toHaveAccessibleName(/ 3,280\s/);
+
+  await paneSection(page, "Journeys").getByRole("button", { name: "Checkout", exact: true }).click();
+  await quickAdd(page, "API gateway -> Gifts");
+  await expect(connection(page, "API gateway to Gifts")).toHaveAccessibleName(/ 20\s/);
+  await page.getByRole("button", { name: /^Undo: / }).click();
+  await expect(connection(page, "API gateway to Gifts")).toHaveCount(0);
 });
 
 test("four journeys get their services in at most 12 keyboard actions", async ({ page }) => {

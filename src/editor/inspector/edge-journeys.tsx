@@ -2,19 +2,12 @@ import { conditionLabels, formatCalls } from "#src/core/assumptions/guessed-traf
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
-import { type EdgeUse, edgeUsesOf } from "#src/core/metrics/edge-uses.ts";
-import { routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
-import { applyConnectionEdit } from "#src/core/planning/journeys/toggle-connection.ts";
+import { applyConnectionEdit, routableUsesOf } from "#src/core/planning/journeys/toggle-connection.ts";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import styles from "./inspector.module.css";
 import { InspectorSection } from "./inspector-group.tsx";
-
-/** Returns no uses for replication and fallbacks, which routes don't list. */
-export function routableUsesOf(design: Design, edge: DesignEdge): readonly EdgeUse[] {
-  return routableEdges(design, edge.source).some((other) => other.edge.id === edge.id) ? edgeUsesOf(design, edge) : [];
-}
 
 /** Shows which journeys' routes decide a connection's calls, and offers to add an unused connection to a journey. */
 export function EdgeJourneys({ design, edge }: { readonly design: Design; readonly edge: DesignEdge }) {

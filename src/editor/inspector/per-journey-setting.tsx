@@ -3,12 +3,11 @@ import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { callCountOf } from "#src/core/metrics/edge-uses.ts";
-import { setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
+import { routableUsesOf, setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { FieldScope } from "#src/editor/widgets/fields/field-store.ts";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
-import { routableUsesOf } from "./edge-journeys.tsx";
 import { FieldRow } from "./field-row.tsx";
 import styles from "./inspector.module.css";
 

@@ -3,11 +3,12 @@ import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { picksOneTarget } from "#src/core/compile/resolve/copies.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
-import type { Command, Design } from "#src/core/design/document.ts";
+import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import type { RouteCall } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { type EdgeUse, edgeUsesOf, reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -62,6 +63,11 @@ function isCalled(design: Design, { journeyId, edgeId }: JourneyEdge): boolean {
 
 function findRoutable(design: Design, edgeId: string): ResolvedEdge | undefined {
   return routableEdges(design, design.edges.get(edgeId)?.source ?? "").find(({ edge }) => edge.id === edgeId);
+}
+
+/** Returns no uses for replication and fallbacks, which routes don't list. */
+export function routableUsesOf(design: Design, edge: DesignEdge): readonly EdgeUse[] {
+  return findRoutable(design, edge.id) === undefined ? [] : edgeUsesOf(design, edge);
 }
 
 /** Adds a connection to a journey's route or removes it. At a router, the connections to copies go with it. */
@@ -119,14 +125,22 @@ export const setJourneyCalls: Command<JourneyEdge & { readonly count: number }> 
   return finishRouteEdit(design, journeyId, listed);
 };
 
-/** Wraps a command so that the connections that it adds join a journey, if that journey reaches their callers. */
-export function joiningJourney<Args>(command: Command<Args>, journeyId: string): Command<Args> {
+/**
+ * Wraps a command so that the connections that it adds join a journey, if that journey reaches their callers.
+ * @param keepsGuesses Joins only at callers that the route lists. Text uses it, because its preview shows the guesses.
+ */
+export function joiningJourney<Args>(command: Command<Args>, journeyId: string, keepsGuesses = false): Command<Args> {
   return (design, args) => {
     const drawn = command(design, args);
     if (!drawn.ok) return drawn;
     let current = inferTraffic(drawn.value);
-    for (const { id: edgeId, source } of drawn.value.edges.values()) {
+    for (const { id: edgeId, source, settings = {} } of drawn.value.edges.values()) {
       if (design.edges.has(edgeId) || !reachedBy(current, journeyId).has(source)) continue;
+      const journey = current.journeys.get(journeyId);
+      const otherOperation = journey?.operation === "write" ? "read" : "write";
+      if (isPlainRecord(settings["calls"]) || settings["calls"] === 0 || settings["condition"] === otherOperation)
+        continue;
+      if (keepsGuesses && listedCalls(journey ?? {}, source) === null) continue;
       if (isCalled(current, { journeyId, edgeId })) continue;
       // A connection that can't be a call of this journey, such as a reply, is still drawn.
       const joined = applyConnectionEdit(current, { action: "add", journeyId, edgeId });

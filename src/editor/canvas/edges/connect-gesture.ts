@@ -5,7 +5,7 @@ import { nodeSize } from "#src/core/design/node-sizes.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { newEdge } from "#src/editor/shared/components/node-creation.ts";
 import { withMergedEdges } from "#src/editor/shared/displayed-groups.ts";
-import { inSelectedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
+import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import type { CanvasTools } from "../canvas-context.ts";
 import type { PendingConnection } from "../canvas-state.ts";
 import { nameOf } from "../canvas-store.ts";
@@ -119,6 +119,7 @@ export function connect(session: Session, { from, edge }: Pick<PendingConnection
     return;
   session.select([], withMergedEdges(session, [added.id]));
   notifyIfDrawnOnly(session, added.id);
+  offerToUseNewEdge(session, design);
 }
 
 /** If an edge can't be a call, notifies the user that it's display-only, and why. */

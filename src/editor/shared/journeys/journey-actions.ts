@@ -1,10 +1,14 @@
 import { catalog } from "#library/catalog.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
-import { joiningJourney } from "#src/core/planning/journeys/toggle-connection.ts";
+import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/planning/journeys/toggle-connection.ts";
+import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { defineSlice, type Slice, uiStore } from "#src/editor/ui-store/ui-store.ts";
@@ -36,9 +40,33 @@ export function selectFeaturedJourney(session: Session, featuredId?: string): vo
 }
 
 /** Makes the connections that a command draws join the selected journey, in the same undo step. */
-export function inSelectedJourney<Args>(session: Session, command: Command<Args>): Command<Args> {
+export function inSelectedJourney<Args>(session: Session, command: Command<Args>, keepsGuesses = false): Command<Args> {
   const journeyId = uiStore(session).get(selectedJourneySlice);
-  return journeyId === null ? command : joiningJourney(command, journeyId);
+  return journeyId === null ? command : joiningJourney(command, journeyId, keepsGuesses);
+}
+
+/** If routes keep every journey off a connection that was just added, says so and offers to add it to them. */
+export function offerToUseNewEdge(session: Session, before: Design): void {
+  const { design } = session.store.getState();
+  const edge = [...design.edges.values()].find(
+    ({ id, source }) => !before.edges.has(id) && isCallerListed(design, source),
+  );
+  const uses = edge === undefined ? [] : routableUsesOf(design, edge);
+  const [first] = uses;
+  if (edge === undefined || first === undefined || uses.some(({ calls }) => calls.length > 0)) return;
+  const journeys = uses.length === 1 ? journeyName(design, first.journey.id) : `${uses.length} journeys`;
+  const addToAll: Command<null> = (current) => {
+    let outcome: CommandResult = succeed(current);
+    for (const { journey } of uses)
+      if (outcome.ok)
+        outcome = applyConnectionEdit(outcome.value, { action: "add", journeyId: journey.id, edgeId: edge.id });
+    return outcome;
+  };
+  const run = () => session.runOrNotify(`Add connection to ${journeys}`, addToAll, null);
+  session.notify("info", `No journey uses ${nodeName(design, edge.source)} → ${nodeName(design, edge.target)} yet.`, {
+    label: `Add to ${journeys}`,
+    run,
+  });
 }
 
 /** Adds a journey that starts at a component, and selects it. Returns its ID, or null if the edit is rejected. */
