@@ -1,13 +1,16 @@
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
-/** Paths of the numeric fields, such as "nodes[].waitMs.p99". Excludes `exactness`, which is part of an explanation. */
+/**
+ * Paths of the numeric fields, such as "nodes[].waitMs.p99". Excludes `exactness`, which is part of an explanation, and
+ * `sequence`, which is a tree.
+ */
 type NumbersIn<Value, Path extends string> = Value extends number
   ? Path
   : Value extends readonly (infer Item)[]
     ? NumbersIn<Item, `${Path}[]`>
     : Value extends object
       ? {
-          [Key in keyof Value & string]-?: Key extends "exactness"
+          [Key in keyof Value & string]-?: Key extends "exactness" | "sequence"
             ? never
             : NumbersIn<Value[Key], Path extends "" ? Key : `${Path}.${Key}`>;
         }[keyof Value & string]

@@ -70,6 +70,11 @@ test("matches M/M/1 theory, and the steps of the flow add up to the mean", () =>
   expect(Math.abs(present(latencyMs.mean) / 21 - 1)).toBeLessThan(0.025);
   const addedMs = present(flow).steps.reduce((sum, { latency }) => sum + present(latency).addedMs, 0);
   expect(addedMs).toBeCloseTo(present(latencyMs.mean), 9);
+  const refinedMs = expect.closeTo(addedMs, 9);
+  expect(flow?.sequence).toMatchObject({
+    meanMs: refinedMs,
+    items: [{ latency: { addedMs: refinedMs, eachMs: refinedMs } }],
+  });
 });
 
 test("reports shed requests in a scenario, and drops the warning that it ignores them", () => {

@@ -1,7 +1,7 @@
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyFlow } from "#src/core/engine/model/solution.ts";
 import type { JourneySequence, SequenceCall, SequenceGroup, SequenceItem } from "#src/core/results/journey-sequence.ts";
-import { appendTo, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { shardsBehind } from "../resolve/shard-routes.ts";
 import { type Hop, handlerHops } from "./handler-hops.ts";
@@ -55,14 +55,18 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
         appendTo(byKey, callKey(compiled, hop.call, hop.isSent), scaled);
       }
     }
-    const handler = model.routines[arrivals.find(({ routine }) => !isDerivedId(nodeOf(routine)))?.routine ?? -1];
-    return (handler === undefined ? [] : planVisit(compiled, handler)).flatMap((planned) => {
-      const hops = byKey.get(planned.key) ?? [];
-      const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
-      // A producer waits for its consumer only while a bounded queue is full.
-      const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
-      return isUsed || (planned.fields.callIndex !== null && !isBackpressure) ? { planned, hops } : [];
-    });
+    const first = arrivals[0]?.routine ?? -1;
+    const node = compiled.resolved.nodeById.get(ownerId(nodeOf(first)))?.index;
+    if (node === undefined) return [];
+    return planVisit(compiled, { journey, node, operation: model.routines[first]?.operation ?? "read" }).flatMap(
+      (planned) => {
+        const hops = byKey.get(planned.key) ?? [];
+        const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
+        // A producer waits for its consumer only while a bounded queue is full.
+        const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
+        return isUsed || (planned.fields.callIndex !== null && !isBackpressure) ? { planned, hops } : [];
+      },
+    );
   }
 
   function itemsOf(visit: Visit, scope: Scope, level = 0): readonly SequenceItem[] {
@@ -71,6 +75,7 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
       const type = members[0]?.planned.frames[level]?.type;
       if (type === undefined) return members.map(({ planned, hops }) => toTargets(planned, hops, scope));
       const lists = [...groupBy(members, ({ planned }) => planned.frames[level]?.branch).values()];
+      lists.sort(ascending(([first]) => first?.planned.fields.callIndex ?? 0));
       if (lists.length === 1) return itemsOf(members, scope, level + 1);
       const areCopies = goToCopies(compiled, type, members);
       const before = areCopies && callCount < maxCallsForCopies ? new Set(shown) : null;

@@ -17,10 +17,13 @@ export interface PlannedCall extends Pick<OutlinedCall, "key" | "frames"> {
   readonly fields: Omit<SequenceCall, "visits" | "latency" | "items" | "omitted">;
 }
 
-const handlerGroups = new WeakMap<CompiledDesign, ReadonlyMap<string, readonly Routine[]>>();
+/** The requests of one journey and operation at one node. */
+type Requests = Pick<Routine, "journey" | "node" | "operation">;
+
+const handlerGroups = new WeakMap<CompiledDesign, Map<string, Routine[]>>();
 const plans = new WeakMap<readonly Routine[], readonly PlannedCall[]>();
 
-const visitKey = ({ journey, node, edge, operation }: Routine): string => `${journey} ${node} ${edge} ${operation}`;
+const visitKey = ({ journey, node, operation }: Requests): string => `${journey} ${node} ${operation}`;
 
 export function callKey({ model }: CompiledDesign, call: number, isSent: boolean): string {
   const { edge = -1, callIndex } = model.calls[call] ?? {};
@@ -31,22 +34,27 @@ function keyOf({ index, callIndex }: Pick<ResolvedEdge, "index" | "callIndex">, 
   return `${index} ${callIndex} ${isSent}`;
 }
 
-/** Returns the calls that a handler's component can make for the handler's journey and operation, in order. */
-export function planVisit(compiled: CompiledDesign, handler: Routine): readonly PlannedCall[] {
-  const groups = getOrCreate(handlerGroups, compiled, () => groupBy(compiled.model.routines, visitKey));
-  const handlers = groups.get(visitKey(handler)) ?? [];
-  return getOrCreate(plans, handlers, () => planCalls(compiled, handler, handlers));
+/** Returns the calls that a component can make for the requests, in order. */
+export function planVisit(compiled: CompiledDesign, requests: Requests): readonly PlannedCall[] {
+  if (compiled.resolved.outgoing[requests.node]?.length === 0) return [];
+  const groups = getOrCreate(handlerGroups, compiled, () =>
+    groupBy(
+      compiled.model.routines.filter(({ edge }) => edge === null),
+      visitKey,
+    ),
+  );
+  const handlers = getOrCreate(groups, visitKey(requests), () => []);
+  return getOrCreate(plans, handlers, () => planCalls(compiled, requests, handlers));
 }
 
 function planCalls(
   compiled: CompiledDesign,
-  { journey, node, operation = "read" }: Routine,
+  { journey, node, operation = "read" }: Requests,
   handlers: readonly Routine[],
 ): readonly PlannedCall[] {
   const { model, resolved } = compiled;
   const journeyId = model.journeyIds[journey] ?? "";
   const edges = edgesForJourney(resolved.outgoing[node] ?? [], journeyId);
-  if (edges.length === 0) return [];
   const callsOf = callCounter(edges, journeyId, operation);
 
   function plan(outlined: OutlinedCall, edge: ResolvedEdge, isSent: boolean): PlannedCall {
