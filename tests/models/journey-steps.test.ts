@@ -68,7 +68,6 @@ describe("journey steps", () => {
     for (const journey of report.journeys) {
       const { steps, meanMs } = stepsOf(report, journey.id);
       const { mean } = journey.latencyMs;
-      expect(new Set(steps.map(({ label }) => label)).size).toBe(steps.length);
       expect(meanMs === null).toBe(mean === null);
       if (mean === null) continue;
       const sumMs = steps.reduce((sum, { addedMs }) => sum + (addedMs ?? 0), 0);
@@ -81,7 +80,7 @@ describe("journey steps", () => {
   it("count only the slower of two parallel calls", () => {
     const calls = { "client a": {}, "a b": { order: 1 }, "a c": { order: 1 }, "a d": { order: 2 } };
     const steps = stepsOf(reportOf(services({ a: 4, b: 9, c: 39, d: 2 }, calls)));
-    expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2a b (10 ms)", "2b c +40 ms", "3 d +3 ms"]);
+    expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2 b (10 ms)", "3 c +40 ms", "4 d +3 ms"]);
     expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 45]);
     expect(steps.slowest?.nodeId).toBe("c");
     expect(describeAlternatives(steps.steps)).toBe("");
@@ -89,7 +88,19 @@ describe("journey steps", () => {
 
   it("describe a load balancer's targets as alternatives", () => {
     const { steps } = stepsOf(reportOf(sketchFrom("users 10/s -> lb -> api a, api b")));
-    expect(describeAlternatives(steps)).toBe("A request takes 2a or 2b.");
+    expect(describeAlternatives(steps)).toBe("A request goes to one of the components in step 2.");
+  });
+
+  it("number one alternative's calls before the next alternative", () => {
+    const text = "users 10 reads/s -> api gateway -> menu, orders\nmenu -> postgres\norders -> mysql";
+    const { steps } = stepsOf(reportOf(sketchFrom(text)));
+    expect(steps.slice(1).map(({ label, nodeId }) => `${label} ${nodeId}`)).toEqual([
+      "2 menu",
+      "3 postgresql",
+      "4 orders",
+      "5 mysql",
+    ]);
+    expect(describeAlternatives(steps)).toBe("A request takes step 2 or 4.");
   });
 
   it("count the response that completes a quorum", () => {
@@ -98,7 +109,7 @@ describe("journey steps", () => {
       { a: 4, b: 9, c: 19, d: 99 },
       { "client a": {}, "a b": quorum, "a c": quorum, "a d": quorum },
     );
-    expect(summaryOf(stepsOf(reportOf(design)))).toEqual(["1 a +5 ms", "2a b (10 ms)", "2b c +20 ms", "2c d (100 ms)"]);
+    expect(summaryOf(stepsOf(reportOf(design)))).toEqual(["1 a +5 ms", "2 b (10 ms)", "3 c +20 ms", "4 d (100 ms)"]);
   });
 
   it("weight a component by the requests that visit it", () => {

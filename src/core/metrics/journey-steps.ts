@@ -1,12 +1,14 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { FlowStepReport, JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { ascending, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { type Placement, placeComponents } from "./place-components.ts";
+import { stepNumbersByNode } from "./sequence-steps.ts";
 
-export interface JourneyStep {
+export interface JourneyStep extends Placement {
   readonly nodeId: string;
-  /** The step number, such as "3". Parallel or alternative steps share a number: "4a" and "4b". */
+  /** The sequence's number for the first call to the component. Copies share a number, and the source has "0". */
   readonly label: string;
   /** Mean visits per request. Below 1 if only some requests get here. Null if latency is unbounded. */
   readonly visits: number | null;
@@ -14,8 +16,6 @@ export interface JourneyStep {
   readonly addedMs: number | null;
   /** The step's own mean latency, if a slower parallel step hides it. `addedMs` is then 0. */
   readonly hiddenMs: number | null;
-  /** The step's offset in a waterfall chart. Steps that share a number start together. */
-  readonly startMs: number;
 }
 
 export interface JourneySteps {
@@ -31,7 +31,6 @@ export interface JourneySteps {
 
 /** The source counts as a step only if it adds more than this fraction of the latency. */
 const minSourceFraction = 1e-6;
-const letters = "abcdefghijklmnopqrstuvwxyz";
 
 const cache = new WeakMap<JourneyFlowReport, JourneySteps>();
 
@@ -42,28 +41,23 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   const merged = mergeReplicas(flow.steps);
   const isBounded = merged.every(({ latency }) => latency !== null);
   const totalMs = sumBy(merged, ({ latency }) => latency?.addedMs ?? 0);
-  const groups = new Map<number, FlowStepReport[]>();
-  for (const step of merged) {
-    if (step.position === 0 && (step.latency?.addedMs ?? 0) <= minSourceFraction * totalMs) continue;
-    appendTo(groups, step.position, step);
-  }
-  const steps: JourneyStep[] = [];
-  let elapsedMs = 0;
-  for (const [groupIndex, group] of [...groups.values()].entries()) {
-    const groupStartMs = elapsedMs;
-    for (const [index, { node, latency }] of group.entries()) {
-      const hiddenMs = latency !== null && latency.addedMs === 0 && latency.ownMs > 0 ? latency.ownMs : null;
-      steps.push({
-        nodeId: node,
-        label: `${groupIndex + 1}${group.length === 1 ? "" : branchLetters(index)}`,
-        visits: latency?.visits ?? null,
-        addedMs: latency?.addedMs ?? null,
-        hiddenMs,
-        startMs: groupStartMs,
-      });
-      elapsedMs += latency?.addedMs ?? 0;
-    }
-  }
+  const shown = merged.filter(
+    ({ node, latency }) => node !== flow.sequence.source || (latency?.addedMs ?? 0) > minSourceFraction * totalMs,
+  );
+  const latencies = new Map(shown.map(({ node, latency }) => [node, latency]));
+  const placements = placeComponents(
+    flow.sequence,
+    new Map(shown.map(({ node, latency }) => [node, latency?.addedMs ?? 0])),
+  );
+  const numbers = new Map([...stepNumbersByNode(flow.sequence), [flow.sequence.source, "0"]]);
+  // Components that a very long sequence omits continue the count.
+  let lastNumber = Math.max(...[...numbers.values()].map(Number));
+  const steps = [...placements].map(([nodeId, placement]): JourneyStep => {
+    const { visits = null, addedMs = null, ownMs = 0 } = latencies.get(nodeId) ?? {};
+    const label = numbers.get(nodeId) ?? String(++lastNumber);
+    return { ...placement, nodeId, label, visits, addedMs, hiddenMs: addedMs === 0 && ownMs > 0 ? ownMs : null };
+  });
+  steps.sort(ascending(({ label }) => Number(label)));
   const result: JourneySteps = {
     steps,
     meanMs: isBounded ? totalMs : null,
@@ -77,12 +71,6 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   };
   cache.set(flow, result);
   return result;
-}
-
-/** Returns "a" to "z", then "aa". */
-function branchLetters(index: number): string {
-  const prefix = index < letters.length ? "" : branchLetters(Math.floor(index / letters.length) - 1);
-  return prefix + letters.charAt(index % letters.length);
 }
 
 /** Adds a database's replicas to the database, because they share a card. Sorts the steps by position. */
@@ -122,16 +110,16 @@ function formatStepVisits({ visits }: JourneyStep): string {
   return `${formatNumber(visits)} calls per request`;
 }
 
-/** Returns a sentence such as "A request takes 4a or 4b." for the first set of alternative steps, or an empty string. */
+/** Returns a sentence such as "A request takes step 4 or 7." for the first set of alternative steps, or an empty string. */
 export function describeAlternatives(steps: readonly JourneyStep[]): string {
-  const numberOf = ({ label }: JourneyStep): number => Number.parseInt(label, 10);
-  for (const first of steps.filter(({ label }) => /\da$/.test(label))) {
-    const group = steps.filter((step) => numberOf(step) === numberOf(first));
-    if (group.some(({ visits, hiddenMs }) => visits === null || visits > 0.995 || hiddenMs !== null)) continue;
-    const last = group.at(-1)?.label;
-    return `A request takes ${group.length === 2 ? `${first.label} or` : `one of ${first.label} to`} ${last}.`;
-  }
-  return "";
+  const first = steps.find(({ alternativeTo }) => alternativeTo !== null)?.alternativeTo;
+  const group = steps.filter(({ nodeId, alternativeTo }) => nodeId === first || alternativeTo === first);
+  if (group.length < 2) return "";
+  const labels = unique(group.map(({ label }) => label));
+  const last = labels.pop();
+  if (labels.length === 0) return `A request goes to one of the components in step ${last}.`;
+  if (labels.length > 3) return `A request takes one of ${labels.length + 1} paths from step ${labels[0]}.`;
+  return `A request takes step ${labels.join(", ")}${labels.length > 1 ? "," : ""} or ${last}.`;
 }
 
 /** Explains a step, such as "Step 4 adds 2 ms to the mean latency (20% of requests)". */

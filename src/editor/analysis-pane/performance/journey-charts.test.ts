@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import type { Design } from "#src/core/design/document.ts";
 import type { AnalysisReport, JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { analyzeFile, clientApiStore } from "#tests/support/editor/report.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -18,8 +19,14 @@ function journeyOf(from: AnalysisReport): JourneyReport {
 }
 
 describe("waterfallHops", () => {
+  function hopsOf(subject: Design) {
+    const analysis = prepareAnalysis(subject, catalog);
+    if (!analysis.ok) throw new Error("The design doesn't compile");
+    return waterfallHops(journeyOf(reportAt(analysis.value, 1, { withFlows: true, pathsOf: [] })));
+  }
+
   test("follows the calls, omits a zero-latency source, and sums to the mean latency", () => {
-    const hops = waterfallHops(design, journeyOf(report));
+    const hops = hopsOf(design);
     expect(hops.map(({ id, depth }) => [id, depth])).toEqual([
       ["api", 0],
       ["db", 1],
@@ -32,11 +39,9 @@ describe("waterfallHops", () => {
 
   test("starts the services behind a gateway together, and a cache miss after the cache", () => {
     const sketch = sketchFrom("users 100 reads/s -> api gateway -> menu, orders\nmenu -> redis, postgres");
-    const analysis = prepareAnalysis(sketch, catalog);
-    if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
-    const hops = waterfallHops(sketch, journeyOf(reportAt(analysis.value, 1, { withFlows: true })));
+    const hops = hopsOf(sketch);
     const [menu, cache, database, orders] = hops.slice(-4);
-    expect(hops.filter(({ isAlternative }) => isAlternative)).toEqual([orders]);
+    expect(hops.filter(({ alternativeTo }) => alternativeTo !== null)).toEqual([orders]);
     expect(orders?.startMs).toBe(menu?.startMs);
     expect(database?.startMs).toBeGreaterThan(cache?.startMs ?? Number.NaN);
   });
@@ -59,7 +64,7 @@ describe("waterfallHops", () => {
         { id: "e3", source: "api", target: "last", settings: { order: 2 } },
       ],
     });
-    const starts = new Map(waterfallHops(fanOut.design, journeyOf(fanOut.report)).map((hop) => [hop.id, hop.startMs]));
+    const starts = new Map(hopsOf(fanOut.design).map((hop) => [hop.id, hop.startMs]));
     expect(starts.get("quick")).toBe(starts.get("slow"));
     expect((starts.get("last") ?? 0) - (starts.get("slow") ?? 0)).toBeGreaterThan(90);
   });

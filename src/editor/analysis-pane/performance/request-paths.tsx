@@ -27,7 +27,7 @@ const pathColumns = ["share", "p50", "p99"] as const;
 export function RequestPaths({ design, journey }: Props) {
   const highlight = useHighlight();
   usePaths(journey.id);
-  const hops = waterfallHops(design, journey);
+  const hops = waterfallHops(journey);
   return (
     <>
       {journey.paths.length === 0 ? (
@@ -44,12 +44,12 @@ export function RequestPaths({ design, journey }: Props) {
             label="Mean latency by component"
             hops={hops.map((hop) => ({
               ...hop,
-              label: `${hop.isAlternative ? "or " : ""}${nodeName(design, hop.id)}`,
+              label: `${hop.alternativeTo === null ? "" : "or "}${nodeName(design, hop.id)}`,
             }))}
             totalMs={journey.latencyMs.mean ?? 0}
             onSelect={(id) => highlight([id])}
           />
-          {hops.some(({ isAlternative }) => isAlternative) ? (
+          {hops.some(({ alternativeTo }) => alternativeTo !== null) ? (
             <PaneNote>Alternatives start together. Each time is weighted by its percentage of requests.</PaneNote>
           ) : null}
           <PaneDetails summary="Latency breakdown table">

@@ -1,0 +1,53 @@
+import { directCalls, type JourneySequence, type SequenceItem } from "#src/core/results/journey-sequence.ts";
+
+export interface Placement {
+  readonly startMs: number;
+  /** The number of calls between the source and the component. */
+  readonly depth: number;
+  /** If requests call this component instead of another one, the ID of the first of the alternatives. */
+  readonly alternativeTo: string | null;
+}
+
+/**
+ * Lays out a waterfall with one bar per component, in call order, at the first call that the response waits for.
+ * Alternatives start together, and the next call starts after their sum, because each time is already weighted by its
+ * fraction of the requests.
+ * @param times The mean time per request of each component to place.
+ */
+export function placeComponents(
+  sequence: JourneySequence,
+  times: ReadonlyMap<string, number>,
+): ReadonlyMap<string, Placement> {
+  const placements = new Map<string, Placement>();
+
+  /** These functions return the time at which the placed work ends. */
+  function place(id: string, placement: Placement): number {
+    const ms = placements.has(id) ? undefined : times.get(id);
+    if (ms !== undefined) placements.set(id, placement);
+    return placement.startMs + (ms ?? 0);
+  }
+
+  function placeAll(items: readonly SequenceItem[], first: Placement): number {
+    return items.reduce((startMs, item) => placeItem(item, { ...first, startMs }), first.startMs);
+  }
+
+  function placeItem(item: SequenceItem, at: Placement): number {
+    if (item.type === "call") {
+      if (item.mode === "async" || item.mode === "replication") return at.startMs;
+      return placeAll(item.items, { startMs: place(item.target, at), depth: at.depth + 1, alternativeTo: null });
+    }
+    const isParallel = item.type === "parallel";
+    const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
+    return item.branches.reduce((endMs, { items }, index) => {
+      const branchEndMs = placeAll(items, isParallel || index === 0 ? at : { ...at, alternativeTo });
+      return isParallel ? Math.max(endMs, branchEndMs) : endMs + branchEndMs - at.startMs;
+    }, at.startMs);
+  }
+
+  const top = { depth: 0, alternativeTo: null };
+  const startMs = place(sequence.source, { ...top, startMs: 0 });
+  let endMs = placeAll(sequence.items, { ...top, startMs, depth: placements.size });
+  // A very long sequence omits some components.
+  for (const id of times.keys()) endMs = place(id, { ...top, startMs: endMs });
+  return placements;
+}
