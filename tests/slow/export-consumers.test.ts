@@ -6,7 +6,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { writeDrawio } from "#src/io/formats/drawio/write.ts";
 import { writeMermaid } from "#src/io/formats/mermaid/write.ts";
-import { exportTestDesigns, hostileDesign, reportOf } from "#tests/support/io/sample-designs.ts";
+import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
+import { exportTestDesigns, hostileDesign, hostileNames, reportOf } from "#tests/support/io/sample-designs.ts";
+import { awkwardNames, designNamed, sequenceOf, sequenceTestDesigns } from "#tests/support/sequences.ts";
 import { provideBrowser } from "../support/browser.mjs";
 import { stripWhitespace } from "./read-pdf.ts";
 
@@ -54,6 +56,26 @@ test("Mermaid parses every exported flowchart and renders unusual names unchange
       catalog.get(kind)?.isContainer ? [] : name,
     );
     expect.soft(labels.map(stripWhitespace)).toEqual(names.map(stripWhitespace));
+  }
+});
+
+test("Mermaid parses every exported sequence and renders unusual names unchanged", async () => {
+  await page.addScriptTag({ path: require.resolve("@mermaid-js/tiny/dist/mermaid.tiny.js") });
+  for (const design of await sequenceTestDesigns())
+    for (const id of design.journeys.keys())
+      await page.evaluate((text) => mermaid.parse(text), writeMermaidSequence(design, sequenceOf(design, id)));
+  for (const name of [...awkwardNames, ...hostileNames, ...directives]) {
+    const design = designNamed(name);
+    const texts = await page.evaluate(
+      async (text) => {
+        const rendered = new DOMParser().parseFromString((await mermaid.render("drawn", text)).svg, "text/html");
+        return ["text.actor-box", ".messageText"].map(
+          (selector) => rendered.querySelector(selector)?.textContent ?? "",
+        );
+      },
+      writeMermaidSequence(design, sequenceOf(design)),
+    );
+    expect.soft(texts.map(stripWhitespace)).toEqual([name, name].map(stripWhitespace));
   }
 });
 

@@ -63,7 +63,17 @@ export function addTraffic(
   if (rates.length > 0 && sources.length === 0)
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
   const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));
-  for (const source of sources) planRates(source, { at: { from: 0, to: 0 }, rates: shares }, draft, () => {});
+  for (const source of sources) {
+    // A single rate belongs to the journey of a sequence diagram, whether it reads or writes.
+    const routed = [...design.journeys.values()].find(
+      (journey) => journey.source === source.id && journey.route && added.has(source.id),
+    );
+    const own =
+      routed && shares.length === 1
+        ? shares.map(({ perSecond }) => ({ perSecond, operation: routed.operation ?? "read" }))
+        : shares;
+    planRates(source, { at: { from: 0, to: 0 }, rates: own }, draft, () => {});
+  }
   if (rates.length > 0 && sources.length > 0) warnAboutUnreached(draft.design, added, rows);
   return draft.design;
 }

@@ -7,11 +7,13 @@ import { applyCallerSizes } from "./apply-sizes.ts";
 import { buildEdges } from "./build-edges.ts";
 import { type BuiltNode, buildNodes, type Layer, warnIfShortened } from "./build-nodes.ts";
 import type { ImportChoices } from "./import-preview.ts";
+import { withRouteIds } from "./measured-routes.ts";
 import { mergeEdges } from "./merge-edges.ts";
 import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
 import { type IsOwn, mergeNodes } from "./merge-nodes.ts";
 import type { Link } from "./orient-connections.ts";
 import { formatOrigin, parseOrigin } from "./provenance.ts";
+import { addSequenceJourneys } from "./sequence-journeys.ts";
 
 export interface AppliedLayer {
   /** The design before inference and layout. */
@@ -46,11 +48,29 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
   });
   const isOwn = createOwnerCheck(layer);
   const { design, links } = mergeEdges(mergeNodes(layer, nodes, isOwn), edges, layer, isOwn);
+  const graph = { ...layer.graph, journeys: withRouteIds(layer.graph.journeys ?? [], design, links) };
+  const merged = mergeJourneys(design, journeyIds, nodes, choices, { ...layer, graph });
   return {
-    design: withNotes(mergeJourneys(design, journeyIds, nodes, choices, layer), layer),
+    design: withNotes(withSequence(merged, nodes, layer), layer),
     nodes: [...nodes.values()].filter(({ node }) => design.nodes.has(node.id)),
     links,
   };
+}
+
+function withSequence(design: Design, nodes: ReadonlyMap<string, BuiltNode>, { graph, current, rows }: Layer): Design {
+  if (graph.sequence === undefined) return design;
+  const draft = new Draft(design);
+  addSequenceJourneys(draft, graph.sequence, {
+    before: current,
+    idOf: (key) => nodes.get(key)?.node.id,
+    warn: (message) => rows.warn({ message }),
+    mayReplace: ({ id, name = id }) =>
+      rows.change(
+        { id: `route:${id}`, title: name, reason: "The diagram has a different route", change: "changed" },
+        true,
+      ),
+  });
+  return draft.design;
 }
 
 /** The source's files are those that it has now, and those that its components came from under another file name. */

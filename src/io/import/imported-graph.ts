@@ -94,12 +94,39 @@ export interface ImportedConnection extends ImportedItem {
 }
 
 /**
- * A measured request flow. `source` is a component key. The rate is the sampled one, and it's absent if the traces
+ * A measured request flow. `source` and `route` use keys. The rate is the sampled one, and it's absent if the traces
  * cover too little time to give one.
  */
 export interface ImportedJourney extends ImportedItem, Omit<Journey, "id"> {
   /** The number of sampled requests. */
   readonly requests: number;
+}
+
+export const maxCallsPerRequest = 10_000;
+
+/** A call in a sequence diagram, between two component keys. */
+export interface ImportedMessage {
+  readonly source: string;
+  readonly target: string;
+  readonly label: string;
+  readonly isAsync: boolean;
+  /** The index of the message that the sender is handling. Null if it got none. */
+  readonly parent: number | null;
+  /** Mean calls per run of the diagram, if all cache conditions hold. */
+  readonly runs: number;
+  readonly condition?: "hit" | "miss";
+  readonly operation?: "read" | "write";
+  /** A sender's messages with the same number run in parallel. */
+  readonly parallel?: number;
+  /** Set if the diagram doesn't repeat the calls that the target makes. */
+  readonly omitsCalls?: true;
+}
+
+export interface ImportedSequence {
+  readonly title?: string;
+  /** The journey's operation, if Plimsoll wrote the diagram. Nothing about its calls is then guessed. */
+  readonly exportedOperation?: "read" | "write";
+  readonly messages: readonly ImportedMessage[];
 }
 
 export interface ImportedNote {
@@ -118,6 +145,7 @@ export interface ImportedGraph {
   readonly components: readonly ImportedComponent[];
   readonly connections: readonly ImportedConnection[];
   readonly journeys?: readonly ImportedJourney[];
+  readonly sequence?: ImportedSequence;
   readonly notes?: readonly ImportedNote[];
   readonly warnings: readonly ImportWarning[];
   /** Set if the source has several pages, diagrams, or views. `ReadOptions.page` selects another one. */

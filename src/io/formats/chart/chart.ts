@@ -5,6 +5,7 @@ import {
   type ImportedComponent,
   type ImportedConnection,
   type ImportedNote,
+  type ImportedSequence,
   type ImportWarning,
   type SourceLocation,
 } from "#src/io/import/imported-graph.ts";
@@ -55,6 +56,7 @@ export class Chart {
   readonly notes: ImportedNote[] = [];
   readonly warnings: ImportWarning[] = [];
   title: string | undefined;
+  sequence: ImportedSequence | undefined;
   readonly #openGroups: (ChartNode | null)[] = [];
 
   /** Gets or creates a component. Its name defaults to its key. */

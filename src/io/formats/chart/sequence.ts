@@ -1,10 +1,12 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { addTo } from "#src/core/util/collections.ts";
+import { addTo, appendTo, definedFields, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import type { SourceLocation } from "../../import/imported-graph.ts";
+import { type ImportedMessage, maxCallsPerRequest, type SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, checkCount, checkDepth } from "./chart.ts";
 import { parseLabel } from "./label.ts";
+import { type Block, type Branch, type BranchMeaning, readBlock } from "./sequence-blocks.ts";
 import { kindOf, roleOf } from "./type-hints.ts";
 
 export interface Message {
@@ -14,46 +16,38 @@ export interface Message {
   readonly at: SourceLocation;
   readonly isDashed: boolean;
   readonly isAsync: boolean;
+  readonly operation?: "read" | "write";
+  readonly isReplication?: true;
 }
 
-/** All messages from one participant to another. */
+/** A message that isn't a reply. */
 interface Call extends Message {
+  /** The enclosing branches, outermost first. */
+  readonly path: readonly Branch[];
+  /** The branches in which this is the first call. */
+  readonly opens: readonly Branch[];
+  readonly parent: number | null;
   readonly order: number;
-  readonly labels: Set<string>;
-  retries: number;
-  /** True if a dashed arrow answers the call, in which case a solid arrow in reverse is a callback. */
-  hasDashedReply: boolean;
+  omitsCalls?: true;
 }
 
-/** The number of messages per call in one run of the sequence. */
-type Counts = Map<Call, number>;
-
-interface Block {
-  readonly keyword: string;
-  readonly repeats: number;
-  readonly retries: number;
-  /** The counts of the finished branches, and of the open one. */
-  readonly total: Counts;
-  branch: Counts;
-  /** In a parallel block, the order of each caller's first call, and the callers in the open branch. */
-  readonly orders: Map<string, number>;
-  readonly branchCallers: Set<string>;
-}
-
-const loopCount =
-  /(?:^|\b(?:for|to|x)\s?|[×.])(\d{1,4})$|\b(\d{1,4}) ?(?:[x×]|(?!(?:ms|sec|min|hour|day)s?\b|second|minute)[a-z]{3,})/i;
-const maxCallsPerRequest = 10_000;
 const maxJoinedLabelLength = 48;
 
-/** Turns the messages of a sequence diagram into connections. Replies and messages to oneself aren't calls. */
+/** Turns a sequence diagram into connections and an ordered list of calls. Replies and messages to oneself aren't calls. */
 export class Sequence {
+  /** Set if Plimsoll wrote the diagram. */
+  exportedOperation: "read" | "write" | undefined;
   readonly #chart: Chart;
-  readonly #calls = new Map<string, Call>();
+  readonly #calls: Call[] = [];
+  /** By source and target. After a dashed reply, a solid arrow in reverse is a callback. */
+  readonly #pairs = new Map<string, { readonly isAsync: boolean; hasDashedReply: boolean }>();
   /** The participant that first called each participant. */
   readonly #callers = new Map<string, string>();
-  readonly #parallelCallers = new Set<string>();
-  readonly #root = createBlock("", 1, 0);
-  readonly #blocks: Block[] = [];
+  /** The indices of the calls to each participant that haven't ended. */
+  readonly #received = new Map<string, number[]>();
+  readonly #parallelOrders = new Set<number>();
+  readonly #open: { branch: Branch; readonly at: SourceLocation }[] = [];
+  readonly #meanings = new Map<Branch | undefined, BranchMeaning>();
 
   constructor(chart: Chart) {
     this.#chart = chart;
@@ -61,88 +55,133 @@ export class Sequence {
 
   /** Opens a block such as `loop`, `par`, or `alt`. */
   open(keyword: string, label: string, at: SourceLocation): void {
-    const found = keyword === "loop" ? loopCount.exec(label.slice(0, 200)) : null;
-    const count = Math.max(1, Number(found?.[1] ?? found?.[2] ?? 1));
-    const isRetry = found !== null && /retr[yi]|attempt/i.test(label);
-    if (keyword === "loop" && found === null)
-      this.#chart.warn("This loop has no count, so its calls are counted once. Set calls per request later.", at);
-    const retries = isRetry ? Math.min(100, /attempt/i.test(label) ? count - 1 : count) : 0;
-    checkDepth(this.#blocks.push(createBlock(keyword, isRetry ? 1 : count, retries)), at);
+    checkDepth(this.#open.push({ branch: addBranch({ keyword, branches: [], orders: new Map() }, label), at }), at);
   }
 
-  /** Starts the block's next branch. The alternative with the most messages counts. */
-  nextBranch(): void {
-    const block = this.#blocks.at(-1);
-    if (block === undefined) return;
-    for (const [call, count] of block.branch) {
-      const before = block.total.get(call) ?? 0;
-      block.total.set(call, block.keyword === "par" ? before + count : Math.max(before, count));
-    }
-    block.branch = new Map();
-    block.branchCallers.clear();
+  nextBranch(label: string): void {
+    const open = this.#open.at(-1);
+    if (open !== undefined) open.branch = addBranch(open.branch.block, label);
   }
 
   close(): void {
-    this.nextBranch();
-    const block = this.#blocks.pop();
-    for (const [call, count] of block?.total ?? []) this.#count(call, count * (block?.repeats ?? 1));
+    const open = this.#open.pop();
+    if (open === undefined) return;
+    for (const [index, meaning] of readBlock(open.branch.block).entries()) {
+      this.#meanings.set(open.branch.block.branches[index], meaning);
+      if (meaning.warning !== undefined) this.#chart.warn(meaning.warning, open.at);
+    }
   }
 
   add(message: Message): void {
     const { source, target, at } = message;
-    if (source === target || this.#isReply(message)) return;
-    const key = `${source}\n${target}`;
+    if (source === target || (this.exportedOperation === undefined ? this.#isReply(message) : message.isDashed)) return;
     // A dashed arrow that answers nothing is a delivery, such as from a queue to its consumer.
-    const isAsync = message.isAsync || message.isDashed;
-    const known = this.#calls.get(key);
-    const call = known ?? {
-      ...message,
-      isAsync,
-      order: this.#nextOrder(source),
-      labels: new Set<string>(),
-      retries: 0,
+    const pair = getOrCreate(this.#pairs, `${source}\n${target}`, () => ({
+      isAsync: message.isAsync || message.isDashed,
       hasDashedReply: false,
-    };
-    checkCount(this.#calls.set(key, call).size, "connections", at);
-    if (!this.#callers.has(target)) this.#callers.set(target, source);
-    if (call.labels.size < 5) call.labels.add(parseLabel(message.label));
-    // A retry loop applies to the participant that it starts with.
-    for (const { retries, branchCallers } of this.#blocks) {
-      if (branchCallers.size === 0) call.retries = Math.max(call.retries, retries);
-      branchCallers.add(source);
+    }));
+    checkCount(this.#pairs.size, "connections", at);
+    if (this.#calls.length === limits.edges) {
+      this.#chart.warn(`Only the first ${formatCount(limits.edges)} messages were read.`, at);
+      return;
     }
-    this.#count(call, 1);
+    const path = this.#open.map(({ branch }) => branch);
+    appendTo(this.#received, target, this.#calls.length);
+    this.#calls.push({
+      ...message,
+      label: parseLabel(message.label),
+      isAsync: message.isDashed ? pair.isAsync : message.isAsync,
+      path,
+      opens: path.filter(({ callers }) => callers.size === 0),
+      parent: this.#received.get(source)?.at(-1) ?? null,
+      order: this.#nextOrder(source, path),
+    });
+    if (!this.#callers.has(target)) this.#callers.set(target, source);
+    for (const { callers } of path) callers.add(source);
   }
 
-  /** Adds the connections to the chart. */
+  /** Records that the target of the last call makes calls that the diagram doesn't show there. */
+  omitCalls(): void {
+    const call = this.#calls.at(-1);
+    if (call !== undefined) call.omitsCalls = true;
+  }
+
+  /** Ends a participant's last request, so that its next messages belong to the one before. */
+  deactivate(participant: string): void {
+    this.#received.get(participant)?.pop();
+  }
+
+  /** Adds the calls to the chart. Connections get their totals, for the journeys that have no route. */
   finish(): void {
-    while (this.#blocks.length > 0) this.close();
-    const counts = this.#root.branch;
+    while (this.#open.length > 0) this.close();
+    if (this.#calls.length === 0) return;
+    const { exportedOperation } = this;
+    const messages = this.#calls.map((call) => this.#toMessage(call));
+    this.#chart.sequence = { messages, ...definedFields({ exportedOperation }) };
     const received = new Map<string, number>();
-    for (const [{ target }, count] of counts) addTo(received, target, count);
-    for (const call of this.#calls.values()) {
-      const { source, target, at, isAsync, order, retries } = call;
-      const perRequest = (counts.get(call) ?? 1) / (received.get(source) ?? 1);
-      const calls = roundToDigits(Math.min(maxCallsPerRequest, perRequest), 3);
-      // A router or a broker passes on what it receives.
-      const forwards = ["router", "broker"].includes(roleOf(kindOf(this.#chart.nodes.get(source)?.name ?? "")));
-      const settings: Settings = {
-        ...(isAsync && { mode: "asynchronous" }),
-        ...(calls !== 1 && !forwards && { calls }),
-        ...(this.#parallelCallers.has(source) && { order }),
-        ...(retries > 0 && { retries }),
-      };
-      const label = joinLabels([...call.labels].filter((text) => text !== ""));
-      this.#chart.connect({ source, target, at, label, ...(Object.keys(settings).length > 0 && { settings }) });
-    }
+    for (const { target, runs, omitsCalls } of messages) addTo(received, target, omitsCalls ? 0 : runs);
+    const parallelCallers = new Set(messages.flatMap(({ source, parallel }) => (parallel === undefined ? [] : source)));
+    for (const ofPair of groupBy(this.#calls, ({ source, target }) => `${source}\n${target}`).values())
+      for (const calls of groupBy(ofPair, ({ isAsync }) => isAsync).values()) {
+        const [first] = calls;
+        if (first === undefined) continue;
+        const { source, target, at, isAsync, isReplication, order } = first;
+        const perRequest = sumBy(calls, (call) => this.#runsOf(call)) / (received.get(source) || 1);
+        const count = roundToDigits(Math.min(maxCallsPerRequest, perRequest), 3);
+        const { name = "", kind = kindOf(name) } = this.#chart.nodes.get(source) ?? {};
+        // A router or a broker passes on what it receives.
+        const forwards = isReplication || ["router", "broker"].includes(roleOf(kind));
+        // A retry loop applies to the call that it starts with.
+        const retries = Math.max(
+          0,
+          ...calls.flatMap(({ opens }) => opens.flatMap((branch) => this.#meanings.get(branch)?.retries ?? [])),
+        );
+        const mode = isReplication ? "replication" : isAsync ? "asynchronous" : "synchronous";
+        const settings: Settings = {
+          ...((isAsync || exportedOperation !== undefined) && { mode }),
+          ...(count !== 1 && !forwards && { calls: count }),
+          ...(parallelCallers.has(source) && { order }),
+          ...(retries > 0 && { retries }),
+          ...(calls.every((call) => this.#conditionOf(call) === "fallback") && { condition: "fallback" }),
+        };
+        const labels = exportedOperation === undefined ? unique(calls.map(({ label }) => label).filter(Boolean)) : [];
+        // Two connections between the same components need different labels.
+        const label = joinLabels(labels.slice(0, 5)) || (calls.length < ofPair.length ? mode : "");
+        this.#chart.connect({ source, target, at, label, ...(Object.keys(settings).length > 0 && { settings }) });
+      }
+  }
+
+  #toMessage(call: Call): ImportedMessage {
+    const { source, target, label, isAsync, parent, operation, omitsCalls, order } = call;
+    const condition = this.#conditionOf(call);
+    return {
+      ...{ source, target, label, isAsync, parent, runs: this.#runsOf(call) },
+      ...definedFields({ operation, omitsCalls, condition: condition === "fallback" ? undefined : condition }),
+      ...(this.#parallelOrders.has(order) && { parallel: order }),
+    };
+  }
+
+  #runsOf({ path }: Call): number {
+    return Math.min(
+      Number.MAX_SAFE_INTEGER,
+      path.reduce((runs, branch) => runs * (this.#meanings.get(branch)?.runs ?? 1), 1),
+    );
+  }
+
+  /** A block's condition applies only to the participants that got their request before the block. */
+  #conditionOf({ path, parent }: Call): BranchMeaning["condition"] {
+    const outer = this.#calls[parent ?? -1]?.path ?? [];
+    return path
+      .map((branch, depth) => (outer[depth] === branch ? undefined : this.#meanings.get(branch)?.condition))
+      .findLast(Boolean);
   }
 
   #isReply({ source, target, isDashed, isAsync }: Message): boolean {
-    const call = this.#calls.get(`${target}\n${source}`);
+    const call = this.#pairs.get(`${target}\n${source}`);
     const { name = "", fallbackKind } = this.#chart.nodes.get(target) ?? {};
     // Nothing calls a person.
     if (fallbackKind === "client" && (kindOf(name) ?? "client") === "client") return true;
-    if (isAsync || this.#calls.has(`${source}\n${target}`)) return isDashed && !isAsync && call !== undefined;
+    if (isAsync || this.#pairs.has(`${source}\n${target}`)) return isDashed && !isAsync && call !== undefined;
     if (call !== undefined) {
       call.hasDashedReply ||= isDashed;
       return isDashed || !(call.hasDashedReply || call.isAsync);
@@ -155,32 +194,25 @@ export class Sequence {
   }
 
   /** A caller's first call in each branch of a parallel block gets the same order. */
-  #nextOrder(caller: string): number {
-    const order = this.#calls.size + 1;
-    const block = this.#blocks.findLast(({ keyword }) => keyword === "par");
-    if (block === undefined || block.branchCallers.has(caller)) return order;
-    const shared = block.orders.get(caller);
-    if (shared === undefined) block.orders.set(caller, order);
-    else this.#parallelCallers.add(caller);
+  #nextOrder(caller: string, path: readonly Branch[]): number {
+    const order = this.#calls.length + 1;
+    const outer = this.#calls[this.#received.get(caller)?.at(-1) ?? -1]?.path ?? [];
+    const blocks = path
+      .filter(
+        (branch, depth) => branch.block.keyword === "par" && !branch.callers.has(caller) && outer[depth] !== branch,
+      )
+      .map(({ block }) => block);
+    const shared = blocks.map(({ orders }) => orders.get(caller)).find((each) => each !== undefined);
+    for (const { orders } of blocks) orders.set(caller, shared ?? order);
+    if (shared !== undefined) this.#parallelOrders.add(shared);
     return shared ?? order;
-  }
-
-  #count(call: Call, count: number): void {
-    const { branch } = this.#blocks.at(-1) ?? this.#root;
-    addTo(branch, call, count);
   }
 }
 
-function createBlock(keyword: string, repeats: number, retries: number): Block {
-  return {
-    keyword,
-    repeats,
-    retries,
-    total: new Map(),
-    branch: new Map(),
-    orders: new Map(),
-    branchCallers: new Set(),
-  };
+function addBranch(block: Block, label: string): Branch {
+  const branch = { block, label: label.slice(0, 200), callers: new Set<string>() };
+  block.branches.push(branch);
+  return branch;
 }
 
 function joinLabels(labels: readonly string[]): string {

@@ -41,11 +41,12 @@ export function toGraph(chart: Chart): ImportedGraph {
         ...definedFields({ skipped, sizes, settings }),
       };
     });
-  const { title, notes, warnings } = chart;
+  const { title, notes, warnings, sequence } = chart;
   return {
     ...(title && { title }),
     components,
     connections,
+    ...(sequence && { sequence: { ...sequence, ...(title && { title }) } }),
     notes,
     warnings,
   };

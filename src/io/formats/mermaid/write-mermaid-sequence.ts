@@ -40,14 +40,15 @@ export function writeMermaidSequence(design: Design, sequence: JourneySequence):
     const { mode, calls, condition, omitted } = call;
     const [caller, target] = [idOf(call.caller), idOf(call.target)];
     const inner = writeItems(call.items, call);
-    const hasResponse = mode === "sync" && (inner.length > 0 || parent === null);
-    const arrow = mode === "sync" ? `->>${hasResponse ? "+" : ""}` : "-)";
+    const isActivated = inner.length > 0 || (mode === "sync" && parent === null);
+    const arrow = `${mode === "sync" ? "->>" : "-)"}${isActivated ? "+" : ""}`;
+    const ending = mode === "sync" ? `${target}-->>-${caller}: Response` : `deactivate ${target}`;
     let lines = [
       ...(call.operation === (parent?.operation ?? operation) ? [] : [`%% call: ${call.operation}`]),
-      ...(mode === "replication" ? ["%% call: replication"] : []),
+      ...(isReplication(design, call) ? ["%% call: replication"] : []),
       `${caller}${arrow}${target}: ${escapeText(callLabel(design, sequence.journey, call)) || "Call"}`,
       ...(omitted === undefined ? inner : [`Note over ${target}: ${omissionNotes[omitted]}`]),
-      ...(hasResponse ? [`${target}-->>-${caller}: Response`] : []),
+      ...(isActivated ? [ending] : []),
     ];
     if (calls !== 1)
       lines = block(calls < 1 ? `opt ${formatShare(calls)}` : `loop ${formatAmount(calls)} times`, lines);
@@ -69,6 +70,12 @@ export function writeMermaidSequence(design: Design, sequence: JourneySequence):
     ...body,
   ];
   return `sequenceDiagram\n${indent(lines).join("\n")}\n`;
+}
+
+/** Synchronous replication has the mode of an ordinary call. */
+function isReplication(design: Design, { mode, edge, target, operation }: SequenceCall): boolean {
+  if (mode === "replication" || design.edges.get(edge)?.settings?.["mode"] === "replication") return true;
+  return operation === "write" && design.nodes.get(target)?.kind === "read-replica";
 }
 
 const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);

@@ -93,7 +93,7 @@ function readSequence(chart: Chart, lines: readonly SourceLine[]): void {
       chart.open(Object.assign(chart.declare(`box ${name || chart.nodes.size}`, at), { name }), at);
     } else if (/^end ?box$/i.test(text)) chart.close();
     else if (keyword === "end") sequence.close();
-    else if (keyword === "else") sequence.nextBranch();
+    else if (keyword === "else") sequence.nextBranch(rest);
     else if (/^(?:loop|par|alt|opt|critical|break|group)$/.test(keyword)) sequence.open(keyword, rest, at);
   }
   sequence.finish();

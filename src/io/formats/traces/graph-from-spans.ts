@@ -16,6 +16,7 @@ import type { Span } from "./span.ts";
 import { splitVisits } from "./split-visits.ts";
 import { type ComponentTally, tallyVisits } from "./tally-visits.ts";
 import { describeService } from "./traced-components.ts";
+import { connectionKey, tracedRoute } from "./traced-route.ts";
 
 const clientKey = "client";
 const maxTopicsInLabel = 2;
@@ -42,6 +43,7 @@ export function graphFromSpans(spans: readonly Span[]): ImportedGraph {
       name: journey.name,
       source: needsClient(journey) ? clientKey : journey.root.key,
       operation: journey.operation,
+      route: tracedRoute(journey),
       requests: journey.requests.length,
       ...(rate !== null && { ratePerSecond: roundMeasurement((rate * journey.requests.length) / requests.length) }),
     })),
@@ -107,7 +109,7 @@ function connectionsOf(caller: ComponentTally): ImportedConnection[] {
 }
 
 function measuredConnection(source: string, target: string): ImportedConnection {
-  return { key: `${source} -> ${target}`, source, target, evidence: "spans", isMeasured: true };
+  return { key: connectionKey(source, target), source, target, evidence: "spans", isMeasured: true };
 }
 
 function listWarnings(requests: number, rate: number | null, orphans: number, probes: number): ImportWarning[] {

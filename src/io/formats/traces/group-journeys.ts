@@ -1,6 +1,7 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { addTo, descending, getOrCreate, sum } from "#src/core/util/collections.ts";
-import { explicitOperation, isGeneric, isPost, type Operation, operationName } from "./operations.ts";
+import type { Operation } from "#src/io/import/operation-verbs.ts";
+import { explicitOperation, isGeneric, isPost, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
 import type { TracedComponent } from "./traced-components.ts";
 

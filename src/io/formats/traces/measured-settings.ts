@@ -5,7 +5,7 @@ import { ascending } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import type { TracedJourney } from "./group-journeys.ts";
-import type { ComponentTally, ConnectionTally, Times } from "./tally-visits.ts";
+import type { ComponentTally, ConnectionTally, Ordered, Times } from "./tally-visits.ts";
 
 /** With fewer samples, the spread is mostly noise, and the component type's default is the better estimate. */
 const minSamplesForVariability = 5;
@@ -66,12 +66,12 @@ export function measureConnections(caller: ComponentTally): readonly (readonly [
 }
 
 /** Groups the connections that usually overlap, and sorts the groups by the time at which they start. */
-function groupParallel(connections: readonly ConnectionTally[]): readonly (readonly ConnectionTally[])[] {
+export function groupParallel<Item extends Ordered>(connections: readonly Item[]): readonly (readonly Item[])[] {
   const positions = new Map(
     connections.map((each) => [each, sumOf(each.uses, ({ position }) => position) / each.uses.length]),
   );
-  const steps: ConnectionTally[][] = [];
-  const stepOf = new Map<ConnectionTally, ConnectionTally[]>();
+  const steps: Item[][] = [];
+  const stepOf = new Map<Ordered, Item[]>();
   for (const connection of connections.toSorted(ascending((item) => positions.get(item) ?? 0))) {
     const { parallelVotes } = connection;
     const step = [...parallelVotes]

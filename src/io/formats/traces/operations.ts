@@ -1,18 +1,8 @@
+import { findVerb, type Operation, operationOfText } from "#src/io/import/operation-verbs.ts";
 import { attributeOf, type Span } from "./span.ts";
-
-export type Operation = "read" | "write";
 
 const httpMethod = /^(?:HTTP )?(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)\b/;
 const sqlVerb = /^\s*(SELECT|INSERT|UPDATE|DELETE|WITH|MERGE|CALL)\s/i;
-const readVerbs = new Set(
-  `get mget hget hmget hgetall batchget list find fetch read search query select scan count describe lookup load show
-  aggregate exists ttl smembers sismember lrange zrange zscore head view check retrieve`.split(/\s+/),
-);
-const writeVerbs = new Set(
-  `set mset hset hmset setex setnx put post add insert update upsert replace merge delete del remove create save write
-  store place submit send publish upload charge checkout cancel register mutation commit incr incrby decr expire lpush
-  rpush sadd zadd index bulk`.split(/\s+/),
-);
 const maxNameLength = 60;
 
 /** Returns the span's operation without the IDs, query strings, and literals that can identify a user. */
@@ -77,14 +67,17 @@ function withoutValues(name: string): string {
 
 /** Returns whether the span's own attributes or name show a read or a write. Null for a POST, which can be either. */
 export function explicitOperation(span: Span): Operation | null {
-  const { attributes, name } = span;
   const method = methodOf(span);
   if (method !== undefined) return method === "POST" ? null : /GET|HEAD|OPTIONS/.test(method) ? "read" : "write";
+  return operationOfText(verbOf(span));
+}
+
+/** Returns the HTTP method or a known verb, such as "SELECT". Empty if the span has neither. */
+export function verbOf(span: Span): string {
+  const { attributes, name } = span;
   const keys = ["db.operation.name", "db.operation", "graphql.operation.type", "rpc.method"];
   const text = attributeOf(attributes, ...keys, "db.query.text", "db.statement") ?? name;
-  const words = (text.slice(0, 100).split("/").at(-1) ?? "").replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
-  const verb = words.split(/[^a-z]+/).find((word) => readVerbs.has(word) || writeVerbs.has(word));
-  return verb === undefined ? null : readVerbs.has(verb) ? "read" : "write";
+  return methodOf(span) ?? findVerb(text.slice(0, 100).split("/").at(-1) ?? "")?.toUpperCase() ?? "";
 }
 
 export function isPost(span: Span): boolean {

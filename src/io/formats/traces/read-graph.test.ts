@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { buildImport } from "#src/io/import/build-import.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { damagedJson } from "#tests/support/io/damaged-json.ts";
+import { importGraph } from "#tests/support/io/import-graph.ts";
 import { type TestSpan, toJaeger, toOtlp } from "#tests/support/io/test-spans.ts";
+import { formatLabels } from "#tests/support/sequences.ts";
 import { detect } from "./detect.ts";
 import { readGraph } from "./read-graph.ts";
 
@@ -47,6 +49,31 @@ function exit(id: string, start: number, ms: number, tags: NonNullable<TestSpan[
 }
 
 const sample = [root, ...call("b", "stock", 10, 20), exit("c", 40, 5, { "db.system": "postgresql" })];
+
+it("gives each journey a route with its own order, labels, and repeated connections", () => {
+  const query = (id: string, start: number, sql: string) => ({
+    ...exit(id, start, 5, { "db.system": "postgresql", "db.statement": sql }),
+    name: sql,
+  });
+  const first = [
+    root,
+    query("c", 0, "SELECT alice"),
+    ...call("b", "stock", 10, 20, { name: "Reserve" }),
+    ...call("d", "tax", 10, 20, { name: "Quote" }),
+    query("e", 50, "INSERT alice"),
+  ];
+  const second = [
+    { ...root, name: "GET /stock" },
+    ...call("b", "stock", 0, 20, { name: "Count" }),
+    query("c", 30, "SELECT 1"),
+    query("e", 40, "SELECT 2"),
+  ];
+  const { design } = importGraph(importSpans(...first, ...second.map((span) => ({ ...span, trace: "2" }))).graph);
+  expect([...design.journeys.keys()].map((id) => formatLabels(design, id))).toEqual([
+    "api(SELECT, [Reserve & Quote], INSERT:write)",
+    "api(Count, SELECT x2)",
+  ]);
+});
 
 describe("formats", () => {
   const resourceSpans = toOtlp(sample);

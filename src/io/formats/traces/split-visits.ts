@@ -1,6 +1,7 @@
+import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { coveredMs, type Interval } from "./intervals.ts";
 import type { SpanNode } from "./link-spans.ts";
-import { explicitOperation, type Operation } from "./operations.ts";
+import { explicitOperation } from "./operations.ts";
 import { brokerOf, cleanName, type Peer, peerOf } from "./peers.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 import { type TracedComponent, TracedComponents } from "./traced-components.ts";

@@ -1,8 +1,8 @@
 import { addTo, appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import type { Operation } from "#src/io/import/operation-verbs.ts";
 import type { TracedJourney } from "./group-journeys.ts";
 import { areParallel, peakOverlap } from "./intervals.ts";
-import type { Operation } from "./operations.ts";
 import type { Span } from "./span.ts";
 import type { Call, Visit } from "./split-visits.ts";
 import type { TracedComponent } from "./traced-components.ts";
@@ -27,17 +27,21 @@ export interface ComponentTally {
   readonly outgoing: Map<TracedComponent, ConnectionTally>;
 }
 
-export interface ConnectionTally {
+/** The position of some calls among the other calls of their caller. */
+export interface Ordered {
+  /** For each visit that calls the target: the position of its first call, the call count, and their peak overlap. */
+  readonly uses: { readonly position: number; readonly calls: number; readonly overlap: number }[];
+  /** Visits in which these calls ran in parallel with others, minus those in which they ran in sequence. */
+  readonly parallelVotes: Map<Ordered, number>;
+}
+
+export interface ConnectionTally extends Ordered {
   readonly target: ComponentTally;
   readonly at: SourceLocation | undefined;
   readonly byJourney: Map<TracedJourney, { calls: number; readonly times: Times }>;
   calls: number;
   asyncCalls: number;
   networkMs: number;
-  /** For each visit that calls the target: the position of its first call, the call count, and their peak overlap. */
-  readonly uses: { readonly position: number; readonly calls: number; readonly overlap: number }[];
-  /** Visits in which this connection ran in parallel with another one, minus those in which it ran in sequence. */
-  readonly parallelVotes: Map<ConnectionTally, number>;
   /** Failed calls that the caller survived, minus those that failed it. */
   optionalVotes: number;
   readonly operations: Set<Operation>;
@@ -95,12 +99,11 @@ function tallyCalls(
     const connection = getOrCreate(outgoing, component, () => createConnection(tallyOf(component), span.at));
     appendTo(callsByConnection, connection, call);
   }
-  const used = [...callsByConnection];
-  for (const [position, [connection, calls]] of used.entries()) {
+  recordOrder([...callsByConnection]);
+  for (const [connection, calls] of callsByConnection) {
     const share = getOrCreate(connection.byJourney, journey, () => ({ calls: 0, times: addTimes(connection.target) }));
     share.calls += calls.length;
     connection.calls += calls.length;
-    connection.uses.push({ position, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });
     const lastSuccess = calls.findLastIndex(({ isError }) => !isError);
     for (const [index, call] of calls.entries()) {
       record(share.times, call.target);
@@ -113,10 +116,17 @@ function tallyCalls(
       if (!hasFailedCall(call.target)) connection.target.errors++;
       if (!call.isAsync) connection.optionalVotes += visit.isError ? -1 : 1;
     }
+  }
+}
+
+/** Records one visit's calls, which must be grouped and sorted by their start. */
+export function recordOrder(used: readonly (readonly [Ordered, readonly Call[]])[]): void {
+  for (const [position, [item, calls]] of used.entries()) {
+    item.uses.push({ position, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });
     for (const [other, otherCalls] of used.length > maxComparedTargets ? [] : used.slice(0, position)) {
-      const votes = (connection.parallelVotes.get(other) ?? 0) + (areParallel(calls, otherCalls) ? 1 : -1);
-      connection.parallelVotes.set(other, votes);
-      other.parallelVotes.set(connection, votes);
+      const votes = (item.parallelVotes.get(other) ?? 0) + (areParallel(calls, otherCalls) ? 1 : -1);
+      item.parallelVotes.set(other, votes);
+      other.parallelVotes.set(item, votes);
     }
   }
 }

@@ -1,0 +1,67 @@
+import { expect, test } from "vitest";
+import type { Design } from "#src/core/design/document.ts";
+import { importChart, warningsOf } from "#tests/support/io/charts.ts";
+import { readOrThrow } from "#tests/support/io/drawing-fixtures.ts";
+import { importGraph } from "#tests/support/io/import-graph.ts";
+import { formatLabels } from "#tests/support/sequences.ts";
+import { readGraph } from "../formats/mermaid/read-graph.ts";
+import type { ImportChoices } from "./import-preview.ts";
+
+const chartOf = (body: string): string => `sequenceDiagram\nactor U\n${body.replaceAll("; ", "\n")}`;
+const importInto = (body: string, choices: ImportChoices, current?: Design): Design =>
+  importGraph(readOrThrow(readGraph, chartOf(body)), choices, current).design;
+
+test.each([
+  [
+    "a connection that's used twice",
+    "API->>Postgres: select; Postgres-->>API: rows; API->>Stripe: pay; API->>Postgres: insert",
+    "select:read, pay, insert",
+  ],
+  ["parallel calls", "par; API->>A: a; A->>C: c; and; API->>B: b; end; API->>A: d; A->>C: c", "[a(c) & b], d repeat"],
+  ["loops and percentages", "loop 3 times; API->>A: a; opt 20%; A->>B: b; end; end", "a x3(b x0.2)"],
+  ["an error branch", "alt paid; API->>A: a; else card declined; API->>B: b; end", "a x0.99, b x0.01"],
+  ["an alternative that only replies", "alt unknown; API-->>U: 404; else; API->>A: a; end", "a"],
+  [
+    "cache outcomes",
+    "API->>Redis: get; alt cache hit; Redis-->>API: value; else; API->>Postgres: select; API->>Redis: set; end; API->>MySQL: find",
+    "get, select miss, set:write miss, find",
+  ],
+  ["a database before a cache", "API->>Postgres: select; API->>Redis: get", "select, get"],
+  [
+    "a router's alternatives",
+    "API->>API gateway: g; alt 70%; API gateway->>A: a; else; API gateway->>B: b; end",
+    "g([70% a | 30% b])",
+  ],
+  [
+    "async work",
+    "API-)Kafka: event; API-->>U: 202; Kafka-->>Worker: job; Worker->>A: a",
+    "event publish(job async(a))",
+  ],
+  ["a consumer that polls", "API-)SQS: event; Worker->>SQS: poll; Worker->>A: a", "event publish(poll async(a))"],
+  ["sync and async calls to one target", "API->>A: a; API-)A: b", "a, b async"],
+])("imports %s as a route", (_name, body, calls) => {
+  expect(formatLabels(importChart(chartOf(`U->>API: go; ${body}`)).design)).toBe(`go(${calls})`);
+});
+
+test("imports a PlantUML sequence as a route", () => {
+  const text = "@startuml\nactor U\nU -> API: go\nalt 25%\nAPI -> A: a\nelse 50%\nAPI -> B: b\nend\n@enduml";
+  expect(formatLabels(importChart(text).design)).toBe("go(a x0.25, b x0.5)");
+});
+
+test("warns if a router can't make all of its calls", () => {
+  const chart = chartOf("U->>API gateway: go; API gateway->>A: a; API gateway->>B: b");
+  expect(warningsOf(chart).join()).toContain("sends each request to one target");
+});
+
+test("gives the journey the typed rate, updates its route, and keeps a second diagram separate", () => {
+  const first = importInto("U->>API: POST /orders; API->>A: a", { ratePerSecond: 50 });
+  const updated = importInto("U->>API: POST /orders; API->>B: b; API->>A: a", {}, first);
+  expect([...updated.journeys.values()]).toMatchObject([
+    { name: "POST /orders", operation: "write", ratePerSecond: 50 },
+  ]);
+  const both = importInto("U->>API: GET /menu; API->>A: a; API->>B: b; API->>C: c", {}, updated);
+  expect([...both.journeys.keys()].map((id) => formatLabels(both, id))).toEqual([
+    "POST /orders(b, a)",
+    "GET /menu(a, b, c)",
+  ]);
+});
