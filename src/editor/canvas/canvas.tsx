@@ -1,10 +1,21 @@
 import "@xyflow/react/dist/base.css";
 import { ReactFlowProvider } from "@xyflow/react";
-import { type ComponentType, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  type ComponentType,
+  Suspense,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { syncJourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
-import { usePublish } from "#src/editor/ui-store/ui-store.ts";
+import { usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
 import { Announcer } from "./announcer.tsx";
 import { ArrangeMenu } from "./arrange/arrange-menu.tsx";
 import { useLayoutView } from "./arrange/use-layout-view.tsx";
@@ -23,6 +34,7 @@ import { InkHost } from "./ink/ink-host.tsx";
 import { useClipboardKeys } from "./insert/clipboard.ts";
 import { EmptyHint } from "./insert/empty-hint.tsx";
 import { PlacementPreview } from "./insert/placement-preview.tsx";
+import { HandledByDialog } from "./journey/handled-by-dialog.tsx";
 import { useJourneyActions } from "./journey/use-journey-actions.ts";
 import { useCanvasActions } from "./keyboard/canvas-actions.ts";
 import { useCanvasKeys, useSpaceHeld } from "./keyboard/canvas-keys.ts";
@@ -42,6 +54,8 @@ import { SelectionBar } from "./selection-bar/selection-bar.tsx";
 import { syncContainerTitles } from "./text/sync-container-titles.ts";
 import { useAutoFit } from "./use-auto-fit.ts";
 import { useDetailLevel } from "./use-detail-level.ts";
+
+const SequenceView = lazyComponent<object>(async () => (await import("./sequence/sequence-view.tsx")).SequenceView);
 
 interface CanvasProps {
   /**
@@ -86,30 +100,44 @@ function CanvasContent({ Overlay }: CanvasProps) {
   useLayoutView(tools);
   useCanvasActions(tools);
   useJourneyActions(session);
-  useTypeToEdit(tools, frame);
-  useCanvasKeys(tools, frame);
-  useTabOrder(tools, frame);
-  useSpaceHeld(tools, frame);
-  useClipboardKeys(tools);
-  useImageDrop(tools, frame);
-  useWheelZoom(frame, view);
-  useLongPress(frame);
-  usePinchZoom(tools, frame);
+  const isSequenceOpen = useUi(isSequenceOpenSlice);
+  // The hidden diagram stays mounted to preserve its viewport, but takes no input.
+  const inputFrame = isSequenceOpen ? null : frame;
+  useTypeToEdit(tools, inputFrame);
+  useCanvasKeys(tools, inputFrame);
+  useTabOrder(tools, inputFrame);
+  useSpaceHeld(tools, inputFrame);
+  useClipboardKeys(tools, !isSequenceOpen);
+  useImageDrop(tools, inputFrame);
+  useWheelZoom(inputFrame, view);
+  useLongPress(inputFrame);
+  usePinchZoom(tools, inputFrame);
   return (
     <CanvasContext value={tools}>
       <section ref={setFrame} className={styles["frame"]} aria-label="Canvas">
-        <ScreenReaderOutline />
-        <FlowSurface />
-        <PlaybackDots />
-        <EmptyHint />
-        <InkHost frame={frame} />
-        <Overlay frame={frame} />
+        <div className={styles["diagram"]} inert={isSequenceOpen}>
+          <ScreenReaderOutline />
+          <FlowSurface />
+          <PlaybackDots />
+          <EmptyHint />
+          <InkHost frame={inputFrame} />
+          <Overlay frame={inputFrame} />
+        </div>
         <PresentHost />
         <CanvasBars />
-        <CanvasControls />
-        <SelectionBar />
+        {isSequenceOpen ? (
+          <Suspense>
+            <SequenceView />
+          </Suspense>
+        ) : (
+          <>
+            <CanvasControls />
+            <SelectionBar />
+          </>
+        )}
         <PlacementPreview />
         <CanvasMenus />
+        <HandledByDialog />
         <ArrangeMenu />
         <Announcer />
       </section>

@@ -5,13 +5,11 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
-import { useThemeChoice } from "#src/editor/shared/theme-choice.ts";
+import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
 import { useSvgUrl } from "#src/editor/shared/use-svg-url.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
-import { useMedia } from "#src/editor/widgets/use-media.ts";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
-import type { ImageTheme } from "#src/io/svg/image-options.ts";
 import type { RenderedDiagram } from "#src/io/svg/render-svg.ts";
 import { DiagramMarks, labelBox } from "./diagram-marks.tsx";
 import type { ImportEngine, ImportRequests, SourceSummary } from "./import-engine.ts";
@@ -147,12 +145,6 @@ export function PreviewDiagram({ engine, summary, built, selected, onSelect, chi
       </div>
     </div>
   );
-}
-
-function useImageTheme(): ImageTheme {
-  const choice = useThemeChoice();
-  const isSystemDark = useMedia("(prefers-color-scheme: dark)");
-  return choice !== "system" ? choice : isSystemDark ? "dark" : "light";
 }
 
 function boxOfItem(diagram: RenderedDiagram, { nodeId = "", edgeId = "" }: SelectedItem): Box | null {

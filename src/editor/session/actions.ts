@@ -7,7 +7,7 @@ import { metricsHiddenMessage } from "./metrics-visibility.ts";
 import { type PanePage, pageTitle } from "./pane-pages.ts";
 import type { Session, SessionState } from "./session.ts";
 
-export type ActionGroup = "design" | "edit" | "view" | "arrange" | "tools" | "panes" | "help";
+export type ActionGroup = "design" | "edit" | "view" | "arrange" | "tools" | "sequence" | "panes" | "help";
 
 /**
  * A user command. The top bar, menus, command palette, keyboard shortcuts, and help dialog all use these definitions.

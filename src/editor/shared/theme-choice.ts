@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from "react";
 import { readStoredText, writeStoredText } from "#src/editor/widgets/stored-text.ts";
 import { applyTheme, type ThemeChoice } from "../widgets/theme.ts";
+import { useMedia } from "../widgets/use-media.ts";
 
 /** The script that sets the theme before first paint also reads this key. */
 const key = "plimsoll.theme";
@@ -39,4 +40,11 @@ function subscribe(listener: () => void): () => void {
 
 export function useThemeChoice(): ThemeChoice {
   return useSyncExternalStore(subscribe, themeChoice, () => "system");
+}
+
+/** Returns the theme for an image that must match the page. */
+export function useImageTheme(): "light" | "dark" {
+  const choice = useThemeChoice();
+  const isSystemDark = useMedia("(prefers-color-scheme: dark)");
+  return choice !== "system" ? choice : isSystemDark ? "dark" : "light";
 }

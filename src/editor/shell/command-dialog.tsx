@@ -13,11 +13,12 @@ import {
 } from "#src/editor/shared/components/node-suggestions.ts";
 import { kindIcons } from "#src/editor/shared/kind-assets.ts";
 import { openGuidePage, useGuideIndex } from "#src/editor/ui-store/guide-port.ts";
-import { useActions, useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useIsAnalyzed, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { commandGroups } from "./command-groups.ts";
+import { useMenuActions } from "./diagram-actions.ts";
 import type { SynonymTables } from "./match-actions.ts";
 import { cachedSearchPhrase, containsPhrase, isSamePhrase, toSearchPhrase } from "./search-phrase.ts";
 
@@ -36,7 +37,7 @@ export function CommandDialog({ open, onClose }: CommandDialogProps) {
 
 function OpenCommandDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSessionCommands();
-  const actions = useActions();
+  const actions = useMenuActions();
   const state = useSession((current) => current);
   const guide = useGuideIndex();
   const synonyms = useSynonyms();

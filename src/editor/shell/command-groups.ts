@@ -6,6 +6,7 @@ import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { matchActions, type SynonymTables } from "./match-actions.ts";
 
 export const groupTitles: readonly (readonly [ActionGroup, string])[] = [
+  ["sequence", "Sequence"],
   ["edit", "Edit"],
   ["arrange", "Arrange"],
   ["tools", "Tools"],

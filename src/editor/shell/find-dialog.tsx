@@ -1,8 +1,9 @@
 import { useCallback, useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { useActions, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
+import { useMenuActions } from "./diagram-actions.ts";
 import { listSearchableItems } from "./searchable-items.ts";
 
 interface FindDialogProps {
@@ -18,7 +19,7 @@ export function FindDialog({ open, onClose }: FindDialogProps) {
 
 function OpenFindDialog({ design, onClose }: { readonly design: Design; readonly onClose: () => void }) {
   const session = useSessionCommands();
-  const actions = useActions();
+  const actions = useMenuActions();
   const all = useMemo(
     () =>
       listSearchableItems(design).map(({ id, isEdge, ...text }) => ({

@@ -2,10 +2,11 @@ import { Ellipsis } from "lucide-react";
 import type { ReactElement } from "react";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { chooseTheme, useThemeChoice } from "#src/editor/shared/theme-choice.ts";
-import { useActions, useSession } from "#src/editor/ui-store/use-session.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { useMedia } from "#src/editor/widgets/use-media.ts";
+import { useMenuActions } from "./diagram-actions.ts";
 
 const designActionIds = ["pane-journeys", "versions", "back-to-editing", "open-file", "save-backup", "home", "-"];
 const toolActionIds = [
@@ -42,7 +43,7 @@ export function MainMenu(props: MainMenuProps) {
 
 function MainEntries({ shareEntries }: MainMenuProps) {
   const isNarrow = useMedia("(max-width: 699px)");
-  const actions = useActions();
+  const actions = useMenuActions();
   const state = useSession((current) => current);
   const theme = useThemeChoice();
   const themeGroup: MenuEntry = {

@@ -145,6 +145,7 @@ const regions: readonly string[] = ["palette", "canvas", "dial", "pane", "inspec
 /** Focus targets by priority: the region's selected item, and then its first focusable control. */
 const focusSelectors = [
   '[role="tab"][aria-selected="true"]',
+  '[role="option"][tabindex="0"]',
   ".react-flow__node.selected",
   '[role="slider"]',
   'input:is(:checked, :not([type="radio"]))',
@@ -171,7 +172,7 @@ function focusNextRegion(step: 1 | -1): void {
 function focusTargetIn(region: Element | null): HTMLElement | null {
   for (const selector of focusSelectors) {
     for (const element of region?.querySelectorAll<HTMLElement>(selector) ?? []) {
-      if (element.checkVisibility({ visibilityProperty: true })) return element;
+      if (element.checkVisibility({ visibilityProperty: true }) && element.closest("[inert]") === null) return element;
     }
   }
   return null;

@@ -12,6 +12,7 @@ import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { isPaneClosedIn, setPaneClosedIn } from "#src/editor/shared/closed-panes.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import {
   bottomPaneBounds,
   changePaneLayout,
@@ -26,8 +27,9 @@ import {
 } from "#src/editor/shared/pane-layout.ts";
 import { refitDiagram } from "#src/editor/shared/refit-diagram.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
-import { uiStore } from "#src/editor/ui-store/ui-store.ts";
+import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { classNames } from "#src/editor/widgets/class-names.ts";
 import { ErrorBoundary } from "#src/editor/widgets/error-boundary.tsx";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";
 import { ResizablePane } from "#src/editor/widgets/resizable-pane.tsx";
@@ -35,6 +37,7 @@ import { useMedia } from "#src/editor/widgets/use-media.ts";
 import { CommandDialog } from "./command-dialog.tsx";
 import { Dock } from "./dock.tsx";
 import { FindDialog } from "./find-dialog.tsx";
+import sequenceStyles from "./sequence-stage.module.css";
 import { SessionBanners } from "./session-banners.tsx";
 import styles from "./shell.module.css";
 import { type ShellDialog, useShellActions } from "./shell-actions.ts";
@@ -77,6 +80,7 @@ export function Shell(props: ShellProps) {
   const layout = usePaneLayout();
   const isTouchScreen = useMedia("(pointer: coarse)");
   const [dialog, setDialog] = useState<ShellDialog | null>(null);
+  const isSequenceOpen = useUi(isSequenceOpenSlice);
   const canCollapsePane = paneName === undefined;
   const isRightShown = !layout.isRightFolded || !canCollapsePane;
   const retryOnChange = useRetryOnChange();
@@ -117,7 +121,10 @@ export function Shell(props: ShellProps) {
             {props.summary}
           </section>
         )}
-        <main className={styles["stage"]} data-palette={palette === null || layout.isLeftFolded ? undefined : ""}>
+        <main
+          className={classNames(styles["stage"], isSequenceOpen && sequenceStyles["stage"])}
+          data-palette={palette === null || layout.isLeftFolded ? undefined : ""}
+        >
           <div className={styles["palette"]} data-region="palette">
             <ErrorBoundary subscribeToRetry={retryOnChange} areaName="The component palette">
               {palette}

@@ -1,8 +1,11 @@
 import { useLayoutEffect } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
+import { isSequenceOpenSlice } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useActionStore, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isComposing, type Keystroke, matchShortcut, typesCharacter } from "#src/editor/widgets/shortcuts.ts";
+import { needsDiagram } from "./diagram-actions.ts";
 
 /** These shortcuts also work while a text field has focus. */
 const globalShortcuts: ReadonlySet<string> = new Set([
@@ -30,8 +33,13 @@ export function useShortcuts(): void {
       const { action, shortcut } = found;
       if (isTextInput(event.target) && !globalShortcuts.has(shortcut)) return;
       if (handlesOwnKeys(event.target) && typesCharacter(shortcut) && shortcut !== "?") return;
+      const isHidden = uiStore(session).get(isSequenceOpenSlice) && needsDiagram(action);
+      // The browser's own zoom works on a sequence.
+      if (isHidden && action.id.startsWith("zoom-")) return;
       event.preventDefault();
-      const reason = action.disabledReason(session.store.getState());
+      const reason = isHidden
+        ? `To use “${action.name}”, switch to Diagram.`
+        : action.disabledReason(session.store.getState());
       if (reason === null) action.run();
       else if (!event.repeat && shortcut !== "Escape") session.notify("info", reason);
     }

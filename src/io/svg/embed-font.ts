@@ -1,4 +1,5 @@
 import { toBase64 } from "#src/core/util/base64.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { loadInterFiles } from "../font/inter-files.ts";
 import { subsetFont } from "../font/subset-font.ts";
 
@@ -17,15 +18,32 @@ const xmlEntities: ReadonlyMap<string, string> = new Map([
  * Embeds the glyphs that an SVG uses (about 15 kB), so that it looks the same on machines without Inter. Viewers that
  * ignore embedded fonts use the fallback families.
  */
-export async function embedFont(svg: string): Promise<string> {
-  const faces = await Promise.all(
-    ([400, 600] as const).map(async (weight) => {
-      const chars = findUsedChars(svg, weight);
-      const font = chars === "" ? null : subsetFont(await loadInterFiles(weight), chars);
-      if (font === null) return "";
-      return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff;base64,${toBase64(font)}) format("woff")}`;
-    }),
-  );
+export function embedFont(svg: string): Promise<string> {
+  return embedFaces(svg, fontFace);
+}
+
+/** Like `embedFont`, for an SVG that changes often. It embeds all of ASCII, so that it can reuse a subset. */
+export function createFontEmbedder(): typeof embedFont {
+  const ascii = String.fromCharCode(...Array.from({ length: 95 }, (_, index) => 32 + index));
+  const faces = new Map<string, Promise<string>>();
+  return (svg) =>
+    embedFaces(svg, (weight, chars) => {
+      const others = [...chars]
+        .filter((char) => char > "~")
+        .sort()
+        .join("");
+      return getOrCreate(faces, weight + others, () => fontFace(weight, ascii + others));
+    });
+}
+
+async function fontFace(weight: 400 | 600, chars: string): Promise<string> {
+  const font = chars === "" ? null : subsetFont(await loadInterFiles(weight), chars);
+  if (font === null) return "";
+  return `@font-face{font-family:"${family}";font-weight:${weight};src:url(data:font/woff;base64,${toBase64(font)}) format("woff")}`;
+}
+
+async function embedFaces(svg: string, faceOf: typeof fontFace): Promise<string> {
+  const faces = await Promise.all(([400, 600] as const).map((weight) => faceOf(weight, findUsedChars(svg, weight))));
   return svg
     .replace("<defs>", `<defs><style>${faces.join("")}</style>`)
     .replace('font-family="', `font-family="'${family}', `);

@@ -169,8 +169,9 @@ function pasteText(tools: CanvasTools, plainText: string, pointer: Position | nu
 }
 
 /** Handles native copy, cut, and paste events, except in text fields and dialogs. */
-export function useClipboardKeys(tools: CanvasTools): void {
+export function useClipboardKeys(tools: CanvasTools, isEnabled: boolean): void {
   useLayoutEffect(() => {
+    if (!isEnabled) return;
     const { session } = tools;
     function onCopyOrCut(event: ClipboardEvent): void {
       if (isInTextFieldOrDialog(event.target) || hasSelectedText()) return;
@@ -217,7 +218,7 @@ export function useClipboardKeys(tools: CanvasTools): void {
       document.removeEventListener("paste", onPaste);
       document.removeEventListener("keydown", onKeyDown);
     };
-  }, [tools]);
+  }, [tools, isEnabled]);
 }
 
 /**

@@ -85,7 +85,7 @@ function containerOptions(session: Session, design: Design, selected: ReadonlySe
   };
 }
 
-function commandFor(node: DesignNode): Omit<PaletteCommand, "onRun"> {
+export function commandFor(node: DesignNode): Omit<PaletteCommand, "onRun"> {
   const kind = catalog.get(node.kind);
   const Icon = kindIcons.get(node.kind);
   return {

@@ -1,21 +1,30 @@
 import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { allSteps, sequenceSteps } from "#src/core/metrics/sequence-steps.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
-import type { JourneyHighlight } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { type JourneyHighlight, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useAction, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { Tooltip } from "#src/editor/widgets/tooltip.tsx";
 import styles from "../canvas-bars.module.css";
 import { getSelectedEdge } from "../canvas-context.ts";
 import { findJourneyToggle, toggleConnection } from "./toggle-connection.ts";
 
+const views = [
+  { value: "diagram", label: "Diagram" },
+  { value: "sequence", label: "Sequence" },
+] as const;
+
 /** Names the highlighted journey above the canvas, with its total latency and a menu of the other journeys. */
-export function JourneyBar({ journeyId, path }: JourneyHighlight) {
+export function JourneyBar({ journeyId, path }: Pick<JourneyHighlight, "journeyId" | "path">) {
+  const isSequenceOpen = useUi(isSequenceOpenSlice);
   const session = useSessionCommands();
   const name = useSession(({ design }) => journeyName(design, journeyId));
   return (
@@ -31,14 +40,20 @@ export function JourneyBar({ journeyId, path }: JourneyHighlight) {
           </button>
         }
       />
+      <SegmentedControl
+        label="Journey view"
+        options={views}
+        value={isSequenceOpen ? "sequence" : "diagram"}
+        onChange={(view) => (view === "sequence" ? showSequence(session, journeyId) : showDiagram(session))}
+      />
       {path === null ? null : (
         <p className={styles["total"]}>
           <Total journeyId={journeyId} path={path} />
         </p>
       )}
-      <ToggleButton />
-      <FocusButton />
-      <Tooltip content="Deselect journey">
+      {isSequenceOpen ? null : <ToggleButton />}
+      {isSequenceOpen ? null : <FocusButton />}
+      <Tooltip content="Deselect journey" shortcut={isSequenceOpen ? undefined : "Escape"}>
         <button
           type="button"
           className={styles["close"]}
@@ -55,8 +70,9 @@ export function JourneyBar({ journeyId, path }: JourneyHighlight) {
 function Total({ journeyId, path: { steps, meanMs, edgeIds } }: { journeyId: string; path: JourneySteps }) {
   const isSaturated = useSession(({ headline }) => headline?.journeys.find(({ id }) => id === journeyId)?.saturated);
   const areMetricsHidden = useSession(({ redaction }) => redaction !== null);
-  // Steps 4a and 4b count once, so that the total matches the last badge.
-  const lastNumber = Number.parseInt(steps.at(-1)?.label ?? "0", 10);
+  const sequence = useSession((state) => routingOf(state)?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence);
+  // A component has one badge, but each call to it is a step.
+  const lastNumber = sequence === undefined ? steps.length : allSteps(sequenceSteps(sequence).before).length;
   const count = formatQuantity(lastNumber, "step");
   if (steps.length === 0) return edgeIds.size === 0 ? "No connections yet" : "All calls are async";
   if (areMetricsHidden) return count;

@@ -1,8 +1,12 @@
 import { useMemo } from "react";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { Session } from "#src/editor/session/session.ts";
+import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { canHighlightJourney, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
+import { isSequenceOpenSlice, showDiagram, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { settingsRequestSlice } from "#src/editor/shared/show-settings.ts";
+import { presentationSlice } from "#src/editor/ui-store/canvas-slices.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useRegisteredActions } from "#src/editor/ui-store/use-session.ts";
@@ -16,18 +20,53 @@ export function useJourneyActions(session: Session): void {
 function journeyActions(session: Session): readonly Action[] {
   const ui = uiStore(session);
   const selectedEdgeId = (): string => getSelectedEdge(session.store.getState())?.id ?? "";
+  const isSequenceOpen = (): boolean => ui.get(isSequenceOpenSlice);
   return [
+    {
+      id: "show-sequence",
+      name: "Show sequence diagram",
+      group: "view",
+      shortcuts: ["Shift+S"],
+      keywords: ["route", "call order", "UML"],
+      disabledReason: ({ design }) => {
+        if (ui.get(presentationSlice) !== null) return "End the presentation first.";
+        return design.journeys.size === 0 ? "Set a request rate first." : null;
+      },
+      isOn: isSequenceOpen,
+      run: () => {
+        const ids = [...session.store.getState().design.journeys.keys()];
+        const id = ids.find((each) => each === ui.get(selectedJourneySlice)) ?? ids[0];
+        if (isSequenceOpen() || id === undefined) showDiagram(session);
+        else showSequence(session, id);
+      },
+    },
+    {
+      id: "leave-journey",
+      name: "Exit sequence or journey",
+      group: "view",
+      shortcuts: ["Escape"],
+      disabledReason: ({ selectedNodes, selectedEdges, explainedMetric, tool }) => {
+        if (ui.get(selectedJourneySlice) === null) return "No journey is selected.";
+        // Escape clears everything else first.
+        const hasSelection = selectedNodes.size + selectedEdges.size > 0 || tool !== "select";
+        const openView = explainedMetric ?? ui.get(settingsRequestSlice) ?? ui.get(focusSlice);
+        return hasSelection || openView !== null ? "Deselect everything else first." : null;
+      },
+      run: () => (isSequenceOpen() ? showDiagram(session) : selectJourney(session, null)),
+    },
     {
       id: "next-journey",
       name: "Highlight next journey",
       group: "view",
       shortcuts: ["Shift+J"],
       keywords: ["select", "path", "request flow", "steps", "trace"],
-      disabledReason: (state) => (canHighlightJourney(state) ? null : "Set a request rate and show metrics first."),
+      disabledReason: (state) =>
+        canHighlightJourney(state) || isSequenceOpen() ? null : "Set a request rate and show metrics first.",
       run: () => {
         const ids = [...session.store.getState().design.journeys.keys()];
-        // The last journey is followed by none.
-        selectJourney(session, ids[ids.indexOf(ui.get(selectedJourneySlice) ?? "") + 1] ?? null);
+        const next = ids.indexOf(ui.get(selectedJourneySlice) ?? "") + 1;
+        // On the diagram, the last journey is followed by none.
+        selectJourney(session, ids[isSequenceOpen() ? next % ids.length : next] ?? null);
       },
     },
     {

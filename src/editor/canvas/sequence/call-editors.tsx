@@ -1,0 +1,218 @@
+import { type FormEvent, type ReactElement, useLayoutEffect, useRef, useState } from "react";
+import { catalog } from "#library/catalog.ts";
+import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import type { DesignNode } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
+import { addCall, updateCall } from "#src/core/planning/journeys/call-commands.ts";
+import { edgesBehind, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
+import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
+import { Field } from "#src/editor/widgets/fields/field.tsx";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
+import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { isContainerKind } from "../canvas-store.ts";
+import { commandFor } from "../insert/target-picker.tsx";
+import { callsOf, forEachOf, indexesOf, type RouteEdit } from "./row-commands.ts";
+import styles from "./sequence.module.css";
+import { callName, type SequenceEditor } from "./use-sequence-editor.ts";
+
+interface CallProps {
+  readonly editor: SequenceEditor;
+  readonly row: SequenceRow;
+}
+
+function setFields(row: SequenceRow, fields: Parameters<typeof updateCall>[1]["fields"]): RouteEdit {
+  return forEachOf(
+    updateCall,
+    callsOf(row).map((call) => ({ ...call, fields })),
+  );
+}
+
+const labelInputWidth = 200;
+
+export function LabelInput({ editor: { layout, edit, setPopup }, row }: CallProps): ReactElement {
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    input.current?.focus();
+    input.current?.select();
+  }, []);
+  const { x, y } = row.labelBlock.box;
+  return (
+    <input
+      ref={input}
+      className={styles["labelInput"]}
+      style={{ left: Math.min(x - 7, layout.latencyX - labelInputWidth), top: y - 6, width: labelInputWidth }}
+      aria-label="Call label"
+      autoComplete="off"
+      maxLength={limits.labelLength}
+      defaultValue={row.label}
+      onKeyDown={(event) => {
+        if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return;
+        event.preventDefault();
+        if (event.key === "Escape") event.currentTarget.value = row.label;
+        event.currentTarget.blur();
+      }}
+      onBlur={({ currentTarget }) => {
+        const label = currentTarget.value.trim();
+        if (label !== row.label)
+          edit(label === "" ? "Clear call label" : `Label call “${label}”`, setFields(row, { label }));
+        setPopup(null);
+      }}
+    />
+  );
+}
+
+const operations = [
+  { value: "", label: "Same as the incoming request" },
+  { value: "read", label: "Read" },
+  { value: "write", label: "Write" },
+] as const;
+
+export function CallOptions({ editor: { design, journeyId, edit, setPopup }, row }: CallProps): ReactElement {
+  const { caller, callIndex, target } = row.call;
+  const calls = journeyCallsOf(design, catalog, journeyId, caller);
+  const call = calls[callIndex ?? -1];
+  const cacheIds = unique([caller, ...calls.flatMap(({ edge }) => design.edges.get(edge)?.target ?? [])]).filter(
+    (id) =>
+      kindOfNode(design, catalog, id)?.role === "cache" &&
+      (id !== target || calls.slice(0, callIndex ?? 0).some(({ edge }) => edge === call?.edge)),
+  );
+  const conditions = [
+    { label: "Automatic", condition: null, of: null },
+    { label: "Always", condition: "always" as const, of: null },
+    ...(call?.condition === "read" || call?.condition === "write"
+      ? [{ label: `On ${call.condition}s`, condition: call.condition, of: null }]
+      : []),
+    ...[...(cacheIds.length > 0 ? [null] : []), ...(cacheIds.length > 1 ? cacheIds : [])].flatMap((of) =>
+      (["miss", "hit"] as const).map((condition) => ({
+        label: `On ${of === null ? "cache" : nodeName(design, of)} ${condition}`,
+        condition,
+        of,
+      })),
+    ),
+  ].map((option, index) => ({ ...option, value: `${index}` }));
+  const { calls: mean = 1 } = call ?? {};
+  const [initial] = useState({
+    count: mean < 1 ? `${formatFieldAmount(100 * mean)}%` : formatFieldAmount(mean),
+    operation: call?.operation ?? ("" as const),
+    condition:
+      conditions.findLast(({ condition, of }) => condition === call?.condition && (of === null || of === call.of))
+        ?.value ?? "0",
+  });
+  const [form, setForm] = useState(initial);
+  const [error, setError] = useState<string>();
+
+  function submit(event: FormEvent): void {
+    event.preventDefault();
+    const isPercentage = form.count.includes("%");
+    const amount = parseAmount(form.count, isPercentage ? { unit: "%", max: 100 } : {});
+    if (amount.kind !== "value" || amount.value <= 0) {
+      setError("Enter a count above 0, such as 3, or a percentage up to 100%.");
+      return;
+    }
+    const count = roundToDigits(amount.value / (isPercentage ? 100 : 1), 12);
+    const { condition = null, of = null } = conditions[Number(form.condition)] ?? {};
+    const fields = {
+      ...(form.count !== initial.count && { calls: count === 1 ? null : count }),
+      ...(form.operation !== initial.operation && { operation: form.operation || null }),
+      ...(form.condition !== initial.condition && { condition, of }),
+    };
+    if (Object.keys(fields).length === 0 || edit(`Change ${callName(design, row)}`, setFields(row, fields)))
+      setPopup(null);
+  }
+
+  return (
+    <form className={styles["options"]} onSubmit={submit} onChange={() => setError(undefined)}>
+      <Field label="Calls per request" hint="A count or a percentage, such as 3 or 20%." error={error}>
+        {(ids) => (
+          <input
+            {...ids}
+            autoComplete="off"
+            value={form.count}
+            onChange={(event) => setForm({ ...form, count: event.target.value })}
+          />
+        )}
+      </Field>
+      <SelectField
+        label="Operation"
+        value={form.operation}
+        options={operations}
+        onChange={(operation) => setForm({ ...form, operation })}
+      />
+      {conditions.length === 2 ? null : (
+        <SelectField
+          label="Condition"
+          value={form.condition}
+          options={conditions}
+          onChange={(condition) => setForm({ ...form, condition })}
+        />
+      )}
+      <Button type="submit" variant="primary" size="small">
+        Apply
+      </Button>
+    </form>
+  );
+}
+
+interface CallPickerProps {
+  readonly editor: SequenceEditor;
+  /** A component and its identical copies. */
+  readonly callerIds: readonly string[];
+  readonly after: SequenceRow | undefined;
+  readonly onAdd: () => void;
+}
+
+export function CallPicker({
+  editor: { design, journeyId, edit, setPopup },
+  callerIds,
+  after,
+  onAdd,
+}: CallPickerProps): ReactElement {
+  const [firstId = ""] = callerIds;
+  const caller = nodeName(design, firstId);
+  const positions = callerIds.map((callerId) => {
+    const previous = after && indexesOf(after, callerId).at(-1);
+    return {
+      callerId,
+      index: previous === undefined ? journeyCallsOf(design, catalog, journeyId, callerId).length : previous + 1,
+    };
+  });
+  const toCommand = (node: DesignNode) => ({
+    ...commandFor(node),
+    onRun: () => {
+      const add = forEachOf(
+        addCall,
+        positions.map((position) => ({ ...position, targetId: node.id })),
+      );
+      if (edit(`Add call from ${caller} to ${nodeName(design, node.id)}`, add, positions[0])) onAdd();
+    },
+  });
+  const connected = new Set(edgesBehind(design, routableEdges(design, firstId)).map(({ edge }) => edge.target));
+  const commands = [...design.nodes.values()]
+    .filter(({ id, kind }) => !callerIds.includes(id) && !isContainerKind(kind) && catalog.get(kind)?.role !== "source")
+    .map(toCommand);
+  return (
+    <CommandPalette
+      open
+      label={`Add call from ${caller}`}
+      placeholder={`${caller} calls…`}
+      onClose={() => setPopup(null)}
+      find={(query) => {
+        const matches = rankCommands(commands, query);
+        const groups = [
+          { id: "connected", heading: "Connected", commands: matches.filter(({ id }) => connected.has(id)) },
+          { id: "other", heading: "New connection", commands: matches.filter(({ id }) => !connected.has(id)) },
+        ];
+        // Enter must pick a component whose whole name was typed.
+        return groups[1]?.commands[0]?.label.toLowerCase() === query.toLowerCase() ? groups.toReversed() : groups;
+      }}
+    />
+  );
+}

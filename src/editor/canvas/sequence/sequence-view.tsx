@@ -1,0 +1,78 @@
+import { type ReactElement, useLayoutEffect, useMemo, useState } from "react";
+import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { type JourneySequence, mapCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
+import { groupBy } from "#src/core/util/collections.ts";
+import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
+import { useJourneySequence } from "#src/editor/shared/journeys/use-journey-sequence.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { playbackSlice } from "#src/editor/ui-store/playback.ts";
+import { useUi } from "#src/editor/ui-store/ui-store.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
+import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
+import styles from "./sequence.module.css";
+import { SequenceSheet } from "./sequence-sheet.tsx";
+
+/** Shows the selected journey as an editable sequence diagram, in place of the diagram. */
+export function SequenceView(): ReactElement | null {
+  const journeyId = useUi(selectedJourneySlice);
+  return journeyId === null ? null : <JourneySequenceView key={journeyId} journeyId={journeyId} />;
+}
+
+function JourneySequenceView({ journeyId }: { readonly journeyId: string }): ReactElement {
+  const design = useSession((state) => state.design);
+  const problem = useSession(({ analysisProblems }) => analysisProblems[0]?.message);
+  // The latencies describe the analysis, which a simulation's failures would contradict.
+  const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  const showMetrics =
+    useSession(
+      (state) => shouldShowMetrics(state) && state.report?.journeys.some(({ id }) => id === journeyId) === true,
+    ) && !isSimulating;
+  const nodes = useSession(({ report }) => (showMetrics ? report?.nodes : undefined));
+  const sequence = useSteadySequence(journeyId);
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
+  const [scroller, setScroller] = useState<HTMLElement | null>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    if (scroller === null) return;
+    const measure = (): void => setWidth(scroller.clientWidth);
+    const observer = new ResizeObserver(measure);
+    observer.observe(scroller);
+    measure();
+    return () => observer.disconnect();
+  }, [scroller]);
+  const layout = useMemo(
+    () => sequence && layoutSequence(design, sequence, { width, showMetrics, nodes, expanded, isEditable: true }),
+    [design, sequence, width, showMetrics, nodes, expanded],
+  );
+  return (
+    <section className={styles["view"]} aria-label={`Sequence of ${journeyName(design, journeyId)}`}>
+      {layout === null ? (
+        <EmptyState title="The design has an error">
+          {problem} To see the sequence, undo your last change or fix the error in the diagram.
+        </EmptyState>
+      ) : (
+        <SequenceSheet {...{ journeyId, layout, scroller, setScroller, expanded, setExpanded }} />
+      )}
+    </section>
+  );
+}
+
+/** Gives edited calls their last latencies until they're solved again, so that the latency column doesn't blink. */
+function useSteadySequence(journeyId: string): JourneySequence | null {
+  const sequence = useJourneySequence(journeyId);
+  const last = useSession(({ report, reportRevision, modelRevision }) =>
+    reportRevision === modelRevision ? undefined : report?.journeys.find(({ id }) => id === journeyId)?.flow?.sequence,
+  );
+  return useMemo(() => {
+    if (sequence === null || sequence.meanMs !== null || last === undefined) return sequence;
+    const byEdge = groupBy(sequenceCalls(last.items), ({ edge }) => edge);
+    const uses = new Map<string, number>();
+    const items = mapCalls(sequence.items, ({ edge }) => {
+      const use = uses.get(edge) ?? 0;
+      uses.set(edge, use + 1);
+      return { latency: byEdge.get(edge)?.[use]?.latency ?? null };
+    });
+    return { ...last, source: sequence.source, items };
+  }, [sequence, last]);
+}

@@ -1,0 +1,54 @@
+import { useEffect, useMemo, useState } from "react";
+import type { SequenceLayout } from "#src/core/appearance/sequence/sequence-layout.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { showLogos } from "#src/editor/shared/components/use-logo.ts";
+import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
+import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
+import { allLogos } from "#src/io/logos/logo-of.ts";
+import { createFontEmbedder } from "#src/io/svg/embed-font.ts";
+import { drawSequenceParts } from "#src/io/svg/sequence/draw-sequence.ts";
+
+type Parts = ReturnType<typeof drawSequenceParts>;
+
+/** The attributes of an `img`. */
+interface PartImage {
+  readonly src: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+export type SequenceImages = Readonly<Record<keyof Parts, PartImage | undefined>>;
+
+const embedFont = createFontEmbedder();
+
+export function useSequenceImages(design: Design, layout: SequenceLayout): SequenceImages {
+  const theme = useImageTheme();
+  const logos = useToggleValue(showLogos) ? allLogos : undefined;
+  const parts = useMemo(() => drawSequenceParts(design, layout, { theme, logos }), [design, layout, theme, logos]);
+  return {
+    header: useImage(parts.header),
+    body: useImage(parts.body),
+    latencyHeader: useImage(parts.latencyHeader),
+    latency: useImage(parts.latency),
+  };
+}
+
+/** Returns the previous image until the next one is decoded, so that an edit never blanks the view. */
+function useImage({ svg, box: { width, height } }: Parts["body"]): PartImage | undefined {
+  const [image, setImage] = useState<PartImage>();
+  useEffect(() => {
+    let isCurrent = true;
+    const load = async (): Promise<void> => {
+      const src = `data:image/svg+xml,${encodeURIComponent(await embedFont(svg).catch(() => svg))}`;
+      await Object.assign(new Image(), { src })
+        .decode()
+        .catch(() => {});
+      if (isCurrent) setImage({ src, width, height });
+    };
+    void load();
+    return () => {
+      isCurrent = false;
+    };
+  }, [svg, width, height]);
+  return width === 0 ? undefined : image;
+}
