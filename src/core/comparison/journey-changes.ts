@@ -1,6 +1,8 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { VersionPair } from "./compared-version.ts";
@@ -68,8 +70,38 @@ function describeJourneyChanges(previous: Journey, current: Journey, before: Des
       const [earlier, later] = [format(previous, before), format(current, after)];
       return earlier === later ? [] : [`${earlier === "" ? "none" : earlier} → ${later === "" ? "none" : later}`];
     }),
+    ...unique([...(previous.route ?? []), ...(current.route ?? [])].map(({ caller }) => caller)).flatMap((id) =>
+      after.nodes.has(id)
+        ? describeCallChanges(id, listedCalls(previous, id), listedCalls(current, id), before, after)
+        : [],
+    ),
     ...(sameJson(previous.ranges, current.ranges) ? [] : ["traffic range changed"]),
     ...(sameJson(previous.traits, current.traits) ? [] : ["traits changed"]),
     ...(sameJson(previous.measurements, current.measurements) ? [] : ["measurements changed"]),
   ];
+}
+
+type Calls = readonly RouteCall[] | null;
+
+function describeCallChanges(
+  id: string,
+  earlier: Calls,
+  later: Calls,
+  before: Design,
+  after: Design,
+): readonly string[] {
+  if (sameJson(earlier, later)) return [];
+  const name = nodeName(after, id);
+  if (later === null) return [`${name} follows its connections`];
+  const targets = formatTargets(after, later);
+  const hasSameTargets = earlier !== null && formatTargets(before, earlier) === targets;
+  return [hasSameTargets ? `labels or settings of calls from ${name} changed` : `${name} now calls ${targets}`];
+}
+
+function formatTargets(design: Design, calls: readonly RouteCall[]): string {
+  const parts = calls.map(({ edge, parallel }, index) => {
+    const isParallel = parallel !== undefined && parallel === calls[index - 1]?.parallel;
+    return `${index === 0 ? "" : isParallel ? " in parallel with " : " then "}${nodeName(design, design.edges.get(edge)?.target ?? "")}`;
+  });
+  return parts.join("") || "nothing";
 }

@@ -28,6 +28,7 @@ import { isPlainRecord } from "./json-value.ts";
 import type { KindDirectory } from "./kind-directory.ts";
 import { limits } from "./limits.ts";
 import { absolutePosition, anchorIdOf, descendantsOf } from "./queries.ts";
+import { type Route, routeSchema } from "./route.ts";
 import { idSchema, listOf, nonNegative, recordOf } from "./schema-builders.ts";
 
 /** A subset of a design on the clipboard. Its outermost items have absolute positions and no parent. */
@@ -53,6 +54,8 @@ export interface Fragment {
   readonly endpoints?: readonly Endpoint[];
   /** The endpoints of the copied journeys. Paste must restore these links, because cutting a journey clears them. */
   readonly journeyEndpoints?: readonly { readonly journey: string; readonly endpoint: string }[];
+  /** The calls that the copied nodes make in each journey that lists them. */
+  readonly routes?: readonly { readonly journey: string; readonly route: Route }[];
   /** The source design, if an entire design file was pasted. */
   readonly whole?: Design;
 }
@@ -72,6 +75,7 @@ const fragmentSchema = recordOf({
   scenarios: v.exactOptional(tableSchemas.scenarios),
   entities: v.exactOptional(tableSchemas.entities),
   endpoints: v.exactOptional(tableSchemas.endpoints),
+  routes: v.exactOptional(listOf(recordOf({ journey: idSchema, route: routeSchema }), limits.journeys)),
   journeyEndpoints: v.exactOptional(listOf(recordOf({ journey: idSchema, endpoint: idSchema }), limits.endpoints)),
 });
 
@@ -101,11 +105,21 @@ export function copyFragment(design: Design, ids: Iterable<string>): Fragment {
   };
 }
 
-/** Returns the entities that the nodes store and the endpoints that they serve. */
-export function recordsOwnedBy(design: Design, nodes: ReadonlySet<string>): Pick<Fragment, "entities" | "endpoints"> {
+/** Returns the entities that the nodes store, the endpoints that they serve, and their parts of routes. */
+export function recordsOwnedBy(
+  design: Design,
+  nodes: ReadonlySet<string>,
+): Pick<Fragment, "entities" | "endpoints" | "routes"> {
   const entities = [...design.entities.values()].filter(({ store = "" }) => nodes.has(store));
   const endpoints = [...design.endpoints.values()].filter(({ servedBy = "" }) => nodes.has(servedBy));
-  return { ...(entities.length > 0 && { entities }), ...(endpoints.length > 0 && { endpoints }) };
+  const routes = [...design.journeys.values()]
+    .map(({ id, route = [] }) => ({ journey: id, route: route.filter(({ caller }) => nodes.has(caller)) }))
+    .filter(({ route }) => route.length > 0);
+  return {
+    ...(routes.length > 0 && { routes }),
+    ...(entities.length > 0 && { entities }),
+    ...(endpoints.length > 0 && { endpoints }),
+  };
 }
 
 /** Adds the journeys and scenario effects that depend on the fragment's items. */

@@ -45,6 +45,12 @@ function mergeFields(
   const set = (key: string, value: unknown) => (value === undefined ? result.delete(key) : result.set(key, value));
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
     if (sameJson(ownField(before, key), ownField(after, key))) continue;
+    // A journey's route merges by caller. An edge also has a `route`, which holds its pinned segments.
+    if (depth === null && key === "route" && !Object.hasOwn(current, "target")) {
+      const entries = Object.values(mergeFields(byCaller(current), byCaller(before), byCaller(after), 0, onConflict));
+      set(key, entries.length === 0 ? undefined : entries);
+      continue;
+    }
     const nestedDepth = depth ?? mergeDepths.get(key) ?? 0;
     if (nestedDepth > 0) {
       const inner = mergeFields(
@@ -74,4 +80,9 @@ const ownField = (fields: Fields, key: string): unknown => (Object.hasOwn(fields
 function nestedFields(fields: Fields, key: string): Fields {
   const value = ownField(fields, key);
   return isPlainRecord(value) ? value : {};
+}
+
+function byCaller({ route }: Fields): Fields {
+  const entries: readonly unknown[] = Array.isArray(route) ? route : [];
+  return Object.fromEntries(entries.filter(isPlainRecord).map((entry) => [entry["caller"], entry]));
 }

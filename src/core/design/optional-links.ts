@@ -1,4 +1,5 @@
 import type { Design, Table } from "./document.ts";
+import { withoutBrokenCalls } from "./route.ts";
 
 export type LinkedTable = "nodes" | "journeys" | "entities";
 
@@ -12,8 +13,9 @@ export const optionalLinks = {
   ],
 } as const;
 
-/** Clears the references from entities and endpoints to deleted records. Unchanged values keep their identity. */
-export function clearBrokenLinks(design: Design): Design {
+/** Clears the references from routes, entities, and endpoints to deleted records. Unchanged values keep their identity. */
+export function clearBrokenLinks(edited: Design): Design {
+  const design = withoutBrokenCalls(edited);
   const entities = clearInTable(design, design.entities, optionalLinks.entities);
   const endpoints = clearInTable(design, design.endpoints, optionalLinks.endpoints);
   return entities === design.entities && endpoints === design.endpoints ? design : { ...design, entities, endpoints };

@@ -1,4 +1,6 @@
 import * as v from "valibot";
+import { sameJson } from "#src/core/util/same-json.ts";
+import type { Design, Journey } from "./document.ts";
 import { limits } from "./limits.ts";
 import { choice, idSchema, integerIn, label, listOf, positive, recordOf } from "./schema-builders.ts";
 
@@ -87,4 +89,44 @@ export function withListedCalls<Item extends HasRoute>(
   const changed = { ...journey, route };
   if (route.length === 0) Reflect.deleteProperty(changed, "route");
   return changed;
+}
+
+/** Rewrites every list in every route. Null removes the caller. Unchanged journeys and designs keep their identity. */
+export function mapListedCalls(
+  design: Design,
+  rewrite: (entry: RouteEntry, journey: Journey) => readonly RouteCall[] | null,
+): Design {
+  const changed = new Map<string, Journey>();
+  for (const journey of design.journeys.values())
+    for (const entry of journey.route ?? []) {
+      const calls = rewrite(entry, journey);
+      if (!sameJson(calls, entry.calls))
+        changed.set(journey.id, withListedCalls(changed.get(journey.id) ?? journey, entry.caller, calls));
+    }
+  return changed.size === 0 ? design : { ...design, journeys: new Map([...design.journeys, ...changed]) };
+}
+
+/**
+ * Removes the calls whose connection no longer carries traffic from their caller, and conditions on lookups that are
+ * gone. A caller that loses its last connection leaves the route, so that it uses the next one that's drawn.
+ */
+export function withoutBrokenCalls(design: Design): Design {
+  const { nodes, edges } = design;
+  return mapListedCalls(design, ({ caller, calls }) => {
+    const isIntact = ({ edge }: RouteCall): boolean =>
+      edges.get(edge)?.source === caller && edges.get(edge)?.drawnOnly !== true;
+    const kept = calls.flatMap((call, index) => {
+      if (!isIntact(call)) return [];
+      const { condition, of, ...unconditional } = call;
+      const lookup = condition === "hit" ? calls.slice(0, index).findLast(isUnconditional) : undefined;
+      const lostLookup = (of !== undefined && !nodes.has(of)) || (lookup !== undefined && !isIntact(lookup));
+      return [lostLookup ? unconditional : call];
+    });
+    const isDisconnected = kept.length < calls.length && ![...edges.values()].some(({ source }) => source === caller);
+    return !nodes.has(caller) || isDisconnected ? null : kept;
+  });
+}
+
+function isUnconditional({ condition }: RouteCall): boolean {
+  return condition !== "hit" && condition !== "miss";
 }

@@ -1,11 +1,12 @@
 import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
-import { dependsOnCacheOutcome } from "#src/core/compile/resolve/call-conditions.ts";
+import { dependsOnCacheOutcome, edgesForJourney } from "#src/core/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { callsByJourney, withoutCaches } from "#src/core/compile/resolve/calls-without-cache.ts";
 import { hasCopy } from "#src/core/compile/resolve/copies.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
+import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 
 /** How callers behave after a node is removed from the design. */
@@ -42,8 +43,47 @@ export function designWithoutNode(
       : bypass === "asks-others"
         ? withTrafficOnCopies(design, incoming, outgoing)
         : design;
-  const removed = removeItems(withoutCacheConditions(joined, edges, id), { ids: [id] });
+  const rerouted = mapListedCalls(joined, ({ caller, calls }, journey) => {
+    const resolved = edgesForJourney(outgoing[nodeById.get(caller)?.index ?? -1] ?? [], journey.id);
+    return calls.flatMap((call, index): readonly RouteCall[] => {
+      const made = resolved.find(({ callIndex }) => callIndex === index);
+      if (made === undefined) return [call];
+      if (made.target === node && bypass === "asks-behind")
+        return downstream.flatMap((next) =>
+          withCount({ ...call, edge: `${call.edge} ${next.edge.id}` }, (call.calls ?? 1) * meanCalls(next, journey.id)),
+        );
+      if (bypass === "asks-others") return [shiftToCopy(call, made, resolved, node)];
+      if (made.of !== id) return [call];
+      const { of: _, ...rest } = call;
+      const open = withoutCaches(design, made, resolved, new Set([id]));
+      return open === null ? [] : withCount({ ...rest, condition: "always" }, meanCalls(open, journey.id));
+    });
+  });
+  const removed = removeItems(withoutCacheConditions(rerouted, edges, id), { ids: [id] });
   return removed.ok ? { design: removed.value, bypass } : null;
+}
+
+function withCount(call: RouteCall, calls: number): readonly RouteCall[] {
+  return calls > 0 ? [{ ...call, calls }] : [];
+}
+
+/** Gives a listed call its part of the removed copy's share. If only that copy is listed, another takes its place. */
+function shiftToCopy(
+  call: RouteCall,
+  made: ResolvedEdge,
+  all: readonly ResolvedEdge[],
+  removed: ResolvedNode,
+): RouteCall {
+  const copies = all.filter(({ copyGroup }) => copyGroup === made.copyGroup);
+  const others = copies.filter(({ target }) => target !== removed);
+  if (made.target === removed) {
+    const isOnlyListed = others.every(({ callIndex = made.callIndex }) => callIndex === made.callIndex);
+    return isOnlyListed ? { ...call, edge: others[0]?.edge.id ?? call.edge } : call;
+  }
+  const total = (edges: readonly ResolvedEdge[]): number => sumBy(edges, ({ calls, weight }) => Number(calls) * weight);
+  return call.calls === undefined || total(others) === 0
+    ? call
+    : { ...call, calls: (call.calls * total(copies)) / total(others) };
 }
 
 /** Whether a router picks between this node and a different service, which must not get its requests. */
@@ -69,8 +109,13 @@ export function restrictToSubgraph(design: Design, subgraph: Design): Design {
     ...design,
     nodes,
     edges: new Map([...design.edges].filter(([, { source, target }]) => nodes.has(source) && nodes.has(target))),
-    // Drop journeys that started at the removed node.
-    journeys: new Map([...subgraph.journeys].filter(([id]) => design.journeys.has(id))),
+    // Drop journeys that started at the removed node. The subgraph pins the rates, and the design has the routes.
+    journeys: new Map(
+      [...subgraph.journeys].flatMap(([id, { route: _, ...pinned }]) => {
+        const journey = design.journeys.get(id);
+        return journey === undefined ? [] : [[id, { ...journey, ...pinned }] as const];
+      }),
+    ),
   };
 }
 

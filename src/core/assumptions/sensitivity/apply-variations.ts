@@ -1,5 +1,6 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
+import { mapListedCalls } from "#src/core/design/route.ts";
 import { hasServicePercentiles, scalePercentilesToTiming } from "#src/core/design/service-percentiles.ts";
 import type { Factor } from "./sensitivity-result.ts";
 
@@ -32,7 +33,14 @@ export function applyVariations(design: Design, variations: readonly Variation[]
     const after = nodes.get(id);
     if (before !== undefined && after !== undefined) nodes.set(id, withConsistentLatency(before, after, catalog));
   }
-  return { ...design, nodes, edges, journeys };
+  // A varied call count scales the routes' calls over that connection too.
+  return mapListedCalls({ ...design, nodes, edges, journeys }, ({ calls }) =>
+    calls.flatMap((call) => {
+      const [before = 1, after = 1] = [design.edges, edges].map((table) => table.get(call.edge)?.settings?.["calls"]);
+      if (before === after || before === 0 || typeof before !== "number" || typeof after !== "number") return [call];
+      return after === 0 ? [] : [{ ...call, calls: ((call.calls ?? 1) * after) / before }];
+    }),
+  );
 }
 
 const tolerance = 1e-6;

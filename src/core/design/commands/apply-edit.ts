@@ -2,7 +2,8 @@ import { succeed } from "#src/core/util/result.ts";
 import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { withListedCalls } from "../route.ts";
+import { callsFrom } from "../queries.ts";
+import { mapListedCalls, withListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
@@ -44,6 +45,12 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     const outcome = step(changed);
     if (!outcome.ok) return outcome;
     changed = outcome.value;
+  }
+  // A caller's first call and its async calls don't compete with the listed ones, so every journey makes them.
+  for (const { id, source, settings: { mode, calls: count } = {} } of edit.newEdges ?? []) {
+    if (mode !== "asynchronous" && callsFrom(design, source).length > 0) continue;
+    const call = { edge: id, ...(typeof count === "number" && count > 0 && { calls: count }) };
+    changed = mapListedCalls(changed, ({ caller, calls }) => (caller === source ? [...calls, call] : calls));
   }
   for (const { journey: id, caller, calls } of edit.routeCalls ?? []) {
     const journey = changed.journeys.get(id);

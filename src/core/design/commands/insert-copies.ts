@@ -10,7 +10,7 @@ import { limits } from "../limits.ts";
 import { numberDuplicateNames } from "../names.ts";
 import { anchorIdOf } from "../queries.ts";
 import { applyIfValid, checkContainer, omit, rejectUnknownId } from "./command-result.ts";
-import { pasteEntitiesAndEndpoints, withJourneySettings, withScenarios } from "./paste-references.ts";
+import { pasteEntitiesAndEndpoints, pasteRoutes, withJourneySettings, withScenarios } from "./paste-references.ts";
 
 /** Returns an ID that isn't in the design or in `reserved`. Typically, this is `nextId` bound to the design. */
 export type IdGenerator = (prefix: string, reserved: ReadonlySet<string>) => string;
@@ -122,7 +122,8 @@ function insertCopies(
   };
   const scenarios = withScenarios(design.scenarios, source.scenarios ?? [], mapId, reserveId, errors);
   const pasted = { ...design, journeys, nodes, edges, annotations, scenarios, images: mergedImages.images };
-  return pasteEntitiesAndEndpoints(pasted, source, { nodes: newIds, journeys: newJourneyIds, reserveId }, errors);
+  const ids = { nodes: newIds, journeys: newJourneyIds, reserveId };
+  return pasteEntitiesAndEndpoints(pasteRoutes(pasted, source, ids), source, ids, errors);
 }
 
 export interface PasteFragmentArgs {

@@ -4,6 +4,7 @@ import type { Command, Design, Journey } from "../document.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { checkId } from "../file/check-id.ts";
 import { checkArrivals } from "../file/check-references.ts";
+import { checkRoute } from "../file/check-routes.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
 import { confirmEdits, confirmGuesses, isGuessed, singleRateRule } from "../guesses.ts";
 import { nextId } from "../ids.ts";
@@ -27,6 +28,7 @@ export const addJourney: Command<{ readonly journey: Journey }> = (design, { jou
   const errors = new ValidationErrorList();
   const checked = checkNewRecord(design, "journeys", journeySchema, journey, limits.journeys, errors);
   checkId(journey.source, [...recordPath(design, "journeys", ""), "source"], design.nodes, "node", errors);
+  checkRoute(checked?.route ?? [], [...recordPath(design, "journeys", ""), "route"], design, errors);
   checkArrivals({ path: recordPath(design, "journeys", ""), fields: { ...journey } }, errors);
   return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
 };
@@ -40,6 +42,7 @@ export const updateJourney: Command<{ readonly journey: Journey }> = (design, { 
   const path = recordPath(design, "journeys", journey.id);
   const checked = checkRecord(journeySchema, journey, path, errors);
   checkId(journey.source, [...path, "source"], design.nodes, "node", errors);
+  checkRoute(checked?.route ?? [], [...path, "route"], design, errors);
   checkArrivals({ path: path, fields: { ...journey } }, errors);
   return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
 };

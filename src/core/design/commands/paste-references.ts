@@ -6,6 +6,8 @@ import { isPlainRecord } from "../json-value.ts";
 import { limits } from "../limits.ts";
 import { endpointName } from "../names.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
+import { withListedCalls, withoutBrokenCalls } from "../route.ts";
+import { omit } from "./command-result.ts";
 
 interface PastedIds {
   /** Maps the IDs in the fragment to those of the copies. */
@@ -61,6 +63,34 @@ export function pasteEntitiesAndEndpoints(
     errors.add({ code: "too-large", path: [table], message, expected: `at most ${limits[table]}` });
   }
   return clearBrokenLinks(pasted);
+}
+
+/** Gives each pasted node the calls of its original, in the pasted journeys and in those that the design has. */
+export function pasteRoutes(design: Design, fragment: Fragment, ids: PastedIds): Design {
+  const journeys = new Map(design.journeys);
+  const copied = (fragment.journeys ?? []).map(({ id, route = [] }) => ({
+    journey: ids.journeys.get(id) ?? id,
+    route,
+  }));
+  const existing = (fragment.routes ?? []).filter(({ journey }) => !ids.journeys.has(journey));
+  for (const part of [...copied, ...existing]) {
+    let journey = journeys.get(part.journey);
+    if (journey === undefined || part.route.length === 0) continue;
+    if (copied.includes(part)) journey = omit(journey, "route");
+    for (const { caller, calls } of part.route) {
+      const copy = ids.nodes.get(caller);
+      // In another design, a node with the same ID can be unrelated.
+      if (copy === undefined && calls.some(({ edge }) => design.edges.get(edge)?.source !== caller)) continue;
+      const remapped = calls.map((call) => ({
+        ...call,
+        ...remap("edge", call.edge, ids.nodes),
+        ...remap("of", call.of, ids.nodes),
+      }));
+      journey = withListedCalls(journey, copy ?? caller, copy === undefined ? calls : remapped);
+    }
+    journeys.set(journey.id, journey);
+  }
+  return copied.length + existing.length === 0 ? design : withoutBrokenCalls({ ...design, journeys });
 }
 
 /** Returns a field that refers to the target's copy, or no field if the target wasn't copied. */

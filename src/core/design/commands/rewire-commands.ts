@@ -9,6 +9,7 @@ import { confirmGuesses, isGuessed } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { absolutePosition, edgesFrom } from "../queries.ts";
 import { adjustEdgeRanges } from "../ranges.ts";
+import { listedCalls, mapListedCalls, type RouteCall, withoutBrokenCalls } from "../route.ts";
 import { applyIfValid, omit, put, recordPath, reject, rejectUnknownId, without } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
 
@@ -33,9 +34,27 @@ export const reconnectEdge: Command<ReconnectEdgeArgs> = (design, { id, source, 
   checkId(changed.target, [...path, "target"], design.nodes, "node", errors);
   return applyIfValid(errors, () => {
     if (changed.source === edge.source && changed.target === edge.target) return design;
-    return { ...design, edges: put(design.edges, markDrawnOnlyIfInvalid(design, changed, kinds)) };
+    const moved = { ...design, edges: put(design.edges, markDrawnOnlyIfInvalid(design, changed, kinds)) };
+    return withoutBrokenCalls(
+      handOverCalls(moved, edge, changed.source, (calls) =>
+        calls.map(({ parallel: _, condition: __, of: ___, ...call }) => call),
+      ),
+    );
   });
 };
+
+/** In each route that uses an edge and lists `nextCaller`, appends that caller's part of the edge's calls. */
+function handOverCalls(
+  design: Design,
+  { id, source }: DesignEdge,
+  nextCaller: string,
+  convert: (calls: readonly RouteCall[]) => readonly RouteCall[],
+): Design {
+  return mapListedCalls(design, ({ caller, calls }, journey) => {
+    const used = listedCalls(journey, source)?.filter(({ edge }) => edge === id) ?? [];
+    return caller === nextCaller && caller !== source && used.length > 0 ? [...calls, ...convert(used)] : calls;
+  });
+}
 
 export interface ReversedEdge {
   readonly edge: DesignEdge;
@@ -49,10 +68,9 @@ export interface ReversedEdge {
 export const reverseEdge: Command<{ readonly id: string; readonly kinds: KindDirectory }> = (design, { id, kinds }) => {
   const edge = design.edges.get(id);
   if (edge === undefined) return rejectUnknownId("edges", id);
-  return applyIfValid(new ValidationErrorList(), () => ({
-    ...design,
-    edges: put(design.edges, buildReversedEdge(design, edge, kinds).edge),
-  }));
+  return succeed(
+    withoutBrokenCalls({ ...design, edges: put(design.edges, buildReversedEdge(design, edge, kinds).edge) }),
+  );
 };
 
 export function buildReversedEdge(design: Design, edge: DesignEdge, kinds: KindDirectory): ReversedEdge {
@@ -123,7 +141,10 @@ export const insertInEdge: Command<InsertInEdgeArgs> = (design, { id, node, seco
     ...(edge.guessed !== undefined && { guessed: {} }),
     ...(isDrawnOnly && { drawnOnly: true }),
   };
-  return addEdge(split, { edge: markDrawnOnlyIfInvalid(split, second, kinds) });
+  const added = addEdge(split, { edge: markDrawnOnlyIfInvalid(split, second, kinds) });
+  return added.ok
+    ? succeed(withoutBrokenCalls(handOverCalls(added.value, edge, node, () => [{ edge: secondId }])))
+    : added;
 };
 
 interface SetDrawnOnlyArgs {
@@ -144,7 +165,7 @@ export const setDrawnOnly: Command<SetDrawnOnlyArgs> = (design, { id, drawnOnly,
   // An explicit `false` prevents inference from overriding the user's choice.
   const isStored = drawnOnly || edge.guessed !== undefined;
   const changed = isStored ? { ...confirmGuesses(edge, ["drawnOnly"]), drawnOnly } : omit(edge, "drawnOnly");
-  return succeed({ ...design, edges: put(design.edges, changed) });
+  return succeed(withoutBrokenCalls({ ...design, edges: put(design.edges, changed) }));
 };
 
 /**

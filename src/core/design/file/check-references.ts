@@ -1,12 +1,15 @@
+import { is } from "valibot";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { isPlainRecord } from "../json-value.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { type LinkedTable, optionalLinks } from "../optional-links.ts";
+import { routeSchema } from "../route.ts";
 import { checkAnnotation } from "./check-annotations.ts";
 import { checkId, type IdLookup } from "./check-id.ts";
 import { checkMeasurements } from "./check-measurements.ts";
 import { checkEdgeRanges, checkJourneyRanges, checkNodeRanges } from "./check-ranges.ts";
+import { checkRoute } from "./check-routes.ts";
 import {
   formatFieldName,
   formatPath,
@@ -18,7 +21,7 @@ import {
 
 /**
  * Runs the checks that span several values: unique IDs, references, containment, and each node's settings. In clipboard
- * content, edge settings, entities, and endpoints may reference records that weren't copied.
+ * content, edge settings, routes, entities, and endpoints may reference records that weren't copied.
  */
 export function checkReferences(
   file: Readonly<Record<string, unknown>>,
@@ -68,6 +71,12 @@ export function checkReferences(
   const targets = new Set([...nodeIds, ...idsOf(edges)]);
   for (const scenario of scenarios) checkEffects(scenario, targets, errors);
   if (scope === "fragment") return;
+  const edgeFields = new Map(edges.map((edge) => [textField(edge, "id") ?? "", edge.fields]));
+  for (const {
+    path,
+    fields: { route },
+  } of journeys)
+    if (is(routeSchema, route)) checkRoute(route, [...path, "route"], { nodes: nodeIds, edges: edgeFields }, errors);
   const tables = { nodes: nodeIds, journeys: journeyIds, entities: idsOf(entities) };
   for (const record of entities) checkLinks("entities", record, tables, errors);
   for (const record of endpoints) checkLinks("endpoints", record, tables, errors);

@@ -4,7 +4,7 @@ import { type Path, quote, type ValidationErrorList } from "./validation-error.t
 
 interface RouteTargets {
   readonly nodes: IdLookup;
-  readonly edges: ReadonlyMap<string, { readonly source?: unknown }>;
+  readonly edges: ReadonlyMap<string, { readonly source?: unknown; readonly drawnOnly?: unknown }>;
 }
 
 /** Checks that a route's callers exist and appear once, and that each call uses one of its caller's connections. */
@@ -27,6 +27,15 @@ export function checkRoute(
       const callPath = [...path, entryIndex, "calls", callIndex];
       checkId(edge, [...callPath, "edge"], edges, "edge", errors);
       if (of !== undefined) checkId(of, [...callPath, "of"], nodes, "node", errors);
+      if (edges.get(edge)?.drawnOnly === true) {
+        const message = `The edge ${quote(edge)} is display-only.`;
+        errors.add({
+          code: "not-allowed",
+          path: [...callPath, "edge"],
+          message,
+          expected: "an edge that carries traffic",
+        });
+      }
       if (!nodes.has(caller) || (edges.get(edge)?.source ?? caller) === caller) continue;
       errors.add({
         code: "not-allowed",

@@ -9,6 +9,7 @@ import { checkTotalImageLimits } from "#src/core/design/images.ts";
 import type { KindDirectory } from "#src/core/design/kind-directory.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { mergeChangedFields } from "#src/core/design/merge-changed-fields.ts";
+import { withoutBrokenCalls } from "#src/core/design/route.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { CollaborativeUndo } from "#src/editor/session/session.ts";
 
@@ -30,7 +31,7 @@ interface Named {
  */
 export function mergeChange(design: Design, change: Change, isUndo: boolean, kinds: KindDirectory): MergeResult {
   const conflicts = new Set<string>();
-  const next = applyChange(design, isUndo ? withoutConflicts(design, change, conflicts) : change);
+  const next = withoutBrokenCalls(applyChange(design, isUndo ? withoutConflicts(design, change, conflicts) : change));
   const prefix = isUndo ? "Couldn't undo or redo the change" : "Your change was reverted";
   const error = (isUndo ? null : findIdConflict(design, change)) ?? validateMergedDesign(design, next, kinds);
   if (error !== null) return { design, says: `${prefix}: ${error}` };

@@ -1,5 +1,7 @@
+import { edgesForJourney } from "#src/core/compile/resolve/call-conditions.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
+import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import {
   accessEdges,
   containerFor,
@@ -18,7 +20,7 @@ import {
 } from "#src/core/sizing/move-context.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { addCompanion, callsOnlyFor, companionName, connect, updateEdge } from "./graph-edits.ts";
+import { addCompanion, callsOnlyFor, companionName, connect, lastEdgeBetween, updateEdge } from "./graph-edits.ts";
 
 /** Estimates. Searches and reports repeat less often than lookups by key. */
 const assumedHitRatios = { lookups: 0.8, queries: 0.5 };
@@ -86,6 +88,7 @@ export const proposeCache: Propose = (context, database) => {
           reads.length > 0
             ? addLookup(context, design, added.id, { calls, reads, cached })
             : addInvalidation(context, design, added.id, calls);
+        design = addToRoutes(context, design, added.id, caller, { calls, reads, cached });
       }
       return design;
     },
@@ -137,6 +140,43 @@ function addLookup(context: MoveContext, original: Design, cacheId: string, { ca
   for (const { edge } of order === 0 ? siblings.filter((other) => other.order === 0) : [])
     design = updateEdge(design, edge.id, { order: 0.5 });
   return connect(design, caller.node.id, cacheId, { ...settings, order: Math.max(order - 0.25, order / 2) });
+}
+
+/** In each route that lists the caller, looks up the cache before the first read, or invalidates it after the last write. */
+function addToRoutes(
+  context: MoveContext,
+  design: Design,
+  cacheId: string,
+  node: ResolvedNode,
+  lookup: Lookup,
+): Design {
+  const edge = lastEdgeBetween(design, node.node.id, cacheId);
+  return mapListedCalls(design, ({ caller, calls }, { id }) => {
+    if (caller !== node.node.id || edge === undefined) return calls;
+    const isOver = (edges: readonly ResolvedEdge[], call: RouteCall, matches: typeof isRead): boolean =>
+      edges.some(
+        (each) =>
+          each.edge.id === call.edge && context.flowsOver(each).some((flow) => flow.journey.id === id && matches(flow)),
+      );
+    const lastWrite = calls.findLast((call) => call.operation !== "read" && isOver(lookup.calls, call, isWrite));
+    const reads = calls.filter((call) => isOver(lookup.reads, call, isRead));
+    const anchor = lastWrite ?? (lookup.cached.some((journey) => journey.id === id) ? reads[0] : undefined);
+    if (anchor === undefined) return calls;
+    const { operation, parallel } = anchor;
+    const added = { edge, ...(operation && { operation }) };
+    const isInGroup = (call: RouteCall): boolean =>
+      call === anchor || (parallel !== undefined && call.parallel === parallel);
+    if (anchor === lastWrite)
+      return calls.toSpliced(calls.findLastIndex(isInGroup) + 1, 0, { ...added, label: "Invalidate" });
+    const resolved = edgesForJourney(context.outgoing(node), id);
+    const guarded = calls.map((call, index): RouteCall => {
+      if (reads.includes(call)) return { ...call, condition: "miss", of: cacheId };
+      const { of = null, target } = resolved.find(({ callIndex }) => callIndex === index) ?? {};
+      if (of !== null) return { ...call, of };
+      return target && leadsToStores(context.compiled.resolved, target) ? { condition: "always", ...call } : call;
+    });
+    return guarded.toSpliced(calls.findIndex(isInGroup), 0, added);
+  });
 }
 
 /** Returns the settings that make a call run only on a miss, for the journeys that check the cache. */

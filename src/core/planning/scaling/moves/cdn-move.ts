@@ -4,7 +4,7 @@ import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { isEventual, isRead, journeysOf, type MoveContext, type Propose } from "#src/core/sizing/move-context.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
-import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
+import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
 
 /** Estimates. Pages that a server builds from other components are often personalized, so fewer can be cached. */
 const assumedHitRatios = { files: 0.9, pages: 0.5 };
@@ -51,6 +51,9 @@ export const proposeCdn: Propose = (context, origin) => {
         if (others.some(isRead)) {
           design = updateEdge(design, id, { calls: callsOnlyFor(edge, journeysOf(others)) });
           design = connect(design, source, added.id, { ...own, work: undefined, calls: callsOnlyFor(edge, moved) });
+          design = redirectCalls(design, edge.edge, added.id, (journeyId) =>
+            moved.some((each) => each.id === journeyId),
+          );
         } else design = redirectEdge(updateEdge(design, id, { work: undefined }), id, added.id);
       }
       const { payloadBytes, work } = first.edge.edge.settings ?? {};

@@ -6,6 +6,7 @@ import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
+import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 
 /** Settings to set. An undefined value removes the setting, along with its uncertainty range. */
@@ -75,4 +76,21 @@ export function connect(
 /** Returns the `calls` setting that limits an edge to these journeys. */
 export function callsOnlyFor(edge: Pick<ResolvedEdge, "calls">, journeys: readonly Journey[]): Settings {
   return Object.fromEntries(journeys.map(({ id }) => [id, meanCalls(edge, id)]));
+}
+
+export function lastEdgeBetween({ edges }: Design, source: string, target: string): string | undefined {
+  return [...edges.values()].findLast((edge) => edge.source === source && edge.target === target)?.id;
+}
+
+/** Moves some of the routes' calls over an edge to the caller's new edge to `target`. */
+export function redirectCalls(
+  design: Design,
+  { id, source }: DesignEdge,
+  target: string,
+  isMoved: (journeyId: string, call: RouteCall) => boolean,
+): Design {
+  const edge = lastEdgeBetween(design, source, target) ?? id;
+  return mapListedCalls(design, ({ calls }, journey) =>
+    calls.map((call) => (call.edge === id && isMoved(journey.id, call) ? { ...call, edge } : call)),
+  );
 }

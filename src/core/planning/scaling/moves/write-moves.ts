@@ -21,7 +21,7 @@ import {
   recordsPerSecond,
 } from "#src/core/sizing/move-context.ts";
 import { unique } from "#src/core/util/collections.ts";
-import { addCompanion, callsOnlyFor, connect, redirectEdge, updateEdge } from "./graph-edits.ts";
+import { addCompanion, callsOnlyFor, connect, redirectCalls, redirectEdge, updateEdge } from "./graph-edits.ts";
 
 /** Three brokers, so that a majority survives one failure. */
 const queueSettings = { instances: 3, capacityPerSecond: 10_000, latencyMs: 5 };
@@ -216,6 +216,13 @@ function addQueue(
     const remaining =
       splitsByOperation && !isGuarded ? { condition: "read" } : { calls: callsOnlyFor(edge, journeysOf(kept)) };
     design = connect(updateEdge(design, id, remaining), source, queue.id, { ...settings, ...enqueue, ...moved });
+    design = redirectCalls(
+      design,
+      edge.edge,
+      queue.id,
+      (journeyId, { operation }) =>
+        operation !== "read" && flows.some((flow) => flow.journey.id === journeyId && isMoved(flow)),
+    );
   }
   const { work, connectionPool, payloadBytes, timeoutMs } = first.edge.settings ?? {};
   const writes = edges.flatMap((edge) => context.flowsOver(edge).filter(isMoved));
