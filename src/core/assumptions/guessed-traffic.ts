@@ -47,6 +47,7 @@ export function guessedTraffic(
  * caller is the cache itself, which isn't a guess, or if the condition varies by journey, which can't be stored.
  */
 export function inferredCache({ source, settings }: DesignEdge, report: EdgeReport | undefined): string | null {
+  if (report?.followsRoutes) return null;
   if (settings?.["condition"] !== undefined || report?.conditionByJourney !== undefined) return null;
   const [condition, cache] = report?.condition.split(" of ") ?? [];
   return condition === "miss" && cache !== undefined && cache !== source ? cache : null;

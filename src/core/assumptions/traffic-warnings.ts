@@ -87,7 +87,7 @@ function describe(design: Design, { check, node, edges, journeys }: TrafficProbl
   const [name, id, [edge]] = [nameOf(node), node.record.id, edges];
   const targets = formatNameList(edges.map(({ target }) => nameOf(target)));
   if (check === "dead-end") {
-    const message = `Requests of ${formatNameList(journeys.map((journey) => journeyName(design, journey.id)))} end at ${name} and count as successful.`;
+    const message = `Requests of ${formatNameList(journeys.map((journey) => `“${journeyName(design, journey.id)}”`))} end at ${name} and count as successful.`;
     if (edge === undefined) return { message, fix: `Connect ${name} to a service` };
     return edges.length > 1 || edge.values.has("calls") || node.listed.size > 0
       ? { message, fix: "Add one of its connections to each journey" }
@@ -117,7 +117,7 @@ function describe(design: Design, { check, node, edges, journeys }: TrafficProbl
       };
     case "waits-for-background":
       return {
-        message: `Users wait for ${name}, which looks like background work.`,
+        message: `Requests block on ${name}, which looks like background work.`,
         fix: `Make the call from ${nameOf(edge.source)} async`,
         apply: setOn(edges, "mode", "asynchronous"),
       };

@@ -31,7 +31,7 @@ export type TrafficCheck =
   | "unconsumed"
   /** A queue divides events among different services. */
   | "split-events"
-  /** Users wait for a change stream or a job over `edges`. */
+  /** Requests block on a change stream or a job over `edges`. */
   | "waits-for-background"
   /** Reads over `edges` leave their region, although the component has the data there. */
   | "remote-reads";
@@ -49,7 +49,7 @@ interface TracedFlow extends Flow {
 
 type Traffic = ReadonlyMap<SketchNode, readonly TracedFlow[]>;
 
-/** Checks that a design's traffic is plausible as a whole, whether it's stated or guessed. It needs no solve. */
+/** Checks that a design's traffic is plausible as a whole, whether it's explicit or guessed. It needs no solve. */
 export function checkTraffic(design: Design): readonly TrafficProblem[] {
   const journeys = [...design.journeys.values()];
   const { nodes } = createSketch(design, journeys, { keepsGuesses: true });
@@ -178,9 +178,9 @@ function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
 
 function checkBackground(node: SketchNode, flows: readonly TracedFlow[]): TrafficProblem[] {
   return node.outgoing.flatMap((edge) => {
-    const isStated = edge.values.has("mode") && !isGuessed(edge.record, "mode");
+    const isUserSet = edge.values.has("mode") && !isGuessed(edge.record, "mode");
     const isBackground = (isChangeStream(edge) && !isStore(edge.target)) || startsJob(edge);
-    if (isStated || !isBackground || !isSync(edge)) return [];
+    if (isUserSet || !isBackground || !isSync(edge)) return [];
     return problem(
       "waits-for-background",
       edge.target,

@@ -1,4 +1,5 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
+import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 
 export type Tokens = ReadonlySet<string>;
@@ -37,9 +38,11 @@ export function hasAny(tokens: Tokens, vocabulary: Tokens): boolean {
   return false;
 }
 
+const stemsByToken = new GenerationalCache<string>(5000);
+
 /** Strips common endings, so that "upload", "uploading", and "uploader" match. */
 export function stem(token: string): string {
-  return token.replace(/(?<=\p{L}{4})(?:ing|ers?|ed|e)$/u, "");
+  return stemsByToken.getOrCreate(token, () => token.replace(/(?<=\p{L}{4})(?:ing|ers?|ed|e)$/u, ""));
 }
 
 const stems = new WeakMap<Tokens, Tokens>();

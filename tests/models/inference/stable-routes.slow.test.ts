@@ -9,8 +9,16 @@ import { callRates } from "../../support/call-rates.ts";
 import { withListedCallers, withRandomRoutes } from "../../support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "../../support/realistic/realistic-designs.ts";
 import { bySize } from "../../support/sample-size.ts";
+import { sketchFrom } from "../../support/sketches.ts";
 
-const cases = [...realisticDesigns, ...generatedDesigns(bySize({ small: 6, full: 40 }), 20)];
+const retyped = `users reads 90/s writes 10/s -> gateway -> menu subgraph, cart subgraph
+cart subgraph -> rabbitmq -> dispatcher, notifier
+menu subgraph -> mysql: refresh every 30s`;
+const cases = [
+  { id: "types by position", open: () => sketchFrom(retyped) },
+  ...realisticDesigns,
+  ...generatedDesigns(bySize({ small: 6, full: 40 }), 20),
+];
 const names = {
   journeys: ["Checkout", "Search orders", "Users: writes"],
   nodes: ["Zorp", "Users", "Blip 2"],
@@ -20,7 +28,7 @@ const routesOf = ({ journeys }: Design) =>
   [...journeys.values()].map(({ id, route, ratePerSecond }) => ({ id, route, ratePerSecond }));
 
 describe.each(cases)("inference on $id", ({ open }) => {
-  it("keeps stated routes and their calls after any rename", () => {
+  it("keeps explicit routes and their calls after any rename", () => {
     const design = inferTraffic(withListedCallers(inferTraffic(withRandomRoutes(inferTraffic(open()), 1))));
     const listed = routesOf(design).flatMap(({ route = [] }) =>
       route.flatMap(({ calls }) => calls.map(({ edge }) => edge)),

@@ -37,6 +37,7 @@ describe("a plausible reading", () => {
     [`${both} -> api -> queue: order placed; queue -> dispatcher, notifier`, "queue-to-notifier", 10],
     [`${both} -> api -> queue: order placed; queue -> worker 1, worker 2`, "queue-to-worker-1", 5],
     [`${both} -> envoy -> api; envoy -> policies: authorize`, "envoy-to-api", 100],
+    [`${both} -> api -> rabbitmq -> dispatcher 30%, notifier 70%`, "rabbitmq-to-notifier", 7],
     [`${both} -> envoy -> api, etcd`, "envoy-to-api", 100],
     [`${both} -> gateway -> menu subgraph, cart subgraph`, "gateway-to-menu-subgraph", 100],
     [`${both} -> api -> kafka -> projector -> read db`, "projector-to-read-db", 10],

@@ -51,7 +51,7 @@ const refreshing = tokenize("refresh reload poll sync load pull scrape");
 /** Each instance makes a scheduled call once per period. The model has only calls per request, so convert at peak load. */
 function guessSchedule({ node, flows, calls, hasWrites }: Visit, edge: SketchEdge): void {
   const { label, record, target } = edge;
-  if (label.size === 0 || edge.isListed || node.role === "broker" || node.hasJourney) return;
+  if (label.size === 0 || node.role === "broker" || node.hasJourney) return;
   const period = periodOf((record.name ?? "").toLowerCase());
   if (period === null || (hasWrites && isLabeledBatch(edge))) return;
   // In "update location every 4 s", the period is each client's, and is already part of the rate.

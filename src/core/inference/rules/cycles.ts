@@ -1,3 +1,4 @@
+import { once } from "#src/core/util/once.ts";
 import {
   canGuess,
   depthsFrom,
@@ -25,15 +26,15 @@ export function guessReplies(sketch: Sketch): void {
     }
   }
   dropDrawnOnlyEdges(sketch);
-  const depths = depthsFrom(entryPoints(sketch));
-  const depthOf = (node: SketchNode): number => depths.get(node) ?? Number.POSITIVE_INFINITY;
+  const depths = once(() => depthsFrom(entryPoints(sketch)));
+  const depthOf = (node: SketchNode): number => depths().get(node) ?? Number.POSITIVE_INFINITY;
   const edgesByEndpoints = new Map<SketchNode, Map<SketchNode, SketchEdge>>();
   for (const edge of sketch.edges) {
     const { source, target } = edge;
     if (edge.values.get("drawnOnly") === true) continue;
     edgesByEndpoints.set(source, (edgesByEndpoints.get(source) ?? new Map<SketchNode, SketchEdge>()).set(target, edge));
   }
-  const position = new Map(sketch.edges.map((edge, index) => [edge, index]));
+  const position = once(() => new Map(sketch.edges.map((edge, index) => [edge, index])));
   for (const edge of sketch.edges) {
     const call = edgesByEndpoints.get(edge.target)?.get(edge.source);
     if (call === undefined || edge.values.get("drawnOnly") === true) continue;
@@ -42,7 +43,7 @@ export function guessReplies(sketch: Sketch): void {
       continue;
     }
     const [from, to] = [depthOf(edge.source), depthOf(edge.target)];
-    const leadsBack = from === to ? (position.get(edge) ?? 0) > (position.get(call) ?? 0) : from > to;
+    const leadsBack = from === to ? (position().get(edge) ?? 0) > (position().get(call) ?? 0) : from > to;
     if (leadsBack && isReply(edge, call)) guessDrawnOnly(edge, "reply");
   }
   dropDrawnOnlyEdges(sketch);

@@ -20,7 +20,7 @@ const everyone = tokenize(
 );
 const machines = tokenize("sdk terminal pos atm truck car scanner machine system sender source event");
 
-/** Guesses whether a rate without a stated mix is reads, writes, or both. */
+/** Guesses whether a rate without an explicit mix is reads, writes, or both. */
 export function guessMix(sketch: Sketch, source: SketchNode, journeys: readonly Journey[]): Mix {
   if (hasAny(source.name, devices) && !hasAny(source.name, personal)) return "writes";
   const entry = entryOperation(source);
@@ -47,7 +47,7 @@ function callsFrom(source: SketchNode, follows: (edge: SketchEdge) => boolean): 
   return [...depthsFrom([source], isInRequest).keys()].flatMap(({ outgoing }) => outgoing.filter(isInRequest));
 }
 
-function statedOperation(edge: SketchEdge): Operation | null {
+function explicitOperation(edge: SketchEdge): Operation | null {
   const condition = edge.values.get("condition");
   return condition === "read" || condition === "write" ? condition : labeledOperation(edge);
 }
@@ -59,9 +59,9 @@ function entryOperation(source: SketchNode): Operation | null {
   for (const node of reached) {
     for (const edge of forwards(node) ? node.outgoing : []) {
       if (isOverhead(edge)) continue;
-      const [stated, { target }] = [statedOperation(edge), edge];
-      if (stated === null && forwards(target) && target.outgoing.length > 0) reached.add(target);
-      else operations.add(stated ?? (isSideEffect(edge) || operationInName(target) === "write" ? "write" : null));
+      const [explicit, { target }] = [explicitOperation(edge), edge];
+      if (explicit === null && forwards(target) && target.outgoing.length > 0) reached.add(target);
+      else operations.add(explicit ?? (isSideEffect(edge) || operationInName(target) === "write" ? "write" : null));
     }
   }
   return operations.size === 1 ? ([...operations][0] ?? null) : null;

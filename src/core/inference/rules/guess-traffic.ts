@@ -11,6 +11,7 @@ import {
   takesQueries,
 } from "../sketch.ts";
 import { guessBackgroundCall } from "./background-calls.ts";
+import { dropOverriddenGuesses, guessAroundRoutes, guessAroundUserCalls } from "./guess-around-routes.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { guessByKeywords, hasKeywords } from "./keyword-routing.ts";
@@ -26,7 +27,6 @@ import {
 } from "./node-traffic.ts";
 import { guessRouting, guessSplits } from "./routing.ts";
 import { guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
-import { dropOverriddenGuesses, guessAroundRoutes, guessAroundStatedCalls } from "./stated-routes.ts";
 import { guessTargetGroups } from "./target-groups.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
 
@@ -135,7 +135,7 @@ function guessCalls(visit: Visit): void {
   reopenDeadEnds(visit);
   if (isByKeywords) guessByKeywords(visit);
   guessAroundRoutes(visit);
-  guessAroundStatedCalls(visit);
+  guessAroundUserCalls(visit);
   for (const edge of visit.calls) {
     guessEvent(visit, edge);
     guessBatch(visit, edge);

@@ -4,7 +4,7 @@ import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import { guess, isReplication, isTelemetrySink, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { followsCache } from "./guess-from-labels.ts";
-import { hasStatedShare } from "./weighted-calls.ts";
+import { hasUserShare } from "./weighted-calls.ts";
 
 export type Operation = "read" | "write";
 
@@ -80,7 +80,7 @@ export function isUndecided({ record, values }: SketchEdge): boolean {
 /** Restricts an edge to reads or to writes, if both reach it. */
 export function restrict(visit: Visit, edge: SketchEdge, operation: Operation, rule: EdgeRule): void {
   if (!visit.hasReads || !visit.hasWrites || !isUndecided(edge)) return;
-  if (rule !== "label" && hasStatedShare(edge)) return;
+  if (rule !== "label" && hasUserShare(edge)) return;
   const isOnMiss =
     edge.source.role === "cache"
       ? edge.source.kind !== "reverse-proxy"

@@ -258,10 +258,10 @@ function isGatewayService({ kind, name, incoming, outgoing }: SketchNode): boole
 }
 
 /** A gateway that calls all of its targets for each request, as in GraphQL federation, works like a service. */
-function isAggregator({ kind, outgoing, listed }: SketchNode): boolean {
+function isAggregator({ kind, record, outgoing, listed }: SketchNode): boolean {
   return (
     kind === "api-gateway" &&
-    listed.size === 0 &&
+    (listed.size === 0 || record.kind !== kind) &&
     outgoing.filter((edge) => isFanOut(edge) || edge.target.name.has("subgraph")).length > 1
   );
 }
@@ -282,11 +282,11 @@ function brokerKindOf({ kind, name, incoming, outgoing }: SketchNode): string | 
 const events = tokenize("event topic bus exchange fanout broadcast broker rabbitmq activemq");
 
 /** Returns true if a queue divides events among different services, although each service needs all of them. */
-export function splitsEvents({ kind, name, incoming, outgoing, listed }: SketchNode): boolean {
-  if (kind !== "queue" || listed.size > 0) return false;
+export function splitsEvents({ kind, record: stored, name, incoming, outgoing, listed }: SketchNode): boolean {
+  // A route was written for the type that the node had then.
+  if (kind !== "queue" || (listed.size > 0 && stored.kind === kind)) return false;
   const isOpen = ({ record }: SketchEdge): boolean =>
-    record.guessed !== undefined &&
-    ["weight", "calls", "condition", "targetGroup"].every((key) => userSettings(record)[key] === undefined);
+    record.guessed !== undefined && ["weight", "targetGroup"].every((key) => userSettings(record)[key] === undefined);
   const consumers = outgoing.filter(({ target }) => isService(target));
   if (consumers.length < 2 || !consumers.every(isOpen)) return false;
   // An event is named in the past tense, as in "order placed".
@@ -317,6 +317,6 @@ function checksRequests({ kind, outgoing }: SketchNode): boolean {
   const isCheck = ({ target, label }: SketchEdge): boolean =>
     target.kind === "authentication-service"
       ? hasAny(target.name, authorizing) || hasAny(label, authorizing) || hasAny(label, checking)
-      : target.kind === "cache" && target.outgoing.length === 0;
+      : target.kind === "cache" && (label.has("limit") || target.name.has("limit"));
   return kind === "load-balancer" && outgoing.some(isCheck) && !outgoing.every(isCheck);
 }

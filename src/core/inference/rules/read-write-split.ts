@@ -32,7 +32,7 @@ export function findSingleRates(design: Design): {
   const all = [...design.journeys.values()];
   const marked = (rule: string): readonly Journey[] => all.filter(({ guessed }) => guessed?.["operation"] === rule);
   const writeJourneys = new Set(marked(writeShareRule));
-  const named = referencedJourneyIds(design);
+  const named = writeJourneys.size === 0 ? new Set() : referencedJourneyIds(design);
   const isIntact = (journey: Journey, writeJourney: Journey): boolean =>
     isGuessed(writeJourney, "ratePerSecond") &&
     hasPlainRate(writeJourney) &&

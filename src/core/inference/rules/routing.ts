@@ -17,7 +17,7 @@ import {
 import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
 import { isFanOut } from "./guess-from-labels.ts";
 import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./node-traffic.ts";
-import { hasStatedShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
+import { hasUserShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit, hasKeywords: boolean): void {
@@ -26,7 +26,7 @@ export function guessRouting(visit: Visit, hasKeywords: boolean): void {
   guessPrimaries(visit);
   guessSeparateCaches(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
-  if (hasKeywords || services.length < 2 || services.some(hasStatedShare)) return;
+  if (hasKeywords || services.length < 2 || services.some(hasUserShare)) return;
   guessByJourneyName(visit, services);
   guessByServiceName(visit, services);
 }
@@ -53,7 +53,7 @@ function guessEntries(visit: Visit): void {
   for (const edge of buckets ?? []) restrict(visit, edge, "write", "entry");
   for (const cdn of cdns ?? []) {
     // Limit the CDN to reads even if there are none, so that an upload isn't stored once per entry point.
-    if (hasWrites && isUndecided(cdn) && !hasStatedShare(cdn)) guess(cdn, "condition", "read", "entry");
+    if (hasWrites && isUndecided(cdn) && !hasUserShare(cdn)) guess(cdn, "condition", "read", "entry");
     for (const edge of backends) {
       if (cdn.target.outgoing.some(({ target }) => target === edge.target)) restrict(visit, edge, "write", "entry");
       else if (backends.length === 1 && isUndecided(edge)) guess(edge, "condition", "always", "entry");

@@ -56,11 +56,11 @@ function isTokenCheck({ calls }: Visit, { source, target, label, values }: Sketc
   );
 }
 
-function isCachedConfig({ calls }: Visit, { source, target, label, values, isListed }: SketchEdge): boolean {
+function isCachedConfig({ calls }: Visit, { source, target, label, values }: SketchEdge): boolean {
   if (!configKinds.has(target.kind) && !isCoordinator(target)) return false;
   if (hasAny(label, perRequest) || hasAny(target.name, sensitiveData) || hasAny(source.name, settings)) return false;
   if (forwards(source)) {
-    const isTarget = source.role === "source" || isListed || values.has("weight") || target.outgoing.length > 0;
+    const isTarget = source.role === "source" || values.has("weight") || target.outgoing.length > 0;
     return !isTarget && calls.some((edge) => !isCoordinator(edge.target) && !configKinds.has(edge.target.kind));
   }
   // A worker's labeled calls are the steps of each job.

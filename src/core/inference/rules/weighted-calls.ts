@@ -37,7 +37,7 @@ export function competingCalls(edge: SketchEdge): readonly SketchEdge[] {
  * Whether the user's percentages decide the edge's share of a router's or client's requests. A guess that limits any of
  * those targets to some requests would change every share.
  */
-export function hasStatedShare(edge: SketchEdge): boolean {
+export function hasUserShare(edge: SketchEdge): boolean {
   const shareOf = ({ values, rules }: SketchEdge, key = "weight"): number => {
     const value = values.get(key);
     return typeof value === "number" && value < 1 && (rules.get(key) ?? "label") === "label" ? value : 0;

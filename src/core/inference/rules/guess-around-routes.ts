@@ -3,24 +3,24 @@ import { forwards, isService, retract, type SketchEdge } from "../sketch.ts";
 import { carries, type Flow, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
 import { isEntry, servicesNamedBy } from "./routing.ts";
 import { routedCalls, serviceName } from "./target-groups.ts";
-import { hasStatedShare } from "./weighted-calls.ts";
+import { hasUserShare } from "./weighted-calls.ts";
 
 const serviceOf = ({ target }: SketchEdge): string => serviceName(target.name);
 
 /** If the user's per-journey `calls` name a router's target for a journey, its other services don't get that journey. */
-export function guessAroundStatedCalls({ node, flows, calls }: Visit): void {
+export function guessAroundUserCalls({ node, flows, calls }: Visit): void {
   if (node.role !== "router" || calls.length < 2) return;
   const backends = routedCalls(node).filter(
     (edge) => calls.includes(edge) && edge.values.get("mode") !== "asynchronous",
   );
-  const stated = backends.filter(({ values, rules }) => isPlainRecord(values.get("calls")) && !rules.has("calls"));
-  for (const edge of stated.length === 0 ? [] : backends) {
+  const explicit = backends.filter(({ values, rules }) => isPlainRecord(values.get("calls")) && !rules.has("calls"));
+  for (const edge of explicit.length === 0 ? [] : backends) {
     const carried = flows.filter((flow) => carries(edge, flow));
     const users = carried.filter((flow) => {
-      const services = stated.filter((other) => carries(other, flow)).map(serviceOf);
+      const services = explicit.filter((other) => carries(other, flow)).map(serviceOf);
       return services.length === 0 || services.includes(serviceOf(edge));
     });
-    if (users.length < carried.length && !hasStatedShare(edge)) limitToJourneys(edge, users, "route");
+    if (users.length < carried.length && !hasUserShare(edge)) limitToJourneys(edge, users, "route");
   }
 }
 
@@ -30,7 +30,7 @@ export function guessAroundStatedCalls({ node, flows, calls }: Visit): void {
  */
 export function guessAroundRoutes({ node, flows, calls }: Visit): void {
   if (node.listed.size === 0 || !forwards(node)) return;
-  const backends = calls.filter((edge) => (isService(edge.target) || isEntry(edge.target)) && !hasStatedShare(edge));
+  const backends = calls.filter((edge) => (isService(edge.target) || isEntry(edge.target)) && !hasUserShare(edge));
   const taken = new Set<string>();
   for (const flow of flows) {
     const [service, other] = new Set(backends.filter((edge) => listedOn(edge, flow)?.length).map(serviceOf));
