@@ -21,7 +21,7 @@ export function placeComponents(
   const placements = new Map<string, Placement>();
 
   /** These functions return the time at which the placed work ends. */
-  function place(id: string, placement: Placement): number {
+  function addBar(id: string, placement: Placement): number {
     const ms = placements.has(id) ? undefined : times.get(id);
     if (ms !== undefined) placements.set(id, placement);
     return placement.startMs + (ms ?? 0);
@@ -34,7 +34,7 @@ export function placeComponents(
   function placeItem(item: SequenceItem, at: Placement): number {
     if (item.type === "call") {
       if (item.mode === "async" || item.mode === "replication") return at.startMs;
-      return placeAll(item.items, { startMs: place(item.target, at), depth: at.depth + 1, alternativeTo: null });
+      return placeAll(item.items, { startMs: addBar(item.target, at), depth: at.depth + 1, alternativeTo: null });
     }
     const isParallel = item.type === "parallel";
     const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
@@ -45,9 +45,9 @@ export function placeComponents(
   }
 
   const top = { depth: 0, alternativeTo: null };
-  const startMs = place(sequence.source, { ...top, startMs: 0 });
+  const startMs = addBar(sequence.source, { ...top, startMs: 0 });
   let endMs = placeAll(sequence.items, { ...top, startMs, depth: placements.size });
   // A very long sequence omits some components.
-  for (const id of times.keys()) endMs = place(id, { ...top, startMs: endMs });
+  for (const id of times.keys()) endMs = addBar(id, { ...top, startMs: endMs });
   return placements;
 }

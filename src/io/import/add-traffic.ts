@@ -37,11 +37,14 @@ export function addTraffic(
 ): Design {
   const rates = typedRates(choices);
   const nodes = [...createSketch(inferTraffic(design), [...design.journeys.values()]).nodes.values()];
+  const [main] = design.journeys.values();
+  const isCallback = ({ role, record: { id } }: SketchNode) =>
+    role !== "source" && added.has(id) && id !== main?.source;
   // If a person only uses an app, the app sends the requests.
-  const senders = nodes.filter(({ role, outgoing, hasJourney }) =>
+  const senders = nodes.filter((node) =>
     design.journeys.size > 0
-      ? hasJourney
-      : role === "source" && outgoing.some(({ target }) => target.role !== "source"),
+      ? node.hasJourney && !isCallback(node)
+      : node.role === "source" && node.outgoing.some(({ target }) => target.role !== "source"),
   );
   const declared = nodes.filter(({ record }) => added.get(record.id)?.entryPoint !== undefined);
   const entries = findEntries(declared, senders.length === 0 && rates.length > 0 ? nodes : []).map(

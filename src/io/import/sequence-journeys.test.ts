@@ -26,6 +26,11 @@ test.each([
     "API->>Redis: get; alt cache hit; Redis-->>API: value; else; API->>Postgres: select; API->>Redis: set; end; API->>MySQL: find",
     "get, select miss, set:write miss, find",
   ],
+  [
+    "a lookup in a loop",
+    "loop 3 times; API->>Redis: get; opt miss; API->>Postgres: select; end; end",
+    "get x3, select miss",
+  ],
   ["a database before a cache", "API->>Postgres: select; API->>Redis: get", "select, get"],
   [
     "a router's alternatives",
@@ -46,6 +51,18 @@ test.each([
 test("imports a PlantUML sequence as a route", () => {
   const text = "@startuml\nactor U\nU -> API: go\nalt 25%\nAPI -> A: a\nelse 50%\nAPI -> B: b\nend\n@enduml";
   expect(formatLabels(importChart(text).design)).toBe("go(a x0.25, b x0.5)");
+});
+
+test("makes a webhook a separate journey", () => {
+  const design = importInto("U->>API: go; API->>Stripe: pay; Stripe-)API: paid; API->>A: a", { ratePerSecond: 8 });
+  const journeys = [...design.journeys.values()].map(({ id, ratePerSecond }) => [
+    formatLabels(design, id),
+    ratePerSecond,
+  ]);
+  expect(journeys).toEqual([
+    ["go(pay)", 8],
+    ["paid async(a)", undefined],
+  ]);
 });
 
 test("warns if a router can't make all of its calls", () => {

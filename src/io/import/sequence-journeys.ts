@@ -30,8 +30,8 @@ interface SequenceContext {
 const maxJourneys = 10;
 
 /**
- * Adds a journey with no rate for the diagram's first sender, and for each other client. If the design has the journey
- * from an earlier import, only its route changes.
+ * Adds a journey with no rate for the diagram's first sender, each other client, and each async callback. If the design
+ * has the journey from an earlier import, only its route changes.
  */
 export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, context: SequenceContext): void {
   const isExact = sequence.exportedOperation !== undefined;
@@ -43,10 +43,17 @@ export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, co
     0,
     Math.min(maxJourneys, limits.journeys - draft.journeys.size),
   );
+  const senders = new Set(flows.flatMap(([, messages]) => messages.map(({ source }) => source)));
   for (const [index, [start, messages]] of flows.entries()) {
     const { target: source, operation } = start;
     const name = toLabel((index === 0 && sequence.title) || messages[0]?.label || nodeName(design, source));
-    const route = sequenceRoute(design, start, messages, isExact);
+    const callers = new Set(messages.map((message) => message.source));
+    // These components make calls only in the diagram's other journeys.
+    const idle = unique(messages.map(({ target }) => target)).filter((id) => senders.has(id) && !callers.has(id));
+    const route = [
+      ...sequenceRoute(design, start, messages, isExact),
+      ...idle.map((caller) => ({ caller, calls: [] })),
+    ];
     const existing = [...draft.journeys.values()].find(
       (journey) => journey.source === source && (journey.name === name || journey.id === toIdSlug(name)),
     );
@@ -68,7 +75,7 @@ export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, co
 function splitByStart(
   design: Design,
   { messages, exportedOperation }: ImportedSequence,
-  { idOf }: SequenceContext,
+  { idOf, warn }: SequenceContext,
 ): ReadonlyMap<Request, readonly SentMessage[]> {
   const edges = groupBy(
     [...design.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
@@ -99,6 +106,13 @@ function splitByStart(
       const start = getOrCreate(starts, source, () => ({ target: source, runs: 1, operation: journeyOperation }));
       cause = { start, request: start };
     }
+    if (exportedOperation === undefined && isAsyncCallback(edge, cause.request)) {
+      const start = { target: source, runs: 1, operation: journeyOperation };
+      cause = { start, request: start };
+      warn(
+        `The callback from ${nodeName(design, source)} to ${nodeName(design, target)} is a separate journey. Set its rate after the import.`,
+      );
+    }
     const hasData =
       exportedOperation === undefined &&
       ["store", "cache"].includes(roleAt(message.target)) &&
@@ -110,6 +124,16 @@ function splitByStart(
     if (!isPoll) handled.set(index, { start: cause.start, request: sent });
   }
   return flows;
+}
+
+/** A route has one list per caller, so the work of a webhook would otherwise count toward the request that caused it. */
+function isAsyncCallback({ target, settings }: DesignEdge, cause: Request | SentMessage): boolean {
+  let isAsync = settings?.["mode"] === "asynchronous";
+  for (let request = cause; "parent" in request; request = request.parent) {
+    isAsync ||= request.isAsync;
+    if (request.source === target) return isAsync;
+  }
+  return false;
 }
 
 /** Returns false if the route can't be analyzed. Also warns if a router makes fewer calls than the diagram shows. */

@@ -49,24 +49,27 @@ export function sequenceRoute(
     const hasLookup = sent.some(isLookup);
     const statesConditions = isExact || sent.some(({ condition }) => condition !== undefined);
     let followsLookup = isCache && requests.some(({ operation }) => operation === "read");
+    let lookupRuns = 0;
     const calls = steps.flatMap((step, order) =>
       step.map((repeats): RouteCall => {
         const [{ edge, label, operation }] = repeats;
         const operations = unique(repeats.map(({ parent }) => parent.operation));
         const eligible = requests.filter((request) => operations.includes(request.operation));
-        const stated = repeats.find(({ condition }) => condition !== undefined)?.condition;
+        const outcome = repeats.find(({ condition }) => condition !== undefined)?.condition;
         const couldDefaultToMiss =
           (isCache || (hasLookup && ["store", "replica", "router"].includes(roleAt(edge.target)))) &&
           repeats.some((each) => each.operation === "read");
         const unconditional = couldDefaultToMiss && (statesConditions || !followsLookup) ? "always" : undefined;
         const condition =
-          (followsLookup ? stated : undefined) ?? (eligible.length < requests.length ? operations[0] : unconditional);
+          (followsLookup ? outcome : undefined) ?? (eligible.length < requests.length ? operations[0] : unconditional);
         // Without a cache in the diagram, a hit and a miss are ordinary alternatives.
-        const runs = sumBy(repeats, (each) => each.runs) * (stated !== undefined && !followsLookup ? 0.5 : 1);
-        const count = roundToDigits(
-          Math.min(maxCallsPerRequest, runs / (sumBy(eligible, (each) => each.runs) || runs)),
-          4,
-        );
+        const runs = sumBy(repeats, (each) => each.runs) * (outcome !== undefined && !followsLookup ? 0.5 : 1);
+        // A call that depends on a lookup is counted per lookup. An export already counts it that way.
+        const isPerLookup =
+          !isExact && lookupRuns > 0 && (outcome !== undefined || (couldDefaultToMiss && condition === undefined));
+        const base = isPerLookup ? lookupRuns : sumBy(eligible, (each) => each.runs) || runs;
+        const count = roundToDigits(Math.min(maxCallsPerRequest, runs / base), 4);
+        if (repeats.some(isLookup)) lookupRuns = runs;
         followsLookup ||= repeats.some(isLookup);
         return {
           edge: edge.id,

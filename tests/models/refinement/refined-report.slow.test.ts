@@ -7,6 +7,7 @@ import { applyRefinement, computeRefinement } from "#src/core/compile/refinement
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
+import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";
@@ -70,11 +71,11 @@ test("matches M/M/1 theory, and the steps of the flow add up to the mean", () =>
   expect(Math.abs(present(latencyMs.mean) / 21 - 1)).toBeLessThan(0.025);
   const addedMs = present(flow).steps.reduce((sum, { latency }) => sum + present(latency).addedMs, 0);
   expect(addedMs).toBeCloseTo(present(latencyMs.mean), 9);
-  const refinedMs = expect.closeTo(addedMs, 9);
-  expect(flow?.sequence).toMatchObject({
-    meanMs: refinedMs,
-    items: [{ latency: { addedMs: refinedMs, eachMs: refinedMs } }],
-  });
+  const { sequence, steps } = present(flow);
+  expect(sequence.meanMs).toBeCloseTo(addedMs, 9);
+  expect(sequenceCalls(sequence.items).map(({ latency }) => latency?.addedMs)).toEqual(
+    steps.slice(1).map(({ latency }) => expect.closeTo(present(latency).addedMs, 9)),
+  );
 });
 
 test("reports shed requests in a scenario, and drops the warning that it ignores them", () => {

@@ -16,7 +16,7 @@ export interface Branch {
 }
 
 export interface BranchMeaning {
-  /** Mean runs each time that the block runs and the condition holds. */
+  /** Mean runs each time that the block runs and the condition is met. */
   readonly runs: number;
   readonly retries?: number;
   readonly condition?: "hit" | "miss" | "fallback";
@@ -40,8 +40,8 @@ export function readBlock({ keyword, branches }: Block): readonly BranchMeaning[
   const known = branches.map(({ label, callers }, index): BranchMeaning | null => {
     const condition = conditions[index] ?? opposite;
     if (condition !== undefined) return { runs: 1, condition };
-    const stated = percentage.exec(label)?.[1];
-    if (stated !== undefined) return { runs: Math.min(1, Number(stated) / 100) };
+    const percent = percentage.exec(label)?.[1];
+    if (percent !== undefined) return { runs: Math.min(1, Number(percent) / 100) };
     if (callers.size === 0) return { runs: 0 };
     const isFailure =
       keyword === "critical" ? index > 0 : failure.test(label) && !/\b(?:no|not|without)\b/i.test(label);
