@@ -25,3 +25,17 @@ test("says that the list of errors is incomplete", async () => {
   writeFileSync(file, JSON.stringify({ format: "plimsoll", version: 1, nodes: new Array(60).fill(7) }));
   await expect(readDesign(file)).rejects.toThrow(/Checking stopped after 50 errors\. Fix them to see any others\.$/);
 });
+
+test("gives the line and column of the call that makes a route infinite", async () => {
+  writeFileSync(
+    file,
+    `{ "format": "plimsoll", "version": 1,
+"nodes": [{ "id": "a", "kind": "service" }, { "id": "b", "kind": "service" }],
+"edges": [{ "id": "ab", "source": "a", "target": "b" }, { "id": "ba", "source": "b", "target": "a" }],
+"journeys": [{ "id": "j", "source": "a", "ratePerSecond": 1, "route": [{ "caller": "b", "calls": [
+  { "edge": "ba" }] }] }] }`,
+  );
+  await expect(readDesign(file)).rejects.toMatchObject({
+    lines: [expect.stringContaining(`${file}:5:3: $.journeys[0].route[0].calls[0]: The route of j never ends`)],
+  });
+});

@@ -1,0 +1,99 @@
+import { describe, expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { seededRandom } from "#src/core/util/random.ts";
+import { withListedCallers, withRandomRoutes } from "../support/realistic/random-routes.ts";
+import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { bySize, sampleOf } from "../support/sample-size.ts";
+import { compareRandomDesign } from "./two-solvers/compare-solvers.ts";
+
+const generated = generatedDesigns(bySize({ small: 2, full: 12 }));
+
+function prepare(design: Design): PreparedAnalysis {
+  const prepared = prepareAnalysis(design, catalog);
+  if (!prepared.ok) throw new Error(JSON.stringify(prepared.problem));
+  return prepared.value;
+}
+
+/** Returns the rounded report, without the fields that describe a connection's settings. */
+function resultsOf(design: Design): unknown {
+  const report = fullReportAt(prepare(design), catalog, 1);
+  const edges = report.edges.map((edge) => ({
+    ...edge,
+    condition: null,
+    conditionByJourney: null,
+    hitRatio: null,
+    followsRoutes: null,
+  }));
+  const risks = report.risks.map((risk) => ({ ...risk, fix: risk.fix?.title }));
+  return JSON.parse(
+    JSON.stringify({ ...report, edges, risks }, (_, value) => (typeof value === "number" ? Math.fround(value) : value)),
+  );
+}
+
+/** Randomizes the settings that routes replace. A fallback still finds its call by `order`. */
+function withScrambledSettings(design: Design): Design {
+  const random = seededRandom(1);
+  const edges = new Map(design.edges);
+  for (const outgoing of prepare(design).compiled.resolved.outgoing) {
+    for (const { edge } of outgoing.filter((each) => each.journeyCalls !== undefined && isListable(each))) {
+      const settings = {
+        ...edge.settings,
+        calls: 3 * random.next(),
+        operation: random.below(2) === 0 ? "read" : "write",
+        condition: ["always", "hit", "miss", "read", "write"][random.below(5)] ?? "always",
+        ...(outgoing.every(isListable) && { order: random.next() }),
+      };
+      edges.set(edge.id, { ...edge, settings });
+    }
+  }
+  return { ...design, edges };
+}
+
+describe.each([...sampleOf(realisticDesigns, 7), ...generated])("$id", ({ open }) => {
+  it("keeps its report if routes list every caller, whatever the connections' settings", () => {
+    // A risk is less severe if its traffic is a guess, so confirm the guesses first.
+    const design = {
+      ...open(),
+      edges: new Map([...open().edges].map(([id, { guessed: _, ...edge }]) => [id, edge])),
+      journeys: new Map([...open().journeys].map(([id, { guessed: _, ...journey }]) => [id, journey])),
+    };
+    const [expected, listed] = [resultsOf(design), withListedCallers(design)];
+    expect(resultsOf(listed)).toEqual(expected);
+    expect(resultsOf(withScrambledSettings(listed))).toEqual(expected);
+  });
+
+  it.each([1, 2, 3])("makes every listed call of random routes with seed %i", (seed) => {
+    const design = withRandomRoutes(open(), seed);
+    const { model } = prepare(design).compiled;
+    const made = model.calls.map(
+      ({ routine, edge, callIndex }) => `${model.routines[routine]?.journey} ${model.edgeIds[edge]} ${callIndex}`,
+    );
+    const listed = [...design.journeys.values()].flatMap(({ route = [] }, index) =>
+      route
+        .filter(({ caller }) =>
+          model.routines.some(({ node, journey }) => journey === index && model.nodeIds[node] === caller),
+        )
+        .flatMap(({ calls }) => calls.map(({ edge }, callIndex) => `${index} ${edge} ${callIndex}`)),
+    );
+    expect(listed.filter((call) => !made.includes(call))).toEqual([]);
+  });
+});
+
+it.each(generatedDesigns(bySize({ small: 2, full: 12 }), 14))(
+  "the solvers agree on $id with random routes",
+  ({ open }) => {
+    const file = printDesignFile(withRandomRoutes(open(), 1));
+    const { metrics } = compareRandomDesign({ file, constructs: [] }, 1, 1_000_000);
+    expect(metrics.length).toBeGreaterThan(0);
+    // The solvers differ on the latency of a database's own replicas even without routes.
+    const compared = metrics.filter(
+      ({ subject, metric }) => !(subject.endsWith("/replicas") && metric === "residenceMean"),
+    );
+    expect(compared.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+  },
+);
