@@ -200,3 +200,17 @@ test("with single-key shortcuts off, any character starts quick add, and Shift+E
   await expect(componentNode(page, "Video store")).toHaveAccessibleName(/object/i);
   await expect(undo(page)).toHaveAccessibleName("Undo: Change Video store to Object storage");
 });
+
+test("a journey block takes several lines, and is rejected if it never reaches a caller", async ({ page }) => {
+  await openEmptyDesign(page);
+  await quickAddField(page).fill("journey Checkout: writes 60/s { app -> api; cart -> pg }");
+  await page.keyboard.press("Enter");
+  await expect(page.getByText("Checkout never reaches Cart.").first()).toBeVisible();
+  await expect(componentNodes(page)).toHaveCount(0);
+  await quickAddField(page).fill("journey Checkout: writes 60/s {");
+  await page.keyboard.type("\napp -> api -> pg\n}");
+  await expect(page.getByText("Adds journey Checkout, 3 new components, 2 connections").first()).toBeVisible();
+  await page.keyboard.press("Enter");
+  await expect(connections(page)).toHaveCount(2);
+  await expect(undo(page)).toHaveAccessibleName(/Add journey Checkout/);
+});

@@ -18,7 +18,9 @@ import { useDraftText } from "#src/editor/widgets/fields/field-store.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Kbd } from "#src/editor/widgets/kbd.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { endsInJourneyBlock } from "#src/io/text-syntax/parse-journey-header.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
+import { formatTextError } from "#src/io/text-syntax/plan-text.ts";
 import styles from "./quick-add.module.css";
 import { QuickAddFooter } from "./quick-add-footer.tsx";
 import { previewQuickAdd } from "./quick-add-preview.ts";
@@ -97,7 +99,11 @@ function QuickAddInput() {
 
   function submit(): void {
     if (preview === null || preview.plan.isEmpty) return;
-    const { drawn, undoLabel, mentions } = preview.plan;
+    const { drawn, undoLabel, mentions, error } = preview.plan;
+    if (error !== null) {
+      session.notify("problem", formatTextError(error));
+      return;
+    }
     if (!session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory })) return;
     const last = mentions.at(-1)?.node;
     lastAdded.current = new Set(last === undefined ? [] : [last]);
@@ -122,6 +128,7 @@ function QuickAddInput() {
       }
       if (!isPlain) return false;
       if (event.key === "Enter") {
+        if (endsInJourneyBlock(text)) return false;
         submit();
         return true;
       }

@@ -22,7 +22,7 @@ import { indexById } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { planText } from "#src/io/text-syntax/plan-text.ts";
+import { formatTextError, planText } from "#src/io/text-syntax/plan-text.ts";
 import { describeItems } from "./describe-items.ts";
 import type { EditController } from "./edit-controller.ts";
 import type { InsertionPoint, Session, SessionState } from "./session.ts";
@@ -173,7 +173,8 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
       const maxNodes = limits.nodes;
       const isWholeDesign = design.nodes.size + design.annotations.size === 0 && parsedText.nodes.length > 1;
       const plan = planText(parsedText, { ...area, design, selected, maxNodes, isWholeDesign });
-      if (plan.isEmpty) return null;
+      if (plan.error !== null) notify("problem", `Can't paste as components: ${formatTextError(plan.error)}`);
+      if (plan.isEmpty || plan.error !== null) return null;
       insertCount += 1;
       const operationId = `drawing ${insertCount}`;
       if (!options.runInOperation(operationId, plan.undoLabel, upsertRecords, { records: plan.drawn, kinds }))

@@ -1,5 +1,5 @@
 import type { RecordBatch } from "#src/core/design/commands/upsert-records.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignNode, Journey } from "#src/core/design/document.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Mention } from "./plan-text.ts";
@@ -11,7 +11,13 @@ const maxNames = 3;
  * Builds the undo label: "Add Kafka, Mail worker, and Amazon SES", "Connect API to Redis", "Move API into VPC", "Change
  * API".
  */
-export function formatUndoLabel({ nodes, edges, journeys, annotations }: RecordBatch, design: Design): string {
+export function formatUndoLabel(
+  { nodes, edges, journeys, annotations }: RecordBatch,
+  design: Design,
+  stated: readonly Journey[],
+): string {
+  if (stated.length > 0)
+    return `${stated.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatJourneys(stated)}`;
   const nameOf = (id: string) => nodes.find((node) => node.id === id)?.name || design.nodes.get(id)?.name || id;
   const newNames = nodes.filter(({ id }) => !design.nodes.has(id)).map(({ id }) => nameOf(id));
   if (newNames.length > 0) return `Add ${formatNames(newNames)}`;
@@ -46,6 +52,11 @@ function isChanged({ id, kind, name, settings }: DesignNode, design: Design): bo
   return existing !== undefined && (existing.kind !== kind || existing.name !== name || existing.settings !== settings);
 }
 
+function formatJourneys(journeys: readonly Journey[]): string {
+  const [first, second] = journeys;
+  return first && !second ? `journey ${first.name ?? first.id}` : formatQuantity(journeys.length, "journey");
+}
+
 function formatNames(names: readonly string[]): string {
   if (names.length <= maxNames) return joinWithAnd(names);
   return joinWithAnd([...names.slice(0, maxNames - 1), `${names.length - maxNames + 1} more components`]);
@@ -59,6 +70,7 @@ export function summarizePlan(
   { nodes, edges, annotations }: RecordBatch,
   design: Design,
   first: Mention | undefined,
+  stated: readonly Journey[],
 ): string {
   const newNodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
   const newEdges = edges.filter(({ id }) => !design.edges.has(id)).length;
@@ -71,7 +83,14 @@ export function summarizePlan(
   });
   const changes = nodes.filter((node) => isChanged(node, design)).length + edges.length - newEdges;
   const start = first === undefined || first.isNew ? undefined : design.nodes.get(first.node);
+  const added = stated.filter(({ id }) => !design.journeys.has(id));
+  const restated = stated.filter(({ id }) => design.journeys.has(id));
+  const journeys = [
+    ...(added.length > 0 ? [`Adds ${formatJourneys(added)}`] : []),
+    ...(restated.length > 0 ? [`${added.length > 0 ? "changes" : "Changes"} ${formatJourneys(restated)}`] : []),
+  ];
   return [
+    ...journeys,
     ...(newNodeCount > 0 ? [formatQuantity(newNodeCount, "new component")] : []),
     ...(newEdges > 0 ? [formatQuantity(newEdges, "connection")] : []),
     ...into,

@@ -29,7 +29,8 @@ export function isSketch(text: string): boolean {
 
 /** Returns true if a component has a request rate, which no other diagram language can express. */
 export function hasRate(text: string): boolean {
-  return parseTextSyntax(text.slice(0, sampleLength)).nodes.some(({ rates }) => rates !== undefined);
+  const { nodes, journeys } = parseTextSyntax(text.slice(0, sampleLength));
+  return journeys !== undefined || nodes.some(({ rates }) => rates !== undefined);
 }
 
 export function isProse(text: string): boolean {
@@ -57,7 +58,8 @@ type LineType = "statement" | "neutral" | "other";
 
 /** @param connected the lowercase names on the lines that have an arrow */
 function classifyLine(line: string, connected?: ReadonlySet<string>): LineType {
-  const { nodes, arrows, notes } = parseTextSyntax(line);
+  const { nodes, arrows, notes, journeys } = parseTextSyntax(line);
+  if (journeys !== undefined) return "statement";
   const components = nodes.filter(({ isGroup }) => !isGroup);
   if (!components.every(isPlausible)) return "other";
   if (arrows.length > 0 && components.length > 0 && arrow.test(line)) return "statement";

@@ -161,7 +161,9 @@ export class EdgePlanner {
     }
     const isDisplayOnly = meaning === "shows" || this.#touchesEmptyGroup(source, target, at);
     // A display-only connection has no traffic, so options such as "timeout 2s" become its label.
-    const text = label ?? (isDisplayOnly ? flow?.text : undefined);
+    const text = label ?? (isDisplayOnly ? flow?.text : flow?.inRoute?.isParallel && "in parallel");
+    if (flow?.inRoute !== undefined && !isDisplayOnly)
+      this.#warn({ at, text: `To apply all of “${flow.text}”, write this call in a journey block.` });
     const name = text?.slice(0, limits.labelLength);
     if (name !== text) this.#warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
     const settings: Settings = {

@@ -9,7 +9,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
 import { baseNameOf } from "./node-name-index.ts";
-import { parseTextSyntax } from "./parse-text-syntax.ts";
+import { noTarget, parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedNode } from "./parsed-text.ts";
 import { resolveNewNode } from "./plan-node.ts";
 import { quoteText } from "./quoted-text.ts";
@@ -30,10 +30,11 @@ export class NodeWriter {
   readonly #names = new Map<string, string>();
   readonly #first = new Map<string, string>();
 
-  constructor(design: Design, isExplicit: boolean) {
+  /** @param inBlocks the journeys whose rates are written elsewhere */
+  constructor(design: Design, isExplicit: boolean, inBlocks: readonly Journey[]) {
     const taken = new Set<string>();
     const mentions: Mention[] = [];
-    const journeys = [...design.journeys.values()];
+    const journeys = [...design.journeys.values()].filter((journey) => !inBlocks.includes(journey));
     const baseNames = new Set([...design.nodes.values()].map(({ name = "" }) => baseNameOf(name)));
     for (const node of design.nodes.values()) {
       const title = catalog.get(node.kind)?.title ?? node.kind;
@@ -79,7 +80,7 @@ function writeName(name: string): string {
   // Quote the name unless it parses back unchanged, because a shortened name could match another component.
   const isPlain = component !== null && component.name === name && resolveNewNode(component).name === name;
   // Also quote a name that looks like a call option. After a comma, it would parse as part of the previous label.
-  return isPlain && parseCallOptions(name) === null ? name : quoteText(name);
+  return isPlain && !noTarget.test(name) && parseCallOptions(name) === null ? name : quoteText(name);
 }
 
 function writeMention(

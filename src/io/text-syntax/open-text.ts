@@ -26,6 +26,10 @@ export function openDetectedText(name: string, source: string): DesignReadResult
 export function openText(name: string, text: string): DesignReadResult {
   const design = emptyDesign(titleFromFileName(name));
   const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes, isWholeDesign: true });
+  if (plan.error !== null) {
+    const { at, message, ...problem } = plan.error;
+    return fail([{ ...problem, ...toDocumentWarning({ at, text: message }, text) }]);
+  }
   const outcome = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
   if (!outcome.ok) return fail([outcome.problem]);
   return {

@@ -27,7 +27,7 @@ export function parsePastedText(text: string): ParsedText | null {
   });
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
-  if (!isDiagram && !isList(lines)) return null;
+  if (!isDiagram && !isList(lines) && !hasJourneyBlock(text)) return null;
   const statements = lines.filter((line) => !isSentence(line));
   const parsed = parseTextSyntax(statements.join("\n"));
   const skipped = lines.length - statements.length;
@@ -41,6 +41,10 @@ export function isSentence(line: string): boolean {
   const { nodes, arrows } = parseTextSyntax(line);
   const isLong = nodes.some(({ name }) => name.split(" ").length > maxWordsInName);
   return isLong || /[?!:]\s*$/.test(line) || (arrows.length === 0 && / \S{1,40}\.\s*$/.test(line));
+}
+
+function hasJourneyBlock(text: string): boolean {
+  return /^journey\b/im.test(text) && parseTextSyntax(text).journeys !== undefined;
 }
 
 function isList(lines: readonly string[]): boolean {

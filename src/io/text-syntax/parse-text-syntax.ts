@@ -3,10 +3,12 @@ import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
+import { takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
 import type {
   Amounts,
   ParsedArrow,
+  ParsedJourney,
   ParsedNode,
   ParsedNote,
   ParsedText,
@@ -24,10 +26,16 @@ const bracket = /[ \t]{0,16}(?:[-*•] )?([[\]()])/y;
 /** Matches "(b, c)" and "(b (worker), c)". Without a comma, the parentheses give an unnamed component's type. */
 const roundList = /[ \t]{0,16}\((?:[ \t]{0,16}\r?\n|((?:[^(),\n]|\([^()\n]{0,80}\)){1,200},[^()\n]{0,200}))/y;
 
+const missingBrace = "The missing closing brace was added.";
+
+/** In a journey block, this target says that a caller makes no calls, or only the listed ones. */
+export const noTarget = /^(?:nothing(?: else)?|none)$/i;
+
 /** The parser's state inside one pair of braces, or at the top level. */
 interface Scope {
   readonly groupIndex: number | undefined;
   readonly chain: Chain;
+  readonly isJourney?: true;
 }
 
 /** Parses the text syntax in linear time. Parsing never fails: unrecognized text becomes a component name. */
@@ -39,6 +47,9 @@ class TextSyntaxParser {
   readonly #cursor: Cursor;
   readonly #nodes: ParsedNode[] = [];
   readonly #arrows: ParsedArrow[] = [];
+  readonly #journeys: ParsedJourney[] = [];
+  /** The open journey block. It's added to `#journeys` when it closes. */
+  #journey: (ParsedJourney & { exactCallers: number[]; sourceIndex?: number }) | null = null;
   readonly #notes: ParsedNote[] = [];
   readonly #warnings: ParseWarning[] = [];
   readonly #outerScopes: Scope[] = [];
@@ -70,15 +81,16 @@ class TextSyntaxParser {
       else this.#handleToken(token, { from, to: cursor.offset });
     }
     if (this.#outerScopes.length > 0) {
-      const at = { from: cursor.text.length, to: cursor.text.length };
-      this.#warnings.push({ at, text: "The missing closing brace was added." });
+      const at = this.#journey?.at ?? { from: cursor.text.length, to: cursor.text.length };
+      this.#warnings.push({ at, text: missingBrace });
     }
     this.#endChain();
     while (this.#outerScopes.length > 0) {
       this.#close();
       this.#endChain();
     }
-    return { nodes: this.#nodes, arrows: this.#arrows, notes: this.#notes, warnings: this.#warnings };
+    const journeys = this.#journeys.length > 0 && { journeys: this.#journeys };
+    return { nodes: this.#nodes, arrows: this.#arrows, ...journeys, notes: this.#notes, warnings: this.#warnings };
   }
 
   #handleToken(token: Token, at: TextRange): void {
@@ -122,7 +134,7 @@ class TextSyntaxParser {
   }
 
   #name(): void {
-    if (this.#bracket() || this.#verb()) return;
+    if (this.#openJourney() || this.#bracket() || this.#verb()) return;
     const previous = this.#nodes.at(-1);
     const follows = this.#isAfterComma || this.#closedListSize > 0;
     const hasLayout = (previous?.shards ?? previous?.partitions ?? previous?.replicas) !== undefined;
@@ -134,6 +146,10 @@ class TextSyntaxParser {
     if (read === null) return;
     const { component, amounts, warnings } = read;
     this.#warnings.push(...warnings);
+    if (this.#journey !== null && this.#scope.chain.hasArrow && !component.isQuoted && noTarget.test(component.name)) {
+      for (const caller of this.#scope.chain.dropArrow()) this.#journey.exactCallers.push(caller);
+      return;
+    }
     const isNameless =
       component.name === "" &&
       !component.isQuoted &&
@@ -214,6 +230,7 @@ class TextSyntaxParser {
         ...definedFields({ parentIndex: groupIndex }),
         isGroup: false,
       }) - 1;
+    if (this.#journey !== null) this.#journey.sourceIndex ??= index;
     chain.add(index, this.#isFallback);
     this.#isFallback = false;
     this.#isAfterComma = false;
@@ -221,6 +238,20 @@ class TextSyntaxParser {
     this.#lastNodeInLine = index;
     this.#adjacentNode = index;
     return index;
+  }
+
+  #openJourney(): boolean {
+    const journey = this.#scope.chain.isEmpty ? takeJourneyHeader(this.#cursor, this.#warnings) : null;
+    if (journey === null) return false;
+    if (this.#journey !== null) this.#warnings.push({ at: this.#journey.at, text: missingBrace });
+    while (this.#journey !== null) {
+      this.#close();
+      this.#endChain();
+    }
+    this.#journey = { ...journey, exactCallers: [] };
+    this.#outerScopes.push(this.#scope);
+    this.#scope = { groupIndex: this.#scope.groupIndex, chain: new Chain(), isJourney: true };
+    return true;
   }
 
   #open(at: TextRange): void {
@@ -235,7 +266,11 @@ class TextSyntaxParser {
   }
 
   #close(): void {
-    const { groupIndex } = this.#scope;
+    const groupIndex = this.#scope.isJourney ? undefined : this.#scope.groupIndex;
+    if (this.#scope.isJourney && this.#journey !== null) {
+      this.#journeys.push(this.#journey);
+      this.#journey = null;
+    }
     this.#scope = this.#outerScopes.pop() ?? this.#scope;
     this.#lastNodeInLine = groupIndex;
     this.#adjacentNode = groupIndex;
@@ -243,7 +278,8 @@ class TextSyntaxParser {
 
   #join(next: ArrowToken | null): void {
     const { arrow, unattachedLabels } = this.#scope.chain.end(next);
-    if (arrow !== null) this.#arrows.push(arrow);
+    const journey = { index: this.#journeys.length, endsChain: next === null || next.keepsSubject === true };
+    if (arrow !== null) this.#arrows.push(this.#journey === null ? arrow : { ...arrow, journey });
     for (const { nodeIndex, at, text } of unattachedLabels) this.#addNote(at, text, nodeIndex);
     this.#isFallback = false;
     this.#isAfterComma = false;
@@ -257,7 +293,7 @@ class TextSyntaxParser {
       this.#warnings.push({ at: danglingArrow, text: "Add a component name after the arrow." });
     this.#join(null);
     this.#isSentence = false;
-    this.#scope = { groupIndex: this.#scope.groupIndex, chain: new Chain() };
+    this.#scope = { ...this.#scope, chain: new Chain() };
   }
 
   #label(): void {

@@ -1,4 +1,4 @@
-import type { DesignNode, LatencyTarget, Settings } from "#src/core/design/document.ts";
+import type { DesignNode, Journey, LatencyTarget, Settings } from "#src/core/design/document.ts";
 
 /** A range of UTF-16 offsets in a text. `to` is exclusive. */
 export interface TextRange {
@@ -61,6 +61,14 @@ export interface CallOptions {
    */
   readonly fraction?: number;
   readonly isNoReply?: true;
+  /** The options that exist only in a journey block. */
+  readonly inRoute?: {
+    readonly isParallel?: true;
+    /** The name of the cache that a hit or miss refers to. */
+    readonly cacheName?: string;
+    /** Picks one of several connections between the same components, starting at 1. */
+    readonly edgeNumber?: number;
+  };
   readonly text: string;
 }
 
@@ -121,6 +129,20 @@ export interface ParsedArrow {
   readonly from: readonly ParsedEndpoint[] | null;
   /** The arrow's targets. Null if the line starts with "<-", in which case the selected component is the target. */
   readonly to: readonly ParsedEndpoint[] | null;
+  /** Set in a journey block. `index` refers to the parsed `journeys`. */
+  readonly journey?: { readonly index: number; readonly endsChain: boolean };
+}
+
+/** A journey block. It has either a rate or a number of users. */
+export interface ParsedJourney extends Pick<Journey, "operation" | "ratePerSecond" | "users" | "thinkTimeMs"> {
+  /** The range of the header. */
+  readonly at: TextRange;
+  readonly name: string;
+  readonly slos: Amounts;
+  /** The index in `nodes` of the block's first component. Absent if the block is empty. */
+  readonly sourceIndex?: number;
+  /** The indexes in `nodes` of the components before "-> nothing" or "-> nothing else". */
+  readonly exactCallers: readonly number[];
 }
 
 export interface ParsedNote {
@@ -135,6 +157,7 @@ export interface ParsedNote {
 export interface ParsedText {
   readonly nodes: readonly ParsedNode[];
   readonly arrows: readonly ParsedArrow[];
+  readonly journeys?: readonly ParsedJourney[];
   readonly notes: readonly ParsedNote[];
   readonly warnings: readonly ParseWarning[];
 }

@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { connectHops, type Hop, toHops } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
 import { EdgePlanner, type PlannedEdge } from "./edge-planner.ts";
 import { GroupResolver } from "./group-resolver.ts";
@@ -18,7 +19,8 @@ import { resolvePercentage } from "./plan-settings.ts";
 type End = Partial<ParsedEndpoint> & { readonly node: string };
 
 /**
- * Adds the text's connections to the draft. Returns the first arrow that a limit cut short, or null.
+ * Adds the text's connections to the draft. Returns the calls of its journey blocks, and the first arrow that a limit
+ * cut short, if any.
  * @param ids the node ID of each parsed component, up to the component limit
  */
 export function planConnections(
@@ -27,12 +29,12 @@ export function planConnections(
   selected: ReadonlySet<string>,
   draft: Draft,
   warn: (warn: ParseWarning) => void,
-): TextRange | null {
+): { readonly hops: readonly Hop[]; readonly truncatedAt: TextRange | null } {
   let truncatedAt: TextRange | null = null;
   const selectedEnds = [...selected].filter((id) => draft.before.nodes.has(id)).map((node) => ({ node }));
-  const endsOf = (ends: ParsedArrow["from"], { at }: ParsedArrow): readonly End[] | null => {
+  const endsOf = (ends: ParsedArrow["from"], { at, journey }: ParsedArrow): readonly End[] | null => {
     // An arrow at the start of a line connects from the selection, or else from the last component mentioned.
-    if (ends === null && selectedEnds.length > 0) return selectedEnds;
+    if (ends === null && journey === undefined && selectedEnds.length > 0) return selectedEnds;
     const last = ends === null ? nodes.findLastIndex((parsedNode) => parsedNode.at.from < at.from) : 0;
     if (last === -1) return null;
     return (ends ?? [{ nodeIndex: last }]).flatMap((end) => {
@@ -40,7 +42,7 @@ export function planConnections(
       return node === undefined ? [] : [{ ...end, node }];
     });
   };
-  const plannedEdges: (PlannedEdge & { readonly callee: number | undefined })[] = [];
+  const plannedEdges: (PlannedEdge & { readonly callee: number | undefined; readonly arrow: ParsedArrow })[] = [];
   for (const arrow of arrows) {
     const [from, to] = [endsOf(arrow.from, arrow), endsOf(arrow.to, arrow)];
     if (from === null || to === null)
@@ -52,7 +54,7 @@ export function planConnections(
         break;
       }
       for (const end of to ?? [])
-        plannedEdges.push({ ...toPlannedEdge(arrow, start, end, draft), callee: end.nodeIndex });
+        plannedEdges.push({ ...toPlannedEdge(arrow, start, end, draft), callee: end.nodeIndex, arrow });
     }
   }
 
@@ -62,9 +64,23 @@ export function planConnections(
     ...[...draft.before.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     ...plannedEdges.filter(({ meaning }) => meaning !== "shows"),
   ];
-  const plan = new EdgePlanner(draft, new GroupResolver(draft.nodes.values(), findLinks), warn);
+  const groups = new GroupResolver(draft.nodes.values(), findLinks);
+  const plan = new EdgePlanner(draft, groups, warn);
+  const hops: Hop[] = [];
+  const routedCallees = new Set<number | undefined>();
   const callsByIndex = new Map<number | undefined, string[]>();
   for (const planned of plannedEdges) {
+    if (planned.arrow.journey !== undefined) {
+      const callee = nodes[planned.callee ?? -1];
+      const own = callee && flowOf(callee, draft.nodes.get(planned.target)?.kind ?? "");
+      const flow = { text: "", ...own, ...planned.flow, settings: { ...own?.settings, ...planned.flow?.settings } };
+      const added = toHops({ ...planned, flow }, draft, groups);
+      hops.push(...added);
+      if (added.length > 0) {
+        routedCallees.add(planned.callee);
+        continue;
+      }
+    }
     const calls = callsByIndex.get(planned.callee) ?? [];
     calls.push(...plan.draw(planned));
     callsByIndex.set(planned.callee, calls);
@@ -73,10 +89,12 @@ export function planConnections(
       break;
     }
   }
+  connectHops(hops, draft, plan, warn);
+  if (plan.isTruncated) truncatedAt ??= hops.at(-1)?.at ?? null;
   for (const [index, id] of ids.entries()) {
     const component = nodes[index];
     const flow = component === undefined ? null : flowOf(component, draft.nodes.get(id)?.kind ?? "");
-    if (component === undefined || flow === null) continue;
+    if (component === undefined || flow === null || routedCallees.has(index)) continue;
     const calls = callsByIndex.get(index) ?? callsOf(id, flow, draft);
     if (calls.length === 0)
       warn({
@@ -86,7 +104,7 @@ export function planConnections(
     for (const call of calls) plan.setFlow(call, flow, component.at);
   }
   plan.finish();
-  return truncatedAt;
+  return { hops, truncatedAt };
 }
 
 /** A worker whose only input is a cache that it "reads from" takes its jobs from there, as Sidekiq does from Redis. */

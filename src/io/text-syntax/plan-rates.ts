@@ -77,7 +77,7 @@ function newJourney(node: DesignNode, operation: ParsedRate["operation"], draft:
  * Removes a journey's fixed user count and recorded traffic trace, because each conflicts with an explicit request
  * rate.
  */
-function withoutUsers(journey: Journey): Journey {
+export function withoutUsers(journey: Journey): Journey {
   const { users, thinkTimeMs, arrivals, ...rest } = journey;
   if (users === undefined && arrivals?.pattern !== "trace") return journey;
   return arrivals === undefined || arrivals.pattern === "trace" ? rest : { ...rest, arrivals };

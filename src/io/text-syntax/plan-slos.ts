@@ -3,7 +3,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Draft } from "./design-draft.ts";
-import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
+import type { Amounts, ParsedNode, ParseWarning, TextRange } from "./parsed-text.ts";
 import { resolvePercentage } from "./plan-settings.ts";
 
 /**
@@ -23,10 +23,6 @@ export function planSlos(
     const slos = resolvePercentage(component, node?.kind ?? "");
     if (node === undefined || (slos.latencyTargets ?? slos.availability) === undefined) continue;
     const { at } = component;
-    if ((slos.availability ?? 0) > 1) {
-      warn({ at, text: "Availability can't be above 100%, so these SLOs are ignored." });
-      continue;
-    }
     const all = [...draft.journeys.values()];
     let journeys = all.filter(({ source }) => source === node.id);
     if (journeys.length === 0) {
@@ -41,7 +37,7 @@ export function planSlos(
           : `This SLO applies end to end, to the journeys from ${joinWithAnd(sources)}.`;
       warn({ at, text });
     }
-    for (const journey of journeys) draft.journeys.set(journey.id, withSlos(journey, slos));
+    for (const journey of journeys) draft.journeys.set(journey.id, withSlos(journey, slos, at, warn));
   }
 }
 
@@ -53,7 +49,16 @@ function findCallers({ edges }: Draft): ReadonlyMap<string, readonly string[]> {
   return callers;
 }
 
-function withSlos(journey: Journey, { latencyTargets, availability }: Amounts): Journey {
+export function withSlos(
+  journey: Journey,
+  { latencyTargets, availability }: Amounts,
+  at: TextRange,
+  warn: (warn: ParseWarning) => void,
+): Journey {
+  if ((availability ?? 0) > 1) {
+    warn({ at, text: "Availability can't be above 100%, so these SLOs are ignored." });
+    return journey;
+  }
   const byPercentile = new Map(
     [...(journey.latencyTargets ?? []), ...(latencyTargets ?? [])].map((target) => [target.percentile, target]),
   );

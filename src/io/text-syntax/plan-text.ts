@@ -12,6 +12,7 @@ import { moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
+import { JourneyPlanner, type TextError } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
 import { planRates } from "./plan-rates.ts";
@@ -43,6 +44,8 @@ export interface TextPlan {
   /** A preview such as "3 new components, 3 connections, from Booking API". */
   readonly summary: string;
   readonly mentions: readonly Mention[];
+  /** If this is set, don't apply the plan. It's also the first warning. */
+  readonly error: TextError | null;
   readonly warnings: readonly ParseWarning[];
 }
 
@@ -64,16 +67,18 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
 
   const nameIndex = new NodeNameIndex(design.nodes.values(), selected);
   const { ids, finish } = planNodes({ ...parsed, nodes: parsed.nodes.slice(0, maxNodes) }, draft, nameIndex, warn);
+  const blocks = new JourneyPlanner(parsed, ids, draft, warn);
   for (const [index, component] of parsed.nodes.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
-    if (node !== undefined) planRates(node, component, draft, warn);
+    if (node !== undefined)
+      planRates(node, { at: component.at, rates: blocks.uncoveredRates(node.id, component) }, draft, warn);
   }
   const firstSkipped = parsed.nodes[maxNodes];
   if (firstSkipped !== undefined) {
     truncations.push({ at: firstSkipped.at, text: `Only the first ${formatCount(maxNodes)} components are added.` });
   }
 
-  const truncatedAt = planConnections(parsed, ids, selected, draft, warn);
+  const { hops, truncatedAt } = planConnections(parsed, ids, selected, draft, warn);
   if (truncatedAt !== null) {
     const text = `The limit is ${formatCount(limits.edges)} connections, so the rest are left out, starting with this arrow.`;
     truncations.push({ at: truncatedAt, text });
@@ -81,6 +86,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   finish();
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
+  const error = blocks.finish(hops);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));
   const notes = new NotePlanner(parsed, ids, added, draft);
@@ -101,11 +107,20 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   return {
     drawn,
     isEmpty,
-    undoLabel: formatUndoLabel(drawn, design),
-    summary: summarizePlan(drawn, design, mentions[0]),
+    undoLabel: formatUndoLabel(drawn, design, blocks.journeys),
+    summary: summarizePlan(drawn, design, mentions[0], blocks.journeys),
     mentions,
-    warnings: [...truncations, ...warnings],
+    error,
+    warnings: [
+      ...(error === null ? [] : [{ at: error.at, text: formatTextError(error) }]),
+      ...truncations,
+      ...warnings,
+    ],
   };
+}
+
+export function formatTextError({ message, expected }: TextError): string {
+  return `${message} Expected ${expected}.`;
 }
 
 /** Warns if a rate is set on a component that has callers, because the rate adds to their traffic. */

@@ -1,7 +1,7 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import type { Amounts } from "./parsed-text.ts";
+import type { Amounts, ParsedJourney } from "./parsed-text.ts";
 import { connector, maxPhraseLength, readSuffixes, type Suffix, suffix } from "./read-suffixes.ts";
 import { numberedNoun, startsWithCompound, startsWithUnit } from "./unknown-amount.ts";
 
@@ -188,6 +188,26 @@ export function readAmounts(text: string, followsName = false): { readonly amoun
   // Fast path for one-word names: text with no digit and no space can't contain an amount.
   if (!/\d|\S\s+\S/.test(text)) return { amounts: {}, rest: text.trimEnd().length };
   const { values, rest } = readSuffixes(text, suffixes, followsName ? "with" : "");
+  return { amounts: values.reduce(mergeAmounts, {}), rest };
+}
+
+type JourneyAmounts = Amounts & Pick<ParsedJourney, "users" | "thinkTimeMs">;
+
+const journeySuffixes: readonly Suffix<JourneyAmounts>[] = [
+  ...labeledSuffixes(String.raw`think(?:\stime)?`, duration, ([digits, unit]) => {
+    const thinkTimeMs = toMs(digits, unit);
+    return thinkTimeMs === null ? null : { thinkTimeMs };
+  }),
+  suffix(String.raw`${rateNumber}\s(?:concurrent\s)?users?`, ([digits, multiple = ""]) => {
+    const users = Math.round(amountOf(`${digits}${multiple}/s`, "/s") ?? 0);
+    return users < 1 ? null : { users };
+  }),
+  ...suffixes,
+];
+
+/** Parses the amounts at the end of a journey block's header. */
+export function readJourneyAmounts(text: string): { readonly amounts: JourneyAmounts; readonly rest: number } {
+  const { values, rest } = readSuffixes(text, journeySuffixes);
   return { amounts: values.reduce(mergeAmounts, {}), rest };
 }
 

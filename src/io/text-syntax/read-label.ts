@@ -41,16 +41,29 @@ const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
   suffix(String.raw`weight\s(${decimal})`, ([weight]) => ({ weight: Number(weight) })),
   suffix(percent, ([number]) => ({ fraction: toRatio(number) })),
   suffix(String.raw`[x×*]\s?(${decimal})|(${decimal})[x×]`, ([after, before]) => ({ calls: Number(after ?? before) })),
+  suffix(String.raw`routes\sonly`, () => ({ calls: {} })),
+  suffix(String.raw`(?:in\s)?parallel`, () => ({ isParallel: true })),
+  suffix(String.raw`via\sconnection\s([1-9]\d{0,3})`, ([number]) => ({ edgeNumber: Number(number) })),
+  suffix(String.raw`on\s(miss|hit)\sof\s([^,:]+)`, ([outcome = "", cacheName = ""]) => ({
+    condition: outcome.toLowerCase(),
+    cacheName,
+  })),
 ];
 
 /** Parses call options. Returns null if the text contains anything else or sets an option twice. */
 export function parseCallOptions(text: string): CallOptions | null {
   const { values, rest } = readSuffixes(text, callOptionSuffixes);
   const entries = values.flatMap((value) => Object.entries(value));
-  const { fraction, isNoReply, ...settings }: Settings = Object.fromEntries(entries);
+  const { fraction, isNoReply, isParallel, cacheName, edgeNumber, ...settings }: Settings = Object.fromEntries(entries);
   if (rest > 0 || entries.length === 0 || new Set(entries.map(([key]) => key)).size < entries.length) return null;
+  const inRoute = {
+    ...(isParallel === true && { isParallel }),
+    ...(typeof cacheName === "string" && { cacheName }),
+    ...(typeof edgeNumber === "number" && { edgeNumber }),
+  };
   return {
     settings,
+    ...(Object.keys(inRoute).length > 0 && { inRoute }),
     ...(typeof fraction === "number" && { fraction }),
     ...(isNoReply === true && { isNoReply }),
     text: text.trim(),
@@ -58,7 +71,7 @@ export function parseCallOptions(text: string): CallOptions | null {
 }
 
 /** In a label with one of these words, a percentage or a factor doesn't describe traffic. */
-const otherMeasure =
+export const otherMeasure =
   /\b(?:hits?|miss(?:es)?|sl[ao]|uptime|availability|cpu|errors?|replica\w*|faster|slower|compress\w*|x86|batch\w*|bulk)\b/i;
 
 /** Returns true if a phrase that parses as an option also means that option between these words of a label. */

@@ -39,6 +39,16 @@ export class Chain {
     return last.length > 0;
   }
 
+  get isEmpty(): boolean {
+    return this.#arrowToken === null && this.#group.length === 0;
+  }
+
+  /** Ends the pending arrow without a target, and returns the indexes of its sources. */
+  dropArrow(): readonly number[] {
+    if (this.#group.length === 0) this.#arrowToken = null;
+    return this.#before?.map(({ nodeIndex }) => nodeIndex) ?? [];
+  }
+
   get hasArrow(): boolean {
     return this.#arrowToken !== null;
   }

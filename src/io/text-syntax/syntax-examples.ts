@@ -14,4 +14,5 @@ export const syntaxExamples: readonly (readonly [meaning: string, example: strin
   ["Timeout", "api -> db: timeout 2s"],
   ["Type or product", "orders (dynamodb)"],
   ["Group", "eu-west { api -> db }"],
+  ["Journey", "journey Pay: writes 9/s { app -> api }"],
 ];

@@ -71,8 +71,7 @@ export function writeSettings(kind: string, settings: Settings): readonly (reado
 /** Formats the rates of the journeys that start at one component, and the SLOs that they all share. */
 export function writeJourneys(journeys: readonly Journey[], isExplicit: boolean): readonly string[] {
   const rated = journeys.filter(({ ratePerSecond }) => ratePerSecond !== undefined);
-  const [first] = rated;
-  if (first === undefined) return [];
+  if (rated.length === 0) return [];
   const isSingleRate = rated.every(({ guessed }) =>
     [singleRateRule, writeShareRule].includes(guessed?.["operation"] ?? ""),
   );
@@ -85,14 +84,18 @@ export function writeJourneys(journeys: readonly Journey[], isExplicit: boolean)
           ({ operation = "read", ratePerSecond = 0 }) =>
             `${operation}s ${formatRate(ratePerSecond, isSingleRate ? 10 : 17)}`,
         );
+  return [...rates, ...writeSlos(rated)];
+}
+
+/** Formats the SLOs that all of the journeys share. */
+export function writeSlos(rated: readonly Journey[]): readonly string[] {
   const [latencies = [], ...others] = rated.map(({ latencyTargets = [] }) =>
     latencyTargets.map(({ percentile, ms }) => `p${formatDecimal(percentile)} < ${formatMs(ms)}`),
   );
-  const { availabilityTarget: availability } = first;
+  const availability = rated[0]?.availabilityTarget;
   const isShared =
     availability !== undefined && rated.every(({ availabilityTarget }) => availabilityTarget === availability);
   return [
-    ...rates,
     ...latencies.filter((slo) => others.every((slos) => slos.includes(slo))),
     ...(isShared ? [`${formatPercent(availability)} availability`] : []),
   ];
@@ -115,7 +118,7 @@ const multiples = [
 ] as const;
 
 /** Returns the shortest text that parses to this rate to `precision` significant digits. 17 digits are exact. */
-function formatRate(perSecond: number, precision: number): string {
+export function formatRate(perSecond: number, precision: number): string {
   const round = (rate: number): number => roundToDigits(rate, precision);
   const candidates = spans.flatMap(([span, seconds]) => {
     const amount = roundToDigits(perSecond * seconds, Math.min(12, precision));

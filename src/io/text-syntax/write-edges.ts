@@ -1,6 +1,6 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
-import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
@@ -9,11 +9,13 @@ import { ascending } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { isExplicitlyDisplayOnly } from "./edge-planner.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
+import { isRoutesOnly } from "./implied-calls.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import { encodeLineBreaks, quoteText } from "./quoted-text.ts";
 import { formatDecimal, formatMs, formatPercent } from "./write-amounts.ts";
 
 export interface EdgeText {
+  readonly id: string;
   readonly source: string;
   readonly target: string;
   readonly operator: "->" | "~>" | "=>" | "..>";
@@ -32,23 +34,32 @@ export function writeEdges(design: Design): readonly EdgeText[] {
     [edge.source, edge.target].some((id) => kindDirectory.isContainer(kindOf(id))) ||
     (edge.guessed === undefined && kindDirectory.isSource(kindOf(edge.target)));
   return withoutDuplicates([...design.edges.values()], isDisplayOnly).map((edge): EdgeText => {
-    const { source, target } = edge;
-    if (isDisplayOnly(edge)) return { source, target, operator: "..>", isFallback: false, label: writeLabel(edge, "") };
+    const { id, source, target } = edge;
+    if (isDisplayOnly(edge))
+      return { id, source, target, operator: "..>", isFallback: false, label: writeLabel(edge, "") };
     const { mode, condition } = userSettings(edge);
     const replicates = mode === "replication" && canReplicate(kindOf(source), kindOf(target));
     const operator = replicates ? "=>" : mode === "asynchronous" ? "~>" : "->";
     const flow = [
       ...(operator === "->" && mode !== undefined ? [mode === "replication" ? "as replication" : "synchronous"] : []),
-      ...writeCallOptions(edge, weighted.has(edge.id)),
+      ...writeCallOptions(userSettings(edge), weighted.has(edge.id)),
+      ...(edge.drawnOnly === false ? ["not a reply"] : []),
+      ...(isRoutesOnly(edge) ? ["routes only"] : []),
       ...(targetGroups.has(edge.id) ? [`target group ${targetGroups.get(edge.id)}`] : []),
     ];
-    return { source, target, operator, isFallback: condition === "fallback", label: writeLabel(edge, flow.join(" ")) };
+    return {
+      id,
+      source,
+      target,
+      operator,
+      isFallback: condition === "fallback",
+      label: writeLabel(edge, flow.join(" ")),
+    };
   });
 }
 
-function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly string[] {
-  const settings = userSettings(edge);
-  const { condition, operation, calls, weight, batch, timeoutMs, retries, transaction, endsLoop } = settings;
+export function writeCallOptions(settings: Settings, isWeighted: boolean): readonly string[] {
+  const { condition, cacheName, operation, calls, weight, batch, timeoutMs, retries, transaction, endsLoop } = settings;
   const number = (value: JsonValue | undefined, format: (value: number) => string): readonly string[] =>
     typeof value === "number" ? [format(value)] : [];
   // The parser reads a percentage as the weight on a weighted connection, and as the call count on any other. Only that
@@ -57,7 +68,7 @@ function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly strin
   return [
     ...(condition === undefined || condition === "fallback"
       ? []
-      : [condition === "always" ? "always" : `on ${condition}`]),
+      : [condition === "always" ? "always" : `on ${condition}${cacheName ? ` of ${cacheName}` : ""}`]),
     ...(operation === undefined ? [] : [`as ${operation}`]),
     ...number(weight, (value) =>
       isWeighted && isPercentage(value) ? formatPercent(value) : `weight ${formatDecimal(value)}`,
@@ -71,7 +82,6 @@ function writeCallOptions(edge: DesignEdge, isWeighted: boolean): readonly strin
     ...["idempotent", "optional"].filter((flag) => settings[flag] === true),
     ...(transaction === true ? ["in a transaction"] : []),
     ...(endsLoop === true ? ["ends loop"] : []),
-    ...(edge.drawnOnly === false ? ["not a reply"] : []),
   ];
 }
 

@@ -7,6 +7,7 @@ import { walkTree } from "#src/core/util/walk-tree.ts";
 import { NodeWriter } from "./node-writer.ts";
 import { encodeLineBreaks } from "./quoted-text.ts";
 import { type EdgeText, writeEdges } from "./write-edges.ts";
+import { journeysInBlocks, writeJourneyBlocks } from "./write-journey-blocks.ts";
 
 /**
  * Writes a design in the text syntax, with user-set values only. Parsing and rewriting the output gives the same text.
@@ -56,7 +57,7 @@ class TextSyntaxWriter {
 
   constructor(design: Design, isExplicit: boolean) {
     this.#design = design;
-    this.#nodeWriter = new NodeWriter(design, isExplicit);
+    this.#nodeWriter = new NodeWriter(design, isExplicit, journeysInBlocks(design));
   }
 
   text(): string {
@@ -64,9 +65,11 @@ class TextSyntaxWriter {
     for (const node of nodes.values()) {
       if (node.parent === undefined && this.#isContainer(node.id)) this.#lines.push(this.#writeGroup(node.id));
     }
-    for (const edges of splitAtReplies(writeEdges(this.#design))) this.#writeArrows(edges);
+    const written = writeEdges(this.#design);
+    for (const edges of splitAtReplies(written)) this.#writeArrows(edges);
     for (const { id } of nodes.values()) if (!this.#named.has(id)) this.#lines.push(this.#name(id));
     for (const annotation of annotations.values()) this.#writeNote(annotation);
+    this.#lines.push(...writeJourneyBlocks(this.#design, written, (id) => this.#name(id)));
     return this.#lines.map((line) => `${line}\n`).join("");
   }
 

@@ -67,3 +67,21 @@ export function contentOf({ nodes, edges, journeys, annotations }: Design): read
     ),
   ].sort();
 }
+
+/** Formats each listed caller's calls by component name. "&" joins parallel calls. */
+export function routesOf({ nodes, edges, journeys }: Design): Readonly<Record<string, string>> {
+  const nameOf = (id = "") => (nodes.get(id)?.name ?? id).toLowerCase();
+  const entries = [...journeys.values()].flatMap(({ id, name = id, route = [] }) =>
+    route.map(({ caller, calls }) => {
+      const texts = calls.map(({ edge, parallel, ...fields }, index) => {
+        const separator = parallel !== undefined && parallel === calls[index - 1]?.parallel ? " & " : ", ";
+        const values = Object.entries(fields).map(
+          ([key, value]) => ` ${key}=${key === "of" ? nameOf(fields.of) : value}`,
+        );
+        return `${index === 0 ? "" : separator}${nameOf(edges.get(edge)?.target)}${values.sort().join("")}`;
+      });
+      return [`${name} at ${nameOf(caller)}`, texts.join("")];
+    }),
+  );
+  return Object.fromEntries(entries);
+}

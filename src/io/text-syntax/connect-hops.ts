@@ -1,0 +1,127 @@
+import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { passThroughPath } from "#src/core/planning/journeys/pass-through-path.ts";
+import { groupBy, indexById } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import type { Draft } from "./design-draft.ts";
+import { type EdgePlanner, isExplicitlyDisplayOnly, type PlannedEdge } from "./edge-planner.ts";
+import { canReplicate } from "./edge-roles.ts";
+import type { GroupResolver } from "./group-resolver.ts";
+import type { CallOptions, ParsedArrow, ParseWarning } from "./parsed-text.ts";
+
+/** A call in a journey block. Its target can be behind routers and proxies. */
+export interface Hop extends PlannedEdge {
+  readonly arrow: ParsedArrow;
+  readonly flow: CallOptions;
+}
+
+/** Resolves groups to their members. Returns nothing for an arrow that routes don't list, such as a fallback. */
+export function toHops(hop: Hop, { nodes }: Draft, groups: GroupResolver): readonly Hop[] {
+  const kindOf = (id: string): string => nodes.get(id)?.kind ?? "";
+  const { meaning, flow, isFallback } = hop;
+  const [from, to] = [kindOf(hop.source), kindOf(hop.target)];
+  const isReplication =
+    flow.settings["mode"] === "replication" ||
+    (roleOf(from) === "store" && roleOf(to) === "replica") ||
+    (meaning === "copies" && canReplicate(from, to));
+  if (meaning === "shows" || isFallback === true || isReplication) return [];
+  const link = meaning === "reads" && roleOf(to) === "broker" ? { source: hop.target, target: hop.source } : hop;
+  const membersAt = (end: "source" | "target") =>
+    groups.resolve(link, end).ids.filter((id) => roleOf(kindOf(id)) !== "container");
+  return membersAt("source").flatMap((source) =>
+    membersAt("target").flatMap((target) => (source === target ? [] : [{ ...hop, source, target }])),
+  );
+}
+
+/** Returns the connections between two components that a block's call can refer to. */
+export function edgesBetween({ edges }: Pick<Design, "edges">, source: string, target: string): readonly DesignEdge[] {
+  return [...edges.values()].filter(
+    (edge) => edge.source === source && edge.target === target && !isExplicitlyDisplayOnly(edge),
+  );
+}
+
+/** Among several connections, prefers the one with the call's number, label, or operation. */
+export function directEdge(
+  design: Pick<Design, "edges">,
+  { source, target, label, flow }: Hop,
+  operation?: string,
+): DesignEdge | undefined {
+  const edges = edgesBetween(design, source, target);
+  const wanted = flow.settings["operation"] ?? operation;
+  return (
+    edges[(flow.inRoute?.edgeNumber ?? 0) - 1] ??
+    edges.find(({ name }) => label !== undefined && name?.toLowerCase() === label.toLowerCase()) ??
+    edges.find(({ settings }) => wanted !== undefined && settings?.["condition"] === wanted) ??
+    edges[0]
+  );
+}
+
+/** Adds the connections that the blocks need, and applies the settings that belong to a connection, such as timeouts. */
+export function connectHops(
+  hops: readonly Hop[],
+  draft: Draft,
+  planner: EdgePlanner,
+  warn: (warning: ParseWarning) => void,
+): void {
+  for (const { source, target, at } of findUnconnected(hops, draft)) {
+    // With no calls of its own, the connection serves only the routes that list it.
+    planner.draw({ source, target, at, meaning: "calls", flow: { settings: { calls: {} }, text: "" } });
+  }
+  const typed = new Map<string, JsonValue>();
+  for (const hop of hops) {
+    const { source, target, at, meaning, flow } = hop;
+    const { calls: _calls, operation: _operation, condition: _condition, ...options } = flow.settings;
+    const isAsync = meaning === "sends" || (!hop.isLiteral && /\basync\b/i.test(hop.label ?? ""));
+    const settings = Object.entries({ ...(isAsync && { mode: "asynchronous" }), ...options });
+    if (settings.length === 0) continue;
+    const isDirect = directEdge(draft, hop) !== undefined;
+    const isPicked = flow.inRoute?.edgeNumber !== undefined;
+    const edges = !isDirect
+      ? (passThroughPath(draft.design, source, target) ?? []).filter((edge) => edge.source === source)
+      : edgesBetween(draft, source, target).filter((edge) => !isPicked || edge === directEdge(draft, hop));
+    for (const edge of edges) {
+      const name = `The connection from ${nodeName(draft.design, source)} to ${nodeName(draft.design, edge.target)}`;
+      for (const [key, value] of settings) {
+        if (key === "mode" && !isDirect && userSettings(edge)[key] !== value) {
+          warn({ at, text: `${name} can carry other calls, so its mode isn't changed. Set it outside the block.` });
+          continue;
+        }
+        if ((typed.get(`${edge.id} ${key}`) ?? value) !== value)
+          warn({
+            at,
+            text: `${name} has one ${key} setting for all journeys, so this value replaces the earlier one.`,
+          });
+        typed.set(`${edge.id} ${key}`, value);
+        planner.setFlow(edge.id, { settings: { [key]: value } }, at);
+      }
+    }
+  }
+}
+
+/** Returns the hops that have no path. The hops of all blocks count, so the order of the blocks doesn't matter. */
+function findUnconnected(hops: readonly Hop[], draft: Draft): readonly Hop[] {
+  const missing = new Map(
+    hops.filter((hop) => directEdge(draft, hop) === undefined).map((hop) => [`${hop.source} ${hop.target}`, hop]),
+  );
+  if (missing.size === 0) return [];
+  const edges = new Map<string, DesignEdge>(draft.edges);
+  for (const [id, { source, target }] of missing) edges.set(id, { id, source, target, guessed: {} });
+  const inferred = inferTraffic({ ...draft.design, edges });
+  const outgoing = groupBy([...edges.values()], ({ source }) => source);
+  for (const [id, { source, target }] of missing) {
+    const isOther = (edge: DesignEdge): boolean => edge.id !== id && (draft.edges.has(edge.id) || missing.has(edge.id));
+    const reached = reachableFrom([source], (node) =>
+      outgoing
+        .get(node)
+        ?.filter(isOther)
+        .map((edge) => edge.target),
+    );
+    if (!reached.has(target)) continue;
+    const others = indexById([...inferred.edges.values()].filter(isOther));
+    if (passThroughPath({ ...inferred, edges: others }, source, target) !== null) missing.delete(id);
+  }
+  return [...missing.values()];
+}

@@ -1,0 +1,121 @@
+import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { tokenize } from "#src/core/inference/tokens.ts";
+import { forwardsRequests, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { groupBy, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { toRatio } from "./read-amounts.ts";
+import { otherMeasure } from "./read-label.ts";
+
+export type CallFields = Omit<RouteCall, "edge">;
+
+const conditions = ["always", "hit", "miss", "read", "write"] as const;
+
+export function toCallFields({ calls, operation, condition: wanted, of }: Settings): CallFields {
+  const condition = conditions.find((each) => each === wanted);
+  return {
+    ...(typeof calls === "number" && calls > 0 && { calls }),
+    ...((operation === "read" || operation === "write") && { operation }),
+    ...(condition !== undefined && { condition }),
+    ...(typeof of === "string" && of !== "" && { of }),
+  };
+}
+
+/** Returns the operation that a phrase starts with, as in "save order". */
+export function leadingOperation(text: string): "read" | "write" | null {
+  const [name = ""] = text.split(" ");
+  return labeledOperation({ label: tokenize(name), record: { id: "", source: "", target: "", name } });
+}
+
+/** Reads a label such as "save order" or "10% of orders". Inference can't, because it never changes a route. */
+export function labelFields(
+  design: Design,
+  journey: Journey,
+  link: Pick<DesignEdge, "source" | "target">,
+  label: string,
+): CallFields {
+  const role = roleOf(design.nodes.get(link.target)?.kind ?? "");
+  const hasOwnOperation =
+    role === "store" || (link.source !== journey.source && (role === "cache" || role === "server"));
+  const percentage = otherMeasure.test(label) ? undefined : /([\d.]{1,9})\s?%/.exec(label)?.[1];
+  return toCallFields({
+    operation: hasOwnOperation ? leadingOperation(label) : null,
+    calls: percentage === undefined ? Number(/\bx(\d{1,4}) per\b/.exec(label)?.[1]) : toRatio(percentage),
+    condition: /\bon (?:cache )?miss\b/i.test(label) ? "miss" : null,
+  });
+}
+
+/** Returns the values typed on a connection that carry over to a block's call. */
+export function carriedFields(design: Design, journey: Journey, edge: DesignEdge): CallFields {
+  const { calls = null, condition = null, ...settings } = userSettings(edge);
+  return {
+    ...labelFields(design, journey, edge, edge.literalName === true ? "" : (edge.name ?? "")),
+    ...toCallFields({
+      ...settings,
+      calls: isPlainRecord(calls) ? Number(calls[journey.id]) : calls,
+      // Listing the call says that this journey makes it.
+      condition: condition === "read" || condition === "write" ? null : condition,
+    }),
+  };
+}
+
+/** Returns a router's auth checks and async calls, which a block keeps if it only picks a target. */
+export function sideEdges(design: Design, callerId: string): readonly ResolvedEdge[] {
+  return routableEdges(design, callerId).filter(
+    (edge) => forwardsRequests(design, edge.source) && (edge.isAdmissionCheck || !callerWaits(edge)),
+  );
+}
+
+/** Turns the weights typed on connections to different services into shares, because a route splits them equally. */
+export function withTypedShares<Call extends RouteCall>(
+  design: Design,
+  callerId: string,
+  calls: readonly Call[],
+): readonly Call[] {
+  const sides = sideEdges(design, callerId);
+  const targets = routableEdges(design, callerId).filter(
+    (edge) => !sides.includes(edge) && calls.some((call) => call.edge === edge.edge.id),
+  );
+  const isWeighted =
+    targets.some(({ edge }) => userSettings(edge)["weight"] !== undefined) && targets.every(({ weight }) => weight > 0);
+  const isOneService = targets.every(({ copyGroup }) => copyGroup === targets[0]?.copyGroup);
+  if (!isWeighted || isOneService || calls.some((call) => call.calls !== undefined)) return calls;
+  const total = sumBy(targets, ({ weight }) => weight);
+  return calls.map((call) => {
+    const target = targets.find(({ edge }) => edge.id === call.edge);
+    return target === undefined ? call : { ...call, calls: target.weight / total };
+  });
+}
+
+/** Returns the components that a journey can reach. Guesses don't count, because a route can change them. */
+export function reachedNodes(design: Design, journey: Journey): ReadonlySet<string> {
+  const outgoing = groupBy([...design.edges.values()], ({ source }) => source);
+  return reachableFrom([journey.source], (caller) => {
+    const listed = listedCalls(journey, caller);
+    const isUsed = (edge: DesignEdge): boolean => {
+      if (!routableEdges(design, caller).some((each) => each.edge.id === edge.id)) return edge.drawnOnly !== true;
+      const isListedOrCopy = (id: string) => id === edge.id || areCopies(design, caller, id, edge.id);
+      return listed === null ? !isRoutesOnly(edge) : listed.some((call) => isListedOrCopy(call.edge));
+    };
+    return outgoing
+      .get(caller)
+      ?.filter(isUsed)
+      .map(({ target }) => target);
+  });
+}
+
+function areCopies(design: Design, caller: string, ...ids: readonly string[]): boolean {
+  const [first, second] = routableEdges(design, caller).filter(({ edge }) => ids.includes(edge.id));
+  return first !== undefined && first.copyGroup === second?.copyGroup;
+}
+
+export function isRoutesOnly(edge: DesignEdge): boolean {
+  return sameJson(userSettings(edge)["calls"], {});
+}

@@ -1,0 +1,229 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { limits } from "#src/core/design/limits.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
+import { forwardsRequests, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { callsToward } from "#src/core/planning/journeys/route-through.ts";
+import { appendTo, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { directEdge, type Hop } from "./connect-hops.ts";
+import {
+  type CallFields,
+  carriedFields,
+  labelFields,
+  sideEdges,
+  toCallFields,
+  withTypedShares,
+} from "./implied-calls.ts";
+import type { ParseWarning, TextRange } from "./parsed-text.ts";
+
+/** A route's call, with the arrow that it comes from. */
+export type PlacedCall = RouteCall & { readonly at: TextRange };
+
+interface Block {
+  /** The inferred design, before this journey has its route. */
+  readonly design: Design;
+  readonly journey: Journey;
+  /** The callers that make only the written calls, with only the written values. */
+  readonly exactCallers: ReadonlySet<string>;
+  readonly warn: (warning: ParseWarning) => void;
+}
+
+/** The calls with which a router passes on a hop that doesn't name it, and the hop's calls per request. */
+interface Passage {
+  readonly calls: readonly PlacedCall[];
+  readonly count: number;
+}
+
+/** Turns the arrows of a journey block into each caller's calls. */
+export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<string, readonly PlacedCall[]> {
+  const { design, journey, exactCallers } = block;
+  const lists = new Map<string, readonly PlacedCall[]>();
+  const passages = new Map<string, Passage[]>();
+  for (const [caller, own] of groupBy(skipPoolers(design, hops), ({ source }) => source)) {
+    const steps = mergePrefixes(own);
+    const groups = parallelGroups(steps);
+    const calls = steps.flatMap((hop, index) => {
+      const parallel = groups[index];
+      return callsOfHop(block, hop, passages).map((call) => (parallel === undefined ? call : { ...call, parallel }));
+    });
+    if (calls.length > 0) lists.set(caller, exactCallers.has(caller) ? calls : withTypedShares(design, caller, calls));
+  }
+  for (const [router, passing] of passages) {
+    const written = lists.get(router) ?? [];
+    lists.set(router, [
+      ...written,
+      ...shareAmong(passing).filter(({ edge }) => written.every((call) => call.edge !== edge)),
+    ]);
+  }
+  for (const [caller, calls] of lists) {
+    const at = calls[0]?.at;
+    if (exactCallers.has(caller) || at === undefined) continue;
+    const sides = sideEdges(design, caller).filter(({ edge }) => calls.every((call) => call.edge !== edge.id));
+    const kept = (isCheck: boolean) =>
+      sides
+        .filter(({ isAdmissionCheck }) => isAdmissionCheck === isCheck)
+        .flatMap(({ edge }) =>
+          journeyCallsOf(design, catalog, journey.id, caller).filter((call) => call.edge === edge.id),
+        )
+        .map((call) => ({ ...call, at }));
+    lists.set(caller, [...kept(true), ...calls, ...kept(false)]);
+  }
+  for (const caller of exactCallers) getOrCreate(lists, caller, () => []);
+  return lists;
+}
+
+/** Reads "api -> pooler -> db: save" as "api -> db: save", because each query passes the pooler on its own. */
+function skipPoolers(design: Design, hops: readonly Hop[]): readonly Hop[] {
+  const result: Hop[] = [];
+  for (const hop of hops) {
+    const last = result.at(-1);
+    const isBare = last?.arrow.journey?.endsChain === false && last.label === undefined && last.flow.text === "";
+    const isPooled = isBare && last.target === hop.source && design.nodes.get(hop.source)?.kind === "connection-pooler";
+    const isOnly =
+      isPooled && last.arrow.from?.length === 1 && last.arrow.to?.length === 1 && hop.arrow.to?.length === 1;
+    const joined = isOnly ? { ...hop, source: last.source } : null;
+    if (joined !== null && directEdge(design, joined) === undefined) result.splice(-1, 1, joined);
+    else result.push(hop);
+  }
+  return result;
+}
+
+/** A call in the middle of a chain only leads to the next caller, so it repeats an earlier call to the same target. */
+function mergePrefixes(hops: readonly Hop[]): readonly Hop[] {
+  const endsChain = ({ arrow }: Hop): boolean => arrow.journey?.endsChain === true;
+  const steps: Hop[] = [];
+  const ended = new Set<number>();
+  for (const hop of hops) {
+    const index = steps.findLastIndex(({ target, label }) => {
+      const fitsLabel = hop.label === undefined || label === hop.label || (label === undefined && !endsChain(hop));
+      return target === hop.target && fitsLabel;
+    });
+    const earlier = endsChain(hop) && ended.has(index) ? undefined : steps[index];
+    const conflicts = Object.entries(hop.flow.settings).some(
+      ([key, value]) => (earlier?.flow.settings[key] ?? value) !== value,
+    );
+    const isNew = earlier === undefined || conflicts;
+    if (endsChain(hop)) ended.add(isNew ? steps.length : index);
+    if (isNew) steps.push(hop);
+    else {
+      const settings = { ...earlier.flow.settings, ...hop.flow.settings };
+      steps[index] = { ...hop, ...earlier, flow: { ...earlier.flow, ...hop.flow, settings } };
+    }
+  }
+  return steps;
+}
+
+/**
+ * Returns each step's group number. "In parallel" covers a whole list, or else adjacent calls that say so. A lone call
+ * joins the previous one, or the next if it's first.
+ */
+function parallelGroups(steps: readonly Hop[]): readonly (number | undefined)[] {
+  const marked = new Set(steps.filter(({ flow }) => flow.inRoute?.isParallel).map(({ arrow }) => arrow));
+  const isSingle = (index: number): boolean => {
+    const arrow = steps[index]?.arrow;
+    return arrow !== undefined && marked.has(arrow) && arrow.to?.length === 1;
+  };
+  const joinsPrevious = steps.map(({ arrow }, index) => {
+    if (index === 0) return false;
+    if (isSingle(index)) return isSingle(index - 1) || !isSingle(index + 1);
+    return (marked.has(arrow) && arrow === steps[index - 1]?.arrow) || (index === 1 && isSingle(0));
+  });
+  let group = 0;
+  return joinsPrevious.map((joins, index) => (joins ? group : joinsPrevious[index + 1] ? ++group : undefined));
+}
+
+/** Returns the caller's calls for a hop, and records the routers that it passes. */
+function callsOfHop(block: Block, hop: Hop, passages: Map<string, Passage[]>): readonly PlacedCall[] {
+  const { design, journey, exactCallers, warn } = block;
+  const { source, target, at, flow } = hop;
+  const isReply = roleOf(design.nodes.get(target)?.kind ?? "") === "source";
+  if (isReply || flow.fraction === 0 || flow.settings["calls"] === 0) return [];
+  const fields = typedFields(block, hop);
+  const direct = directEdge(design, hop, fields.operation ?? journey.operation ?? "read");
+  const toward = (fromId: string) =>
+    callsToward(design, { journeyId: journey.id, fromId, toId: target }).map((call) => ({ ...call, at }));
+  const isListable =
+    direct?.drawnOnly === true || routableEdges(design, source).some(({ edge }) => edge.id === direct?.id);
+  const first: readonly PlacedCall[] =
+    direct === undefined ? toward(source) : isListable ? [{ edge: direct.id, at }] : [];
+  if (first.length === 0)
+    warn({ at, text: "This connection is a fallback or replication, so the route doesn't list it." });
+  const routersOf = (caller: string, calls: readonly RouteCall[]) =>
+    routableEdges(design, caller)
+      .filter(
+        ({ edge, target: next }) =>
+          edge.target !== target && forwardsRequests(design, next) && calls.some((call) => call.edge === edge.id),
+      )
+      .map(({ edge }) => edge.target);
+  const routers = new Set(routersOf(source, first));
+  for (const router of routers) {
+    const calls = toward(router);
+    if (calls.length > 0) appendTo(passages, router, { calls, count: fields.calls ?? 1 });
+    for (const next of routersOf(router, calls)) routers.add(next);
+  }
+  return first.map(({ calls: share, ...call }) => {
+    const edge = exactCallers.has(source) ? undefined : design.edges.get(call.edge);
+    const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
+    const cache = of !== undefined && fields.condition === undefined && { of };
+    return {
+      ...call,
+      ...carried,
+      ...cache,
+      ...fields,
+      ...(share !== undefined && { calls: share * (fields.calls ?? 1) }),
+    };
+  });
+}
+
+function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
+  const { label, isLiteral, at, flow } = hop;
+  const { fraction, inRoute: { cacheName } = {} } = flow;
+  const typed = toCallFields(flow.settings);
+  const caches =
+    cacheName === undefined ? [] : routableEdges(design, hop.source).flatMap(({ cache }) => cache?.node.id ?? []);
+  const of =
+    cacheName && [...caches, hop.source].find((id) => toCacheName(nodeName(design, id)) === toCacheName(cacheName));
+  if (cacheName !== undefined && of === undefined)
+    warn({
+      at,
+      text: `${nodeName(design, hop.source)} calls no cache named “${cacheName}”, so the nearest cache applies.`,
+    });
+  if (label !== undefined && label.length > limits.labelLength)
+    warn({ at, text: `The label is shortened to ${limits.labelLength} characters.` });
+  return {
+    ...(label !== undefined && label !== hop.arrow.label && { label: label.slice(0, limits.labelLength) }),
+    ...(label !== undefined && !isLiteral && labelFields(design, journey, hop, label)),
+    ...typed,
+    ...(fraction !== undefined && { calls: roundToDigits(fraction * (typed.calls ?? 1), 12) }),
+    ...(of !== undefined && { of }),
+  };
+}
+
+/** Returns a name as one short word, so that it can't be mistaken for options in "on miss of NAME". */
+export function toCacheName(name: string): string {
+  return name
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]+/gu, " ")
+    .trim()
+    .replaceAll(" ", "-")
+    .slice(0, 48);
+}
+
+/** Divides a router's requests among its targets in proportion to the calls that are meant for each. */
+function shareAmong(passages: readonly Passage[]): readonly PlacedCall[] {
+  const destinations = groupBy(passages, ({ calls }) => calls.map(({ edge }) => edge).join(" "));
+  if (destinations.size === 1) return passages[0]?.calls ?? [];
+  const total = sumBy(passages, ({ count }) => count);
+  const byEdge = new Map<string, PlacedCall>();
+  for (const { calls, count } of passages) {
+    for (const call of calls) {
+      const share = (byEdge.get(call.edge)?.calls ?? 0) + ((call.calls ?? 1 / calls.length) * count) / total;
+      byEdge.set(call.edge, { ...call, calls: roundToDigits(share, 12) });
+    }
+  }
+  return [...byEdge.values()];
+}

@@ -1,0 +1,73 @@
+import { definedFields } from "#src/core/util/collections.ts";
+import { Cursor } from "./cursor.ts";
+import type { ParsedJourney, ParseWarning } from "./parsed-text.ts";
+import { takeQuoted } from "./quoted-text.ts";
+import { mergeAmounts, readJourneyAmounts } from "./read-amounts.ts";
+import { wordEnds } from "./read-suffixes.ts";
+
+/** The opening brace can be on the next line. A path parameter, as in "GET /orders/{id}", is part of the name. */
+const header =
+  /([^\S\r\n]{0,16})journey(?=[\s:]):?[^\S\r\n]{0,16}((?:"[^"\r\n]{0,400}"){1,200}|“[^”\r\n]{0,400}”)?((?:\/\{\w{1,40}\}|(?![-~]>)[^{};\r\n]){0,400})(?:\r?\n[ \t]{0,16})?\{/iy;
+
+/** Consumes a header such as "journey Checkout: writes 60/s {". Returns null without advancing if there's none. */
+export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): ParsedJourney | null {
+  const found = cursor.matchSticky(header);
+  if (found === null) return null;
+  const [whole, indent = "", quoted = "", text = ""] = found;
+  const at = { from: cursor.offset + indent.length, to: cursor.offset + whole.slice(0, -1).trimEnd().length };
+  const { amounts, before, unknown } = splitHeader(
+    text.replace(/\(([^()]*\d[^()]*)\)\s*$/, " $1").replace(/:(?=\d|reads?\s|writes?\s)/i, ": "),
+  );
+  const {
+    rates: [rate, otherRate] = [],
+    users,
+    thinkTimeMs,
+    latencyTargets,
+    availability,
+    percentage,
+    ...others
+  } = amounts;
+  if (rate === undefined && users === undefined) {
+    const advice = "For a journey, write “journey Checkout: writes 60/s {”.";
+    if (!text.includes("(")) warnings.push({ at, text: `This block has no rate, so it's a group. ${advice}` });
+    return null;
+  }
+  const [, words = before, verb] = /^(.*):\s*(?:(read|write)s?)?$/i.exec(before) ?? [];
+  const trailingVerb = /^(read|write)s?$/i.exec(unknown)?.[1];
+  const stated = (verb ?? trailingVerb)?.toLowerCase() ?? (rate?.isTotal ? undefined : rate?.operation);
+  const extra = otherRate ?? (rate && (users ?? thinkTimeMs)) ?? Object.keys(others)[0];
+  if (extra !== undefined || (unknown !== "" && trailingVerb === undefined)) {
+    const ignored = extra === undefined ? `“${unknown}” is` : "the other values are";
+    warnings.push({ at, text: `A journey takes one rate or number of users, and SLOs, so ${ignored} ignored.` });
+  }
+  cursor.offset += whole.length;
+  return {
+    at,
+    name: `${takeQuoted(new Cursor(quoted)) ?? ""}${words}`.trim(),
+    ...((stated === "read" || stated === "write") && { operation: stated }),
+    ...(rate === undefined ? definedFields({ users, thinkTimeMs }) : { ratePerSecond: rate.perSecond }),
+    slos: definedFields({ latencyTargets, availability: availability ?? percentage }),
+    exactCallers: [],
+  };
+}
+
+/** Returns true if the text ends inside a journey block. */
+export function endsInJourneyBlock(text: string): boolean {
+  return (
+    /(?:^|[\n;}])[ \t]{0,16}journey\b[^\n;]{0,400}\{$/i.test(text.slice(0, text.lastIndexOf("{") + 1)) &&
+    text.lastIndexOf("}") < text.lastIndexOf("{")
+  );
+}
+
+/** Reads past unknown text after the rate, so that a typo in an SLO doesn't turn the journey into a group. */
+function splitHeader(text: string) {
+  const last = readJourneyAmounts(text);
+  const head = text.slice(0, last.rest);
+  for (const end of (last.amounts.rates ?? last.amounts.users) === undefined ? wordEnds(head) : []) {
+    const { amounts, rest } = readJourneyAmounts(head.slice(0, end));
+    if ((amounts.rates ?? amounts.users) === undefined) continue;
+    const unknown = head.slice(end).replace(/^[\s,]+/, "");
+    return { amounts: { ...amounts, ...mergeAmounts(amounts, last.amounts) }, before: head.slice(0, rest), unknown };
+  }
+  return { amounts: last.amounts, before: head, unknown: "" };
+}

@@ -1,0 +1,86 @@
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { carriedFields, reachedNodes, sideEdges, withTypedShares } from "./implied-calls.ts";
+import { toCacheName } from "./list-block-calls.ts";
+import { quoteText } from "./quoted-text.ts";
+import { formatMs, formatRate, writeSlos } from "./write-amounts.ts";
+import { type EdgeText, writeCallOptions } from "./write-edges.ts";
+
+/** If any journey has a route, the others get blocks too, because inference routes them by their names. */
+export function journeysInBlocks({ nodes, journeys }: Design): readonly Journey[] {
+  const all = [...journeys.values()].filter(({ source }) => nodes.has(source));
+  if (all.every(({ route }) => route === undefined)) return [];
+  const sources = new Set(
+    all.filter((each) => each.route || !isGuessed(each, "operation")).map(({ source }) => source),
+  );
+  return all.filter(({ source }) => sources.has(source));
+}
+
+/** Writes one block per journey. It leaves out the callers that the journey doesn't reach, which have no effect. */
+export function writeJourneyBlocks(
+  design: Design,
+  edges: readonly EdgeText[],
+  nameOf: (id: string) => string,
+): readonly string[] {
+  const writeTarget = ({ edge: id, label, of, ...settings }: RouteCall, isParallel: boolean): string => {
+    const { source, target = "" } = design.edges.get(id) ?? {};
+    const twins = edges.filter((edge) => edge.source === source && edge.target === target && edge.operator !== "..>");
+    const cacheName = of === undefined ? "" : toCacheName(nodeName(design, of));
+    const words = [
+      ...(label ? [quoteText(label)] : []),
+      ...writeCallOptions({ ...settings, cacheName }, false),
+      ...(twins.length > 1 ? [`via connection ${twins.findIndex((edge) => edge.id === id) + 1 || 1}`] : []),
+      ...(isParallel ? ["in parallel"] : []),
+    ];
+    return `${nameOf(target)}${words.length === 0 ? "" : `: ${words.join(" ")}`}`;
+  };
+  const writeCaller = (journey: Journey, caller: string): readonly string[] => {
+    const calls = listedCalls(journey, caller)?.filter(({ edge }) => design.edges.has(edge));
+    if (calls === undefined) return caller === journey.source ? [nameOf(caller)] : [];
+    if (calls.length === 0) return [`${nameOf(caller)} -> nothing`];
+    const lines = splitIntoSteps(calls).map((step) => {
+      const isAsync = step.every((call) => edges.find(({ id }) => id === call.edge)?.operator === "~>");
+      const targets = step.map((call, index) => writeTarget(call, index > 0 && index === step.length - 1));
+      return `${nameOf(caller)} ${isAsync ? "~>" : "->"} ${targets.join(", ")}`;
+    });
+    return impliesMore(design, journey, caller, calls) ? [...lines, `${nameOf(caller)} -> nothing else`] : lines;
+  };
+  return journeysInBlocks(design).map((journey) => {
+    const lines = [...reachedNodes(design, journey)].flatMap((caller) => writeCaller(journey, caller));
+    return `\n${writeHeader(design, journey)} {\n${lines.map((line) => `  ${line}\n`).join("")}}`;
+  });
+}
+
+function writeHeader(design: Design, journey: Journey): string {
+  const { id, name = id, operation = "read", users, thinkTimeMs } = journey;
+  const thinkTime = thinkTimeMs === undefined ? "" : ` think time ${formatMs(thinkTimeMs)}`;
+  const load =
+    users === undefined ? formatRate(journeyRatePerSecond(design, journey), 17) : `${users} users${thinkTime}`;
+  const title = /^\p{L}[\p{L}\d ]*$/u.test(name) ? name : quoteText(name);
+  return [`journey ${title}: ${operation}s ${load}`, ...writeSlos([journey])].join(" ");
+}
+
+function splitIntoSteps(calls: readonly RouteCall[]): readonly (readonly RouteCall[])[] {
+  const steps: RouteCall[][] = [];
+  for (const [index, call] of calls.entries()) {
+    if (call.parallel === undefined || call.parallel !== calls[index - 1]?.parallel) steps.push([]);
+    steps.at(-1)?.push(call);
+  }
+  return steps;
+}
+
+/** Returns true if reading these calls back would add calls or values from the caller's connections. */
+function impliesMore(design: Design, journey: Journey, caller: string, calls: readonly RouteCall[]): boolean {
+  const gainsValue = (call: RouteCall): boolean => {
+    const edge = design.edges.get(call.edge);
+    return edge !== undefined && Object.keys(carriedFields(design, journey, edge)).some((key) => !(key in call));
+  };
+  return (
+    calls.some(gainsValue) ||
+    withTypedShares(design, caller, calls) !== calls ||
+    sideEdges(design, caller).some(({ edge }) => calls.every((call) => call.edge !== edge.id))
+  );
+}

@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { compileDesign } from "#src/core/compile/compile-design.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { openText } from "#src/io/text-syntax/open-text.ts";
+import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import { edgeRatesOf, lowLoadReport } from "#tests/support/io/edge-rates.ts";
+import { routesOf } from "#tests/support/io/text-syntax.ts";
+import { withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
+import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize } from "#tests/support/sample-size.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design, { isExplicit: true }));
+const latenciesOf = (design: Design) =>
+  lowLoadReport(design).journeys.map(({ latency }) => latency?.meanMs.toPrecision(6));
+
+const sketches = [...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")), ...generatedDesigns(10, 20)];
+
+test.each(sketches)("text export keeps the random routes and the results of $id", ({ open }) => {
+  for (const seed of [1, 2]) {
+    const design = inferTraffic(withRandomRoutes(open(), seed));
+    const again = reopen(design);
+    // The export omits callers that a journey doesn't reach. The rates show that it omits no others.
+    expect(routesOf(design)).toMatchObject(routesOf(again));
+    expect([edgeRatesOf(again), latenciesOf(again)]).toEqual([edgeRatesOf(design), latenciesOf(design)]);
+  }
+});
+
+const name = fc.constantFrom(
+  ..."app,lb,gateway,cdn,api,cart,auth service,redis,pgbouncer,mysql,replica,kafka".split(","),
+);
+const option = fc.constantFrom("", "", "", ": 10%", ": x2", ": save it", ": in parallel", ": timeout 1s", ": as read");
+const step = fc
+  .tuple(fc.constantFrom(" -> ", " -> ", " -> ", " ~> ", ", "), name, option)
+  .map((parts) => parts.join(""));
+const line = fc
+  .tuple(name, fc.array(step, { maxLength: 3 }))
+  .map(([first, steps]) => `app -> ${first}${steps.join("")}`);
+const lines = fc.array(line, { maxLength: 3 }).map((all) => all.join("\n"));
+
+test("random blocks give one positioned error, or routes that survive an export", () => {
+  const property = fc.property(lines, lines, lines, (outside, reads, writes) => {
+    const read = openText("a", `${outside}\njourney A: reads 9/s {\n${reads}\n}\njourney B: writes 1/s { ${writes}`);
+    if (!read.ok) expect(read.problem).toMatchObject([{ line: expect.any(Number), column: expect.any(Number) }]);
+    else if (compileDesign(read.value, catalog).ok) expect(routesOf(reopen(read.value))).toEqual(routesOf(read.value));
+  });
+  fc.assert(property, { seed: 1, numRuns: bySize({ small: 200, full: 1000 }) });
+});
