@@ -213,4 +213,7 @@ test("a journey block takes several lines, and is rejected if it never reaches a
   await page.keyboard.press("Enter");
   await expect(connections(page)).toHaveCount(2);
   await expect(undo(page)).toHaveAccessibleName(/Add journey Checkout/);
+  await quickAddField(page).fill("journey ch");
+  await page.keyboard.press("Tab");
+  await expect(quickAddField(page)).toHaveValue("journey Checkout: writes 60/s { App -> ");
 });

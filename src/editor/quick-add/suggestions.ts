@@ -5,6 +5,7 @@ import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/compon
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
+import { writeJourneyHeader } from "#src/io/text-syntax/write-journey-blocks.ts";
 
 export interface Suggestions {
   readonly at: TextRange;
@@ -25,6 +26,8 @@ export function suggestionsAt(
   after: Design,
   { mentions }: Pick<TextPlan, "mentions">,
 ): Suggestions | null {
+  const headers = journeySuggestions(text, caret, after);
+  if (headers !== null) return headers;
   const mention = mentions.find(({ at }) => at.from < caret && caret <= at.to);
   const isAfterArrow = endsWithArrow.test(text.slice(0, caret));
   if (mention === undefined && !isAfterArrow) return null;
@@ -44,6 +47,20 @@ export function suggestionsAt(
   return named.length === 0
     ? null
     : { at, choices: [...named, ...choices.filter((choice) => !named.includes(choice)).slice(-1)] };
+}
+
+/** Completes "journey che" to the start of a block that restates an existing journey. */
+function journeySuggestions(text: string, caret: number, design: Design): Suggestions | null {
+  const [typed, prefix = ""] = (caret === text.length && /(?<=^|\n)journey ([^\n{]{0,200})$/i.exec(text)) || [];
+  if (typed === undefined) return null;
+  const choices = [...design.journeys.values()].flatMap((journey) => {
+    const [title, source] = [journey.name ?? journey.id, design.nodes.get(journey.source)];
+    if (source === undefined || !title.toLowerCase().startsWith(prefix.toLowerCase())) return [];
+    const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(source.name ?? source.id)} -> `;
+    return [{ key: journey.id, title, hint: "Journey", kind: source.kind, selection: { existingId: source.id }, insertText }];
+  });
+  const at = { from: caret - typed.length, to: caret };
+  return choices.length === 0 ? null : { at, choices: choices.slice(0, maxSuggestions) };
 }
 
 function callerOf(design: Design, node: string): string | null {

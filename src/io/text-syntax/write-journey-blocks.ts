@@ -50,11 +50,11 @@ export function writeJourneyBlocks(
   };
   return journeysInBlocks(design).map((journey) => {
     const lines = [...reachedNodes(design, journey)].flatMap((caller) => writeCaller(journey, caller));
-    return `\n${writeHeader(design, journey)} {\n${lines.map((line) => `  ${line}\n`).join("")}}`;
+    return `\n${writeJourneyHeader(design, journey)} {\n${lines.map((line) => `  ${line}\n`).join("")}}`;
   });
 }
 
-function writeHeader(design: Design, journey: Journey): string {
+export function writeJourneyHeader(design: Design, journey: Journey): string {
   const { id, name = id, operation = "read", users, thinkTimeMs } = journey;
   const thinkTime = thinkTimeMs === undefined ? "" : ` think time ${formatMs(thinkTimeMs)}`;
   const load =
