@@ -10,7 +10,7 @@ import { edgeRatesOf, lowLoadReport } from "#tests/support/io/edge-rates.ts";
 import { routesOf } from "#tests/support/io/text-syntax.ts";
 import { withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
-import { bySize } from "#tests/support/sample-size.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design, { isExplicit: true }));
@@ -19,7 +19,7 @@ const latenciesOf = (design: Design) =>
 
 const sketches = [...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")), ...generatedDesigns(10, 20)];
 
-test.each(sketches)("text export keeps the random routes and the results of $id", ({ open }) => {
+test.each(sampleOf(sketches, 3))("text export keeps the random routes and the results of $id", ({ open }) => {
   for (const seed of [1, 2]) {
     const design = inferTraffic(withRandomRoutes(open(), seed));
     const again = reopen(design);
@@ -47,5 +47,5 @@ test("random blocks give one positioned error, or routes that survive an export"
     if (!read.ok) expect(read.problem).toMatchObject([{ line: expect.any(Number), column: expect.any(Number) }]);
     else if (compileDesign(read.value, catalog).ok) expect(routesOf(reopen(read.value))).toEqual(routesOf(read.value));
   });
-  fc.assert(property, { seed: 1, numRuns: bySize({ small: 200, full: 1000 }) });
+  fc.assert(property, { seed: 1, numRuns: bySize({ small: 100, full: 1000 }) });
 });

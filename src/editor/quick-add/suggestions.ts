@@ -57,7 +57,9 @@ function journeySuggestions(text: string, caret: number, design: Design): Sugges
     const [title, source] = [journey.name ?? journey.id, design.nodes.get(journey.source)];
     if (source === undefined || !title.toLowerCase().startsWith(prefix.toLowerCase())) return [];
     const insertText = `${writeJourneyHeader(design, journey)} { ${quotedIfNeeded(source.name ?? source.id)} -> `;
-    return [{ key: journey.id, title, hint: "Journey", kind: source.kind, selection: { existingId: source.id }, insertText }];
+    return [
+      { key: journey.id, title, hint: "Journey", kind: source.kind, selection: { existingId: source.id }, insertText },
+    ];
   });
   const at = { from: caret - typed.length, to: caret };
   return choices.length === 0 ? null : { at, choices: choices.slice(0, maxSuggestions) };

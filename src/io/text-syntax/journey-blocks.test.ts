@@ -86,6 +86,7 @@ describe("calls", () => {
     ["app -> cdn 90% -> lb -> api; cdn -> minio", "app -> minio", { minio: 10, api: 0 }],
     ["api -> pgbouncer -> mysql", "app -> api -> redis 90%, mysql", { pgbouncer: 10, mysql: 10 }],
     ["journey K: reads 5/s { app -> lb -> api -> stripe }", "app -> api", { "load balancer": 105, stripe: 5 }],
+    ["journey K: reads 5/s { app -> y -> x -> redis }", "app -> x -> y -> mysql", { mysql: 100, redis: 5 }],
     ["app 100/s -> api -> mysql", "app -> api", { mysql: 100 }],
     ["", "app -> api ~> kafka; worker reads from kafka; worker -> mysql", { mysql: 100 }],
   ])("routes %j with the block %j", (outside, block, expected) => {

@@ -64,6 +64,7 @@ describe("natural text", () => {
     ["api 500us -> stripe: timeout 1m", "API 0.5 ms -> Stripe: timeout 60s"],
     ["frontend -> pg; lb -> frontend x6", "Frontend (service) x6 -> PostgreSQL\nLoad balancer -> Frontend"],
     ["lb -> frontend 40ms -> pg", "Load balancer -> Frontend (service) 40 ms -> PostgreSQL"],
+    ["card network 8/s 99.9% -> api", "Card network 8/s 99.9% availability -> API"],
     ["foo x3; foo 95% hit rate", "Foo x3 95% hit rate"],
     ["postgres => 2 read replicas", "PostgreSQL => Read replicas x2"],
   ])("reads %j", (text, written) => {

@@ -2,16 +2,17 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design, Journey, Problem } from "#src/core/design/document.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, indexById, sumBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Hop } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
-import { leadingOperation, reachedNodes } from "./implied-calls.ts";
+import { isRoutesOnly, leadingOperation, reachedNodes } from "./implied-calls.ts";
 import { listBlockCalls } from "./list-block-calls.ts";
 import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { withoutUsers } from "./plan-rates.ts";
@@ -123,7 +124,13 @@ export class JourneyPlanner {
 const loopFix = "no arrow for a response. For a real loop, add a percentage or “ends loop” to the call";
 
 function routeProblems(design: Design) {
-  const compiled = compileDesign(design, catalog);
+  // Inference ends every loop with a guess, but a loop that only routes use is more likely a mistake.
+  const edges = [...design.edges.values()].map((edge) =>
+    isRoutesOnly(edge) && isGuessed(edge, "endsLoop")
+      ? { ...edge, settings: { ...edge.settings, endsLoop: false } }
+      : edge,
+  );
+  const compiled = compileDesign({ ...design, edges: indexById(edges) }, catalog);
   return (compiled.ok ? [] : compiled.problem).flatMap((problem) => {
     const found = /^\$\.journeys\[(\d+)\]\.route\[(\d+)\]\.calls\[(\d+)\]/.exec(problem.path);
     if (found === null) return [];

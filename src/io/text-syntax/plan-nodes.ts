@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { roleOf } from "#src/core/inference/sketch.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
@@ -49,6 +50,14 @@ export function planNodes(
       const isServing = called.has(id) && (calling.has(id) || !/s$/i.test(merged.name));
       const hasCount = (merged.instances ?? merged.replicas) !== undefined && merged.rates === undefined;
       node = { ...node, kind: isServing && hasCount && kindDirectory.isSource(kind) ? "service" : kind };
+      // A third party that only sends requests is a client, so its availability is an SLO and not an SLA.
+      if (
+        merged.rates !== undefined &&
+        !called.has(id) &&
+        roleOf(kind) === "external" &&
+        (merged.sla ?? merged.latencyMs) === undefined
+      )
+        node = { ...node, kind: "client" };
     }
     const problems: ParseWarning[] = [];
     draft.nodes.set(

@@ -44,6 +44,7 @@ export function writeEdges(design: Design): readonly EdgeText[] {
       ...(operator === "->" && mode !== undefined ? [mode === "replication" ? "as replication" : "synchronous"] : []),
       ...writeCallOptions(userSettings(edge), weighted.has(edge.id)),
       ...(edge.drawnOnly === false ? ["not a reply"] : []),
+      ...(isRoutesOnly(edge) && isGuessed(edge, "endsLoop") ? ["ends loop"] : []),
       ...(isRoutesOnly(edge) ? ["routes only"] : []),
       ...(targetGroups.has(edge.id) ? [`target group ${targetGroups.get(edge.id)}`] : []),
     ];
