@@ -15,7 +15,9 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 
 const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design, { isExplicit: true }));
 const latenciesOf = (design: Design) =>
-  lowLoadReport(design).journeys.map(({ latency }) => latency?.meanMs.toPrecision(6));
+  lowLoadReport(design).journeys.map(({ latencyMs }) =>
+    Object.values(latencyMs).map((ms) => Number(ms).toPrecision(4)),
+  );
 
 const sketches = [...realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt")), ...generatedDesigns(10, 20)];
 

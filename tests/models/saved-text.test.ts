@@ -19,7 +19,10 @@ describe("a text export", () => {
   test.each([
     ["users 300/s -> api", "Users (client) reads 300/s -> API (service)"],
     ["sensors 5/s -> kafka", "Sensors (client) writes 5/s -> Kafka (stream)"],
-    ["users 1M/day -> foo: on write", "Users (client) reads 900k/day writes 100k/day -> Foo (service): on write"],
+    [
+      "users 1M/day -> api -> foo: on write",
+      "Users (client) reads 900k/day writes 100k/day -> API (service) -> Foo (service): on write",
+    ],
     ['eu-west { "a, b" x2 }; api x2 5/s', 'eu-west (region) { "a, b" (service) x2 }\nAPI (service) x2 reads 5/s'],
   ])("of %j has every type and operation", (typed, written) => {
     expect(exportText(open(typed))).toBe(`${written}\n`);

@@ -51,7 +51,11 @@ function amountOf(text: string, unit: string): number | null {
 }
 
 /** Matches "timeout 2s", "timeout=2s", and "2s timeout". The capture groups of `value` keep their order. */
-function labeledSuffixes(label: string, value: string, read: Suffix<Amounts>["read"]): readonly Suffix<Amounts>[] {
+function labeledSuffixes<Value = Amounts>(
+  label: string,
+  value: string,
+  read: Suffix<Value>["read"],
+): readonly Suffix<Value>[] {
   return [
     suffix(String.raw`(?:${label})(?:\s?(?:[:=]|[>≥]=?)\s?|\sof\s|\s)${value}`, read),
     suffix(String.raw`${value}\s?(?:${label})`, read),

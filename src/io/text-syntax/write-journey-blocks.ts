@@ -1,9 +1,12 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
-import type { Design, Journey } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
+import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { carriedFields, reachedNodes, sideEdges, withTypedShares } from "./implied-calls.ts";
+import { listedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
+import { carriedFields, isRoutesOnly, reachedNodes, sideEdges, withTypedShares } from "./implied-calls.ts";
 import { toCacheName } from "./list-block-calls.ts";
 import { quoteText } from "./quoted-text.ts";
 import { formatMs, formatRate, writeSlos } from "./write-amounts.ts";
@@ -48,10 +51,25 @@ export function writeJourneyBlocks(
     });
     return impliesMore(design, journey, caller, calls) ? [...lines, `${nameOf(caller)} -> nothing else`] : lines;
   };
-  return journeysInBlocks(design).map((journey) => {
+  return journeysInBlocks(design).map((stored) => {
+    const journey = withCallsByJourney(design, stored);
     const lines = [...reachedNodes(design, journey)].flatMap((caller) => writeCaller(journey, caller));
     return `\n${writeJourneyHeader(design, journey)} {\n${lines.map((line) => `  ${line}\n`).join("")}}`;
   });
+}
+
+function hasCallsByJourney(edge: DesignEdge): boolean {
+  return isPlainRecord(userSettings(edge)["calls"]) && !isRoutesOnly(edge);
+}
+
+/** Lists the callers whose connections set calls by journey, because only a block can express those. */
+function withCallsByJourney(design: Design, journey: Journey): Journey {
+  return [...design.edges.values()]
+    .filter(hasCallsByJourney)
+    .reduce(
+      (listed, { source }) => withListedCalls(listed, source, journeyCallsOf(design, catalog, journey.id, source)),
+      journey,
+    );
 }
 
 export function writeJourneyHeader(design: Design, journey: Journey): string {
@@ -76,7 +94,10 @@ function splitIntoSteps(calls: readonly RouteCall[]): readonly (readonly RouteCa
 function impliesMore(design: Design, journey: Journey, caller: string, calls: readonly RouteCall[]): boolean {
   const gainsValue = (call: RouteCall): boolean => {
     const edge = design.edges.get(call.edge);
-    return edge !== undefined && Object.keys(carriedFields(design, journey, edge)).some((key) => !(key in call));
+    if (edge === undefined) return false;
+    // The text has neither a connection's `of` nor its calls by journey.
+    const settings = { ...edge.settings, of: null, ...(hasCallsByJourney(edge) && { calls: null }) };
+    return Object.keys(carriedFields(design, journey, { ...edge, settings })).some((key) => !(key in call));
   };
   return (
     calls.some(gainsValue) ||

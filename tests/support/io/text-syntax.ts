@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -8,6 +9,7 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { isExplicitlyDisplayOnly } from "#src/io/text-syntax/edge-planner.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { type PlanContext, planText } from "#src/io/text-syntax/plan-text.ts";
+import { journeysInBlocks } from "#src/io/text-syntax/write-journey-blocks.ts";
 
 /** Applies text syntax to a design and runs inference. Returns the design and the warnings. */
 export function applyTextSyntax(
@@ -42,7 +44,13 @@ function valuesOf(record: Guessable, keys: readonly string[]): string {
 }
 
 /** Returns everything that the text syntax can express about a design, sorted so that record order doesn't matter. */
-export function contentOf({ nodes, edges, journeys, annotations }: Design): readonly string[] {
+export function contentOf(design: Design): readonly string[] {
+  const { nodes, edges, annotations } = design;
+  // A journey block needs a rate, so it states one that comes from the requirements.
+  const inBlocks = journeysInBlocks(design);
+  const journeys = [...design.journeys.values()].map((journey) =>
+    inBlocks.includes(journey) ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
+  );
   // Duplicate names get a numeric suffix.
   const names = new Map<string, string>();
   for (const { id, name = id } of nodes.values()) {
@@ -53,7 +61,7 @@ export function contentOf({ nodes, edges, journeys, annotations }: Design): read
   return [
     ...[...nodes.values()].map((node) => {
       const { id, kind, parent } = node;
-      const rates = [...journeys.values()].flatMap(({ source, operation = "read", ratePerSecond }) =>
+      const rates = journeys.flatMap(({ source, operation = "read", ratePerSecond }) =>
         source === id && ratePerSecond !== undefined ? [`${operation} ${Number(ratePerSecond.toPrecision(10))}/s`] : [],
       );
       return `${nameOf(id)} is a ${kind} in "${nameOf(parent)}" ${valuesOf(node, nodeKeys)} ${rates.sort().join(" ")}`;
