@@ -29,7 +29,7 @@ export function resolveListedCalls(
   const targetsOf: TargetsOf = ({ index }) => (outgoing[index] ?? []).map(({ target }) => target);
   const edgeById = new Map(edges.filter(isListable).map((edge) => [edge.edge.id, edge]));
   let order = 0;
-  const stated = listed.flatMap((call, callIndex): readonly ResolvedEdge[] => {
+  const explicit = listed.flatMap((call, callIndex): readonly ResolvedEdge[] => {
     if (call.parallel === undefined || call.parallel !== listed[callIndex - 1]?.parallel) order = callIndex;
     const edge = edgeById.get(call.edge);
     if (edge === undefined) return [];
@@ -37,7 +37,7 @@ export function resolveListedCalls(
     const conditionInferred = call.condition === undefined;
     return [{ ...edge, callIndex, calls, operation, condition, of, conditionInferred, order, hasExplicitOrder: true }];
   });
-  const checked = source.expectations.admission === "asks" ? withAdmissionChecks(stated, edges, targetsOf) : stated;
+  const checked = source.expectations.admission === "asks" ? withAdmissionChecks(explicit, edges, targetsOf) : explicit;
   const routed = picksOneTarget(source) ? withTargetShares(design, checked, [...edgeById.values()]) : checked;
   const visit = operations.includes("read") ? "read" : "write";
   const calls = withConditions(visit === "write" ? withImpliedOperations(routed) : routed, visit, targetsOf);

@@ -27,15 +27,15 @@ export function withTargetShares(
   if (source === undefined) return calls;
   const copies = unlistedCopies(design, calls, edges);
   const withCopies = (call: ResolvedEdge) => [call, ...copies.filter(({ callIndex }) => callIndex === call.callIndex)];
-  const stated = targets.filter((call) => Number(call.calls) < 1);
-  const others = groupCopies(targets.filter((call) => !stated.includes(call)).flatMap(withCopies));
+  const explicit = targets.filter((call) => Number(call.calls) < 1);
+  const others = groupCopies(targets.filter((call) => !explicit.includes(call)).flatMap(withCopies));
   const isByKey = source.kind.hashedKeys(source.rawSettings) !== null || shardsBehind(edges) !== null;
   const [weight, otherWeight] = new Set(others.map((group) => sumBy(group, (call) => call.weight)));
   const isEven = otherWeight === undefined && weight !== 0;
-  if (stated.length === 0 && (isEven || isByKey)) return calls.flatMap(withCopies);
-  const total = sumBy(stated, (call) => Number(call.calls));
+  if (explicit.length === 0 && (isEven || isByKey)) return calls.flatMap(withCopies);
+  const total = sumBy(explicit, (call) => Number(call.calls));
   // If the shares leave nothing, a target without one counts as an average target.
-  const rest = total < 1 - 1e-9 ? (1 - total) / others.length : total / stated.length;
+  const rest = total < 1 - 1e-9 ? (1 - total) / others.length : total / explicit.length;
   // Unlike a router, a queue can deliver only some of its messages.
   const delivered = source.kind.role === "broker" && others.length === 0 && total < 1 - 1e-9 ? total : 1;
   return calls.flatMap((listed) => {
@@ -44,7 +44,7 @@ export function withTargetShares(
     const group = shared ?? withCopies(listed);
     const weights = sumBy(group, ({ weight }) => weight);
     const isStandby =
-      weights === 0 && shared !== undefined && stated.some(({ copyGroup }) => copyGroup === listed.copyGroup);
+      weights === 0 && shared !== undefined && explicit.some(({ copyGroup }) => copyGroup === listed.copyGroup);
     const share = shared === undefined ? Number(listed.calls) : isStandby ? 0 : rest;
     return withCopies(listed).map((call) => ({
       ...call,

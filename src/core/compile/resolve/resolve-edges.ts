@@ -49,6 +49,10 @@ export function resolveEdgesOf(
       order: settings.order ?? position,
       isAdmissionCheck: admissionChecks.includes(call),
       copyGroup: index,
+      // A route copies this object for each call, which is faster if the copy adds no keys.
+      journeyCalls: undefined,
+      callIndex: undefined,
+      hasShare: undefined,
       hasExplicitOrder: settings.order !== undefined,
       networkMs: settings.networkMs ?? inferNetworkMs(design, source.node, target.node),
       connectionPool: settings.connectionPool ?? (mode === "synchronous" ? poolerConnections(source, target) : null),
