@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { reportContextOf } from "#src/api/results.ts";
+import { analysisOf, reportContextOf } from "#src/api/results.ts";
 import { loadFontsFor } from "#src/cli/render/fonts.ts";
 import { writePdf } from "#src/cli/render/pdf.ts";
 import { writePng } from "#src/cli/render/png.ts";
@@ -166,7 +166,8 @@ test("a report with long names, many journeys, long goals, and a long scaling pl
   const steps = range(12).flatMap(() => scalingPlan.steps.map((step) => ({ ...step, design: crowded })));
   const action = { title: long("Add a standby"), benefit: long(long()), monthlyCost: 120, riskKeys: [], edits: [] };
   const results = { ...context, scalingPlan: { ...scalingPlan, steps }, actions: [action, action, action] };
-  const pages = await expectFourPages(buildReport(contextOf(crowded, results)), "letter");
+  const report = analysisOf(crowded, {}, { withFlows: true });
+  const pages = await expectFourPages(buildReport(contextOf(crowded, { ...results, report })), "letter");
   expect(stripWhitespace(pages.join(""))).toMatch(/Latencyversusload.*Scalingplan.*tosee\d+moresteps/);
 });
 

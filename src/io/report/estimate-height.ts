@@ -74,8 +74,10 @@ function heightOf(block: Block): number {
     case "bars":
       return sum(
         block.items.map(
-          ({ segments }) =>
-            18 + table * lineHeight + textHeight(segments.map(({ label }) => label).join(" mmm "), note),
+          ({ label: name, text, segments }) =>
+            18 +
+            Math.max(textHeight(name, table, width / 2 - 4, 600), textHeight(text, table, width / 2 - 4)) +
+            textHeight(segments.map(({ label }) => label).join(" mmm "), note),
         ),
       );
     case "table":

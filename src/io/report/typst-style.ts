@@ -63,7 +63,7 @@ export const typstStyle = (paper: PaperSize, hasAttachment: boolean): string => 
 })
 #let bar(label, value, ..segments) = block(breakable: false, {
   set text(size: ${table}pt)
-  grid(columns: (1fr, auto), gutter: 8pt, strong(label), value)
+  grid(columns: (1fr, 1fr), gutter: 8pt, strong(label), align(right, value))
   if segments.pos().len() > 0 {
     block(width: 100%, radius: 2pt, clip: true, spacing: 2pt, stack(dir: ltr, ..segments.pos().map(
       ((width, color, _)) => rect(width: width, height: 7pt, fill: color, stroke: (right: 1.5pt + white)),

@@ -162,7 +162,7 @@ function sourceRow(source: string, ms: number): RowContent {
   const once = { mode: "sync", operation: "read", condition: "always", calls: 1, visits: 1, items: [] } as const;
   const call = { type: "call", edge: "", caller: source, target: source, callIndex: null, latency, ...once } as const;
   const step: Step = { type: "step", key: "source", call, copies: [call], share: 1, visits: 1, addedMs: ms, items: [] };
-  const text = { number: "0", label: "Time in the client", conditions: [], details: [] };
+  const text = { number: "0", label: "Process", conditions: [], details: [] };
   const position = { parentKey: null, from: [source], to: [source], isAfterResponse: false, startMs: 0 };
   return { step, hops: [step], ...text, ...position, ...latency };
 }
@@ -212,7 +212,7 @@ function describeOverload(design: Design, hops: readonly Step[], { showMetrics, 
   const targets = showMetrics ? hops.flatMap(targetsOf) : [];
   const node = nodes.find(({ id, demandUtilization }) => demandUtilization > 1 && targets.includes(ownerId(id)));
   if (node === undefined) return "";
-  return targets.length === 1 ? "overloaded" : `${participantName(design, [ownerId(node.id)])} is overloaded`;
+  return targets.length === 1 ? "overloaded" : `overloaded: ${participantName(design, [ownerId(node.id)])}`;
 }
 
 function describeSpread(step: Step): string {

@@ -69,6 +69,7 @@ export function placeRow(
       return { chip: { ...chip, text }, width: textWidth(text, sequenceFonts.chip.size) + 13 + iconWidth };
     });
     const total = sumBy(sized, ({ width }) => width + chipGap) - chipGap;
+    if (contents.length > 1 && total > right - left) return contents.flatMap((chip) => place([chip], prefersLeft));
     const sides = [free.left - total, free.right];
     const beside = (prefersLeft ? sides : sides.reverse()).find((side) => fits(side, total));
     const chipY = beside === undefined ? free.below : y - chipHeight / 2;
@@ -82,7 +83,7 @@ export function placeRow(
       return { ...chip, box };
     });
   };
-  if (row.conditions.length > 0 && row.details.length > 0) free.below += 4;
+  if (row.conditions.length + row.details.length > 1) free.below += 4;
   const chips = [...place(row.conditions, fromX <= toX), ...place(row.details, fromX > toX)];
   return { labelBlock: { ...label, box: labelBox }, arrow: { fromX, toX, y }, chips };
 }
