@@ -17,7 +17,7 @@ import { findingAppendix, riskSection } from "./sections/findings.ts";
 import { fillFirstPage, firstPage } from "./sections/first-page.ts";
 import { guessTable } from "./sections/guesses.ts";
 import { journeyAppendix } from "./sections/journeys.ts";
-import { latencyBreakdownSection } from "./sections/latency-breakdown.ts";
+import { latencyBreakdownSection, type SequenceDetail } from "./sections/latency-breakdown.ts";
 import { loadCurveSection } from "./sections/load-curve.ts";
 import { measurementSection } from "./sections/measurements.ts";
 import { questionSection } from "./sections/open-questions.ts";
@@ -35,17 +35,16 @@ export interface ReportOptions {
 const maxHeight = 3.7 * textArea.height;
 
 /** If a report is too long, its tables show these fractions of their usual rows. */
-const rowFractions = [1, 0.7, 0.45];
-const minRowFraction = 0.25;
+const rowFractions = [1, 0.7, 0.45, 0.25];
 
 /** Builds a report of at most four pages plus a page for a large diagram, or the full report. Omits empty sections. */
 export function buildReport(context: ReportContext, { isFull = false }: ReportOptions = {}): ReportDocument {
   const page = firstPage(context);
-  const layOut = (fraction: number) => {
+  const layOut = (fraction: number, sequences: SequenceDetail) => {
     const limit: RowLimit = (usualCount) => Math.ceil(fraction * usualCount);
     const [first, sections] = fillFirstPage(
       page,
-      mainSections.map((section) => section(context, limit, isFull)),
+      mainSections.map((section) => section(context, limit, sequences)),
     );
     const rest = [
       ...sections,
@@ -55,13 +54,13 @@ export function buildReport(context: ReportContext, { isFull = false }: ReportOp
     ];
     return { first, rest, document: toDocument(context, [...first, ...page.diagramPage, ...rest]) };
   };
-  if (isFull) return layOut(2).document;
+  if (isFull) return layOut(2, "all").document;
   for (const fraction of rowFractions) {
-    const { first, rest, document } = layOut(fraction);
+    const { first, rest, document } = layOut(fraction, "featured");
     const firstHeight = page.diagramPage.length > 0 ? textArea.height : estimateHeight(first);
     if (firstHeight + estimateHeight(rest) <= maxHeight) return document;
   }
-  return layOut(minRowFraction).document;
+  return layOut(Math.min(...rowFractions), "none").document;
 }
 
 /** Builds page one alone, for pasting into an issue, a review, or a chat. */

@@ -61,7 +61,7 @@ export function placeRow(
   };
   const fits = (x: number, width: number): boolean =>
     x >= left && x + width <= right && !activeXs.some((active) => active > x - 6 && active < x + width + 6);
-  const place = (contents: readonly ChipContent[], prefersLeft: boolean): readonly SequenceChip[] => {
+  const placeChips = (contents: readonly ChipContent[], prefersLeft: boolean): readonly SequenceChip[] => {
     if (contents.length === 0) return [];
     const sized = contents.map((chip) => {
       const text = truncateToWidth(chip.text, sequenceFonts.chip, maxChipWidth);
@@ -69,7 +69,7 @@ export function placeRow(
       return { chip: { ...chip, text }, width: textWidth(text, sequenceFonts.chip.size) + 13 + iconWidth };
     });
     const total = sumBy(sized, ({ width }) => width + chipGap) - chipGap;
-    if (contents.length > 1 && total > right - left) return contents.flatMap((chip) => place([chip], prefersLeft));
+    if (contents.length > 1 && total > right - left) return contents.flatMap((chip) => placeChips([chip], prefersLeft));
     const sides = [free.left - total, free.right];
     const beside = (prefersLeft ? sides : sides.reverse()).find((side) => fits(side, total));
     const chipY = beside === undefined ? free.below : y - chipHeight / 2;
@@ -84,6 +84,6 @@ export function placeRow(
     });
   };
   if (row.conditions.length + row.details.length > 1) free.below += 4;
-  const chips = [...place(row.conditions, fromX <= toX), ...place(row.details, fromX > toX)];
+  const chips = [...placeChips(row.conditions, fromX <= toX), ...placeChips(row.details, fromX > toX)];
   return { labelBlock: { ...label, box: labelBox }, arrow: { fromX, toX, y }, chips };
 }

@@ -10,6 +10,9 @@ import type { ReportContext, RowLimit } from "../report-context.ts";
 import { sequenceBlocks } from "./sequences.ts";
 import { rankJourneys } from "./slos.ts";
 
+/** The journeys that get a sequence diagram. A report has none only if one would exceed its page limit. */
+export type SequenceDetail = "all" | "featured" | "none";
+
 type Color = Bar["segments"][number]["color"];
 
 const componentColors: readonly Color[] = [
@@ -29,7 +32,7 @@ const minFraction = 0.01;
  * Shows where each journey spends its mean latency. The short report has a sequence diagram of one journey and bars for
  * the others. A component keeps its color from one bar to the next.
  */
-export function latencyBreakdownSection(context: ReportContext, limit: RowLimit, isFull: boolean): Blocks {
+export function latencyBreakdownSection(context: ReportContext, limit: RowLimit, sequences: SequenceDetail): Blocks {
   const journeys = rankJourneys(context).flatMap(({ journey }) => (journey.offeredPerSecond > 0 ? journey : []));
   const featuredId = journeyToFeature(journeys);
   const shown = journeys.toSorted(descending(({ id }) => Number(id === featuredId))).slice(0, limit(6));
@@ -38,8 +41,9 @@ export function latencyBreakdownSection(context: ReportContext, limit: RowLimit,
     const items = group.flatMap((journey) => latencyBar(context, journey, colors) ?? []);
     return items.length === 0 ? [] : [{ type: "bars", items }];
   };
-  const sequenceOf = ({ id, flow }: JourneyReport) => (isFull || id === featuredId ? flow?.sequence : undefined);
-  const maxHeight = isFull ? null : 220 + limit(200);
+  const sequenceOf = ({ id, flow }: JourneyReport) =>
+    sequences === "all" || (sequences === "featured" && id === featuredId) ? flow?.sequence : undefined;
+  const maxHeight = sequences === "all" ? null : 220 + limit(200);
   const blocks = [
     ...shown.flatMap((journey) => {
       const sequence = sequenceOf(journey);
