@@ -4,6 +4,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import { type Action, alwaysEnabled } from "#src/editor/session/actions.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";
+import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
 import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
@@ -104,7 +105,10 @@ function QuickAddInput() {
       session.notify("problem", formatTextError(error));
       return;
     }
-    if (!session.runOrNotify(undoLabel, upsertRecords, { records: drawn, kinds: kindDirectory })) return;
+    const before = session.store.getState().design;
+    const command = inSelectedJourney(session, upsertRecords, true);
+    if (!session.runOrNotify(undoLabel, command, { records: drawn, kinds: kindDirectory })) return;
+    offerToUseNewEdge(session, before);
     const last = mentions.at(-1)?.node;
     lastAdded.current = new Set(last === undefined ? [] : [last]);
     history.add(text);

@@ -1,6 +1,7 @@
 import { type ReactElement, useRef } from "react";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -62,6 +63,7 @@ export function PathList({ log, paths }: PathListProps): ReactElement {
             </button>
             {isOpen && (
               <div className={styles["details"]}>
+                <HandledByField journeyId={journey} />
                 {path !== null && <PathStops journey={journey} path={path} />}
                 <Instructions {...state} />
                 {path !== null && needsConfirmation(state) && (
