@@ -86,7 +86,10 @@ export function connectHops(
       const name = `The connection from ${nodeName(draft.design, source)} to ${nodeName(draft.design, edge.target)}`;
       for (const [key, value] of settings) {
         if (key === "mode" && !isDirect && userSettings(edge)[key] !== value) {
-          warn({ at, text: `${name} can carry other calls, so its mode isn't changed. Set it outside the block.` });
+          warn({
+            at,
+            text: `${name} is shared with other calls, so its mode isn't changed. Set it outside the block.`,
+          });
           continue;
         }
         if ((typed.get(`${edge.id} ${key}`) ?? value) !== value)

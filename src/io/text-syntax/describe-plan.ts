@@ -14,10 +14,10 @@ const maxNames = 3;
 export function formatUndoLabel(
   { nodes, edges, journeys, annotations }: RecordBatch,
   design: Design,
-  stated: readonly Journey[],
+  blocks: readonly Journey[],
 ): string {
-  if (stated.length > 0)
-    return `${stated.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatJourneys(stated)}`;
+  if (blocks.length > 0)
+    return `${blocks.every(({ id }) => design.journeys.has(id)) ? "Change" : "Add"} ${formatJourneys(blocks)}`;
   const nameOf = (id: string) => nodes.find((node) => node.id === id)?.name || design.nodes.get(id)?.name || id;
   const newNames = nodes.filter(({ id }) => !design.nodes.has(id)).map(({ id }) => nameOf(id));
   if (newNames.length > 0) return `Add ${formatNames(newNames)}`;
@@ -70,7 +70,7 @@ export function summarizePlan(
   { nodes, edges, annotations }: RecordBatch,
   design: Design,
   first: Mention | undefined,
-  stated: readonly Journey[],
+  blocks: readonly Journey[],
 ): string {
   const newNodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
   const newEdges = edges.filter(({ id }) => !design.edges.has(id)).length;
@@ -83,8 +83,8 @@ export function summarizePlan(
   });
   const changes = nodes.filter((node) => isChanged(node, design)).length + edges.length - newEdges;
   const start = first === undefined || first.isNew ? undefined : design.nodes.get(first.node);
-  const added = stated.filter(({ id }) => !design.journeys.has(id));
-  const restated = stated.filter(({ id }) => design.journeys.has(id));
+  const added = blocks.filter(({ id }) => !design.journeys.has(id));
+  const restated = blocks.filter(({ id }) => design.journeys.has(id));
   const journeys = [
     ...(added.length > 0 ? [`Adds ${formatJourneys(added)}`] : []),
     ...(restated.length > 0 ? [`${added.length > 0 ? "changes" : "Changes"} ${formatJourneys(restated)}`] : []),

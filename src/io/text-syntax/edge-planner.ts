@@ -64,9 +64,9 @@ export class EdgePlanner {
 
   #isMutualReplication({ source, target, label = "", isLiteral, flow }: PlannedEdge): boolean {
     const [from, to] = [this.#kind(source), this.#kind(target)];
-    const isStated = flow?.settings["mode"] === "replication" || (!isLiteral && /replicat|mirror/i.test(label));
+    const isExplicit = flow?.settings["mode"] === "replication" || (!isLiteral && /replicat|mirror/i.test(label));
     const arePeers = from === to && this.#role(source) === "store";
-    return (isStated || arePeers) && canReplicate(from, to) && canReplicate(to, from);
+    return (isExplicit || arePeers) && canReplicate(from, to) && canReplicate(to, from);
   }
 
   /** Sets the user's values on a connection. */

@@ -34,7 +34,7 @@ export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): Par
   }
   const [, words = before, verb] = /^(.*):\s*(?:(read|write)s?)?$/i.exec(before) ?? [];
   const trailingVerb = /^(read|write)s?$/i.exec(unknown)?.[1];
-  const stated = (verb ?? trailingVerb)?.toLowerCase() ?? (rate?.isTotal ? undefined : rate?.operation);
+  const typed = (verb ?? trailingVerb)?.toLowerCase() ?? (rate?.isTotal ? undefined : rate?.operation);
   const extra = otherRate ?? (rate && (users ?? thinkTimeMs)) ?? Object.keys(others)[0];
   if (extra !== undefined || (unknown !== "" && trailingVerb === undefined)) {
     const ignored = extra === undefined ? `“${unknown}” is` : "the other values are";
@@ -44,7 +44,7 @@ export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): Par
   return {
     at,
     name: `${takeQuoted(new Cursor(quoted)) ?? ""}${words}`.trim(),
-    ...((stated === "read" || stated === "write") && { operation: stated }),
+    ...((typed === "read" || typed === "write") && { operation: typed }),
     ...(rate === undefined ? definedFields({ users, thinkTimeMs }) : { ratePerSecond: rate.perSecond }),
     slos: definedFields({ latencyTargets, availability: availability ?? percentage }),
     exactCallers: [],

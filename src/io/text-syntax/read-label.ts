@@ -74,7 +74,7 @@ export function parseCallOptions(text: string): CallOptions | null {
 export const otherMeasure =
   /\b(?:hits?|miss(?:es)?|sl[ao]|uptime|availability|cpu|errors?|replica\w*|faster|slower|compress\w*|x86|batch\w*|bulk)\b/i;
 
-/** Returns true if a phrase that parses as an option also means that option between these words of a label. */
+/** Returns true if a phrase that parses as an option also means that option at this position in a label. */
 function isOption(option: object, before: string, after: string): boolean {
   if ("timeoutMs" in option || "retries" in option) return true;
   // Inference reads these from the label, because their meaning depends on the components: "replicate async".
@@ -135,7 +135,7 @@ export function takeLabel(cursor: Cursor, listEnd: string | undefined): ParsedLa
   const at = { from, to: from + text.slice(from, cursor.offset).trimEnd().length };
   return {
     at,
-    text: isVerbatim ? [label, flow?.text ?? ""].filter((part) => part !== "").join(": ") : text.slice(from, at.to),
+    text: isVerbatim ? [label, flow?.text ?? ""].filter((each) => each !== "").join(": ") : text.slice(from, at.to),
     end: {
       ...(label !== "" && { label, ...(inQuotes !== null && { isLiteral: true }) }),
       ...(flow !== null && { flow }),

@@ -46,7 +46,7 @@ function valuesOf(record: Guessable, keys: readonly string[]): string {
 /** Returns everything that the text syntax can express about a design, sorted so that record order doesn't matter. */
 export function contentOf(design: Design): readonly string[] {
   const { nodes, edges, annotations } = design;
-  // A journey block needs a rate, so it states one that comes from the requirements.
+  // A journey block needs a rate, so it includes one that comes from the requirements.
   const inBlocks = journeysInBlocks(design);
   const journeys = [...design.journeys.values()].map((journey) =>
     inBlocks.includes(journey) ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
