@@ -123,8 +123,8 @@ interface DraggedRowProps extends RowDrag {
 export function DraggedRow({ editor: { design, layout }, images, row, y, drop }: DraggedRowProps): ReactElement {
   const { box, arrow, labelBlock } = row;
   const isUp = drop !== null && drop.y < box.y;
-  // The row rests against the drop line, so that it never hides the line.
-  const top = drop === null ? y - box.height / 2 : drop.y + 7;
+  // The row rests against the drop line, so that it hides neither the line nor the call that it passes.
+  const top = drop === null ? y - box.height / 2 : drop.y + (isUp ? -box.height - 5 : 7);
   const end = Math.max(
     arrow.fromX,
     arrow.toX,

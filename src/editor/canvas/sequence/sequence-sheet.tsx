@@ -46,6 +46,7 @@ export function SequenceSheet({
   const editor = useSequenceEditor(journeyId, layout);
   const { session, design, selected, popup, select, setPopup } = editor;
   const { rows, width, height, headerHeight, latencyX, addCall } = layout;
+  const numbersWidth = (layout.participants[0]?.box.x ?? 0) - 3.5;
   const isReadOnly = useIsReadOnly();
   const isComputing = useComputing();
   const images = useSequenceImages(design, layout);
@@ -113,6 +114,9 @@ export function SequenceSheet({
             )}
           </div>
           <div className={styles["body"]}>
+            <div className={styles["numbers"]} style={{ width: numbersWidth, marginRight: -numbersWidth }}>
+              {images.body && <img alt="" {...images.body} style={{ clipPath: numbersClip(layout) }} />}
+            </div>
             {images.body && <img alt="" {...images.body} />}
             {images.latency && (
               <div className={styles["latency"]}>
@@ -194,6 +198,13 @@ export function SequenceSheet({
       </VisuallyHidden>
     </>
   );
+}
+
+/** Leaves out the title and the note, which run across the column of numbers. */
+function numbersClip({ after, note, headerHeight, width, height }: SequenceLayout): string {
+  const band = (y: number, length: number): string => `M0 ${y}h${width}v${length}H0Z`;
+  const gaps = [after?.title, note].flatMap((text) => (text ? band(text.box.y - headerHeight, text.box.height) : []));
+  return `path(evenodd, "${band(0, height)}${gaps.join("")}")`;
 }
 
 /** Announces the total after an edit is solved. The load slider announces its own steps. */

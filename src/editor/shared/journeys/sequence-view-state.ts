@@ -4,6 +4,7 @@ import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
 import { defineSlice, uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { exitFocus } from "../active-focus.ts";
+import { changePaneLayout, sideBySideQuery } from "../pane-layout.ts";
 import { selectJourney } from "./journey-actions.ts";
 
 /** True while the selected journey's sequence replaces the diagram. Starting anything that needs the diagram ends it. */
@@ -26,6 +27,8 @@ export function showDiagram(session: Session): void {
 }
 
 export function showSequence(session: Session, journeyId: string): void {
+  // In a narrow window, the analysis pane would cover the sequence.
+  if (!matchMedia(sideBySideQuery).matches) changePaneLayout({ isRightFolded: true });
   exitFocus(session);
   session.setTool("select");
   selectJourney(session, journeyId);
