@@ -39,6 +39,18 @@ test("README.md", async ({ page }) => {
   await saveScreenshot(page, "editor.png");
 });
 
+test("routes.md", async ({ page }) => {
+  await openTemplate(page, "Food delivery app");
+  await page.getByRole("radio", { name: "Sequence" }).click();
+  await page
+    .getByRole("region", { name: "Selected journey" })
+    .getByRole("button", { name: /^Journey/ })
+    .click();
+  await page.getByRole("menuitemcheckbox", { name: "Place an order" }).click();
+  await page.getByRole("option", { name: /slowest/ }).click({ position: { x: 36, y: 18 } });
+  await saveScreenshot(page, "images/sequence.png");
+});
+
 test("getting-started.md and analysis.md", async ({ page }) => {
   const guide = "docs/getting-started.md";
   const [components = "", traffic = ""] = readCodeBlocks(guide, "text");
