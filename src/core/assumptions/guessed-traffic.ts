@@ -30,12 +30,12 @@ export function guessedTraffic(
   stored: DesignEdge,
   report: EdgeReport | undefined,
 ): readonly GuessedValue[] {
-  const { edge, isStated } = routedEdgeOf(design, stored);
+  const { edge, isRouted } = routedEdgeOf(design, stored);
   const { guessed, settings = {}, drawnOnly } = edge;
   if (guessed === undefined) return [];
   return keys.flatMap((key): readonly GuessedValue[] => {
     if (drawnOnly === true && key !== "drawnOnly") return [];
-    if (key === "condition" && !isStated && inferredCache(edge, report) !== null)
+    if (key === "condition" && !isRouted && inferredCache(edge, report) !== null)
       return [{ key, value: "miss", rule: "cache-miss" }];
     const [rule, value] = [guessed[key], key === "drawnOnly" ? drawnOnly : settings[key]];
     return rule === undefined || rule === "push" || value === undefined ? [] : [{ key, value, rule }];

@@ -62,14 +62,14 @@ export function isUnusedEdge(design: Design, edge: DesignEdge, report: EdgeRepor
 interface RoutedEdge {
   readonly edge: DesignEdge;
   /** True if routes decide every call over the connection. */
-  readonly isStated: boolean;
+  readonly isRouted: boolean;
 }
 
 const routedEdges = new WeakMap<Design, Map<DesignEdge, RoutedEdge>>();
 
 /** Returns a connection for display, with the calls that the journeys make in place of the settings that routes replace. */
 export function routedEdgeOf(design: Design, edge: DesignEdge): RoutedEdge {
-  if (!isCallerListed(design, edge.source)) return { edge, isStated: false };
+  if (!isCallerListed(design, edge.source)) return { edge, isRouted: false };
   const byEdge = getOrCreate(routedEdges, routingDesignOf(design), () => new Map());
   return getOrCreate(byEdge, edge, () => applyRoutes(design, edge));
 }
@@ -78,9 +78,9 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   const uses = edgeUsesOf(design, edge);
   const { condition, mode, weight } = edge.settings ?? {};
   if (condition === "fallback" || mode === "replication" || !uses.some(({ isListed }) => isListed))
-    return { edge, isStated: false };
+    return { edge, isRouted: false };
   const users = uses.filter(({ calls }) => calls.length > 0);
-  const isStated = users.every(({ isListed }) => isListed);
+  const isRouted = users.every(({ isListed }) => isListed);
   const settings: Record<string, JsonValue> = { ...edge.settings };
   const guessed = { ...edge.guessed };
   const drop = (key: string): void => {
@@ -90,7 +90,7 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
   const isFiltered = condition === "read" || condition === "write";
   const allowed = uses.filter(({ journey }) => !isFiltered || (journey.operation ?? "read") === condition);
   const isFilterTrue = users.every((use) => allowed.includes(use));
-  if (isStated) for (const key of routedSettings) drop(key);
+  if (isRouted) for (const key of routedSettings) drop(key);
   else if (!isFilterTrue) {
     if (guessed["condition"] !== undefined) guessed["calls"] ??= guessed["condition"];
     drop("condition");
@@ -107,5 +107,5 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
     settings["calls"] = Object.fromEntries(users.map((use) => [use.journey.id, countOf(use)]));
   else if (count === 1 || count === 0) drop("calls");
   else settings["calls"] = count;
-  return { edge: { ...edge, settings, ...(edge.guessed !== undefined && { guessed }) }, isStated };
+  return { edge: { ...edge, settings, ...(edge.guessed !== undefined && { guessed }) }, isRouted };
 }

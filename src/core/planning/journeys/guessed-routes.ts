@@ -28,11 +28,13 @@ export function describeGuessedRoutes(design: Design, { verdict }: Pick<Analysis
 export function markGuessedRoutes(design: Design, tiles: MetricTiles): MetricTiles {
   const marked = { ...tiles };
   for (const key of ["latency", "availability"] as const) {
-    const { metric, status, subject, description = "" } = tiles[key];
-    if (metric?.of !== "journey" || status === "info" || !isRouteGuessed(design, metric.id)) continue;
+    const { metric, status, subject, detail, description = "" } = tiles[key];
+    // An overload elsewhere in the design also removes the check mark, but the tile still names the SLO.
+    const isMet = status === "met" || (status === "info" && /SLO \d|^Meets/.test(detail));
+    if (metric?.of !== "journey" || (status === "info" && !isMet) || !isRouteGuessed(design, metric.id)) continue;
     marked[key] = {
       ...tiles[key],
-      ...(status === "met" && { status: "info", detail: subject ? ", guessed route" : "Guessed route" }),
+      ...(isMet && { status: "info", detail: subject ? ", guessed route" : "Guessed route" }),
       description: `${description} The service that handles this journey is a guess.`.trim(),
     };
   }
