@@ -27,7 +27,7 @@ function journeyActions(session: Session): readonly Action[] {
       name: "Show sequence diagram",
       group: "view",
       shortcuts: ["Shift+S"],
-      keywords: ["route", "call order", "UML"],
+      keywords: ["route", "UML"],
       disabledReason: ({ design }) => {
         if (ui.get(presentationSlice) !== null) return "End the presentation first.";
         return design.journeys.size === 0 ? "Set a request rate first." : null;
