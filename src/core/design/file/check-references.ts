@@ -1,4 +1,4 @@
-import { is } from "valibot";
+import { safeParse } from "valibot";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { settingsByJourney } from "../edge-settings.ts";
 import { isPlainRecord } from "../json-value.ts";
@@ -72,11 +72,10 @@ export function checkReferences(
   for (const scenario of scenarios) checkEffects(scenario, targets, errors);
   if (scope === "fragment") return;
   const edgeFields = new Map(edges.map((edge) => [textField(edge, "id") ?? "", edge.fields]));
-  for (const {
-    path,
-    fields: { route },
-  } of journeys)
-    if (is(routeSchema, route)) checkRoute(route, [...path, "route"], { nodes: nodeIds, edges: edgeFields }, errors);
+  for (const { path, fields } of journeys) {
+    const route = safeParse(routeSchema, fields["route"] ?? []);
+    if (route.success) checkRoute(route.output, [...path, "route"], { nodes: nodeIds, edges: edgeFields }, errors);
+  }
   const tables = { nodes: nodeIds, journeys: journeyIds, entities: idsOf(entities) };
   for (const record of entities) checkLinks("entities", record, tables, errors);
   for (const record of endpoints) checkLinks("endpoints", record, tables, errors);
