@@ -375,22 +375,6 @@ export interface LoadTestRun
   readonly caveats: readonly { readonly code: string; readonly message: string }[];
 }
 
-export interface Kind {
-  readonly id: string;
-  readonly title: string;
-  readonly category: string;
-  readonly summary: string;
-  readonly settings: readonly Readonly<{
-    name: string;
-    help: string;
-    unit: string;
-    default: unknown;
-    source: { readonly text: string };
-  }>[];
-  /** A preset's `id` never changes, but its `title` can. */
-  readonly presets: readonly Readonly<{ id: string; title: string; settings: Readonly<Record<string, unknown>> }>[];
-}
-
 /** A design file as a plain object. You can modify it, because every function validates its input. */
 export interface Design {
   format: "plimsoll";

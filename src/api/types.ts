@@ -6,7 +6,6 @@ import type {
   Calibration,
   Consequences,
   Design,
-  Kind,
   LoadTestRun,
   Plan,
   ScalingSteps,
@@ -123,4 +122,20 @@ export interface CalibrateOptions extends Partial<Record<"component" | "journey"
   readonly measurements?: readonly object[];
   readonly instances?: number;
   readonly replace?: boolean;
+}
+
+export interface Kind {
+  readonly id: string;
+  readonly title: string;
+  readonly category: string;
+  readonly summary: string;
+  readonly settings: readonly Readonly<{
+    name: string;
+    help: string;
+    unit: string;
+    default: unknown;
+    source: { readonly text: string };
+  }>[];
+  /** A preset's `id` never changes, but its `title` can. */
+  readonly presets: readonly Readonly<{ id: string; title: string; settings: Readonly<Record<string, unknown>> }>[];
 }

@@ -15,6 +15,10 @@ const entryPoints = [
   "src/features/interview/model/on-call/pick-incident.ts",
   "src/io/import/apply-measurements.ts",
   "src/io/import/review-guesses.ts",
+  // These only validate the routes that the user wrote.
+  "src/cli/read-design.ts",
+  "src/core/planning/journeys/finish-route-edit.ts",
+  "src/io/text-syntax/plan-journeys.ts",
 ];
 
 test("only entry points and the variant evaluator compile a design", () => {

@@ -53,7 +53,7 @@ test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
   await expect(button(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
 });
 
-test("edits calls with the mouse", { tag: "@prove" }, async ({ page }) => {
+test("edits calls with the mouse", async ({ page }) => {
   await openCheckout(page);
   await page.getByRole("radio", { name: "Sequence" }).click();
   const before = await meanMs(page);

@@ -21,7 +21,7 @@ export interface SequenceCall {
   readonly mode: "sync" | "publish" | "async" | "replication";
   readonly operation: "read" | "write";
   readonly condition: "always" | "hit" | "miss" | "fallback";
-  /** Mean calls each time that the condition holds. */
+  /** Mean calls each time that the condition is met. */
   readonly calls: number;
   /** Mean round trips per request that isn't rejected, without retries. It's 0 for a listed call that never runs. */
   readonly visits: number;

@@ -209,7 +209,10 @@ function joinedEdges(
     for (const after of downstream) {
       const { edge: next } = after;
       const id = `${edge.id} ${next.id}`;
-      const calls = callsByJourney(design, (journey) => meanCalls(call, journey.id) * meanCalls(after, journey.id));
+      const calls = callsByJourney(design, ({ id: journeyId, operation = "read" }) => {
+        const isFiltered = after.condition === ((call.operation ?? operation) === "read" ? "write" : "read");
+        return isFiltered ? 0 : meanCalls(call, journeyId) * meanCalls(after, journeyId);
+      });
       joined.set(id, { id, source: edge.source, target: next.target, settings: joinedSettings(call, next, calls) });
     }
   }

@@ -112,7 +112,7 @@ export interface ImportedMessage {
   readonly isAsync: boolean;
   /** The index of the message that the sender is handling. Null if it got none. */
   readonly parent: number | null;
-  /** Mean calls per run of the diagram, if all cache conditions hold. */
+  /** Mean calls per run of the diagram, if all cache conditions are met. */
   readonly runs: number;
   readonly condition?: "hit" | "miss";
   readonly operation?: "read" | "write";

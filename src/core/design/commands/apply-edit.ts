@@ -3,12 +3,13 @@ import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { callsFrom } from "../queries.ts";
-import { mapListedCalls, withListedCalls } from "../route.ts";
+import { mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
 import { addEdge } from "./edge-commands.ts";
 import { addNode } from "./node-commands.ts";
 import { reconnectEdge } from "./rewire-commands.ts";
+import { setRouteCalls } from "./route-commands.ts";
 import { setEdgeSetting, setSetting, setSettings } from "./setting-commands.ts";
 
 /** Applies an edit atomically. If any step is rejected, the design is unchanged. */
@@ -52,10 +53,12 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     const call = { edge: id, ...(typeof count === "number" && count > 0 && { calls: count }) };
     changed = mapListedCalls(changed, ({ caller, calls }) => (caller === source ? [...calls, call] : calls));
   }
-  for (const { journey: id, caller, calls } of edit.routeCalls ?? []) {
-    const journey = changed.journeys.get(id);
-    if (journey === undefined) continue;
-    changed = { ...changed, journeys: new Map(changed.journeys).set(id, withListedCalls(journey, caller, calls)) };
+  for (const { journey: journeyId, caller: callerId, calls } of edit.routeCalls ?? []) {
+    // A fix is also tried on subsets of the design, which have only the journeys that it affects.
+    if (!changed.journeys.has(journeyId)) continue;
+    const outcome = setRouteCalls(changed, { journeyId, callerId, calls });
+    if (!outcome.ok) return outcome;
+    changed = outcome.value;
   }
   return succeed(changed);
 };

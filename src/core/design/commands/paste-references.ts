@@ -73,11 +73,11 @@ export function pasteRoutes(design: Design, fragment: Fragment, ids: PastedIds):
     route,
   }));
   const existing = (fragment.routes ?? []).filter(({ journey }) => !ids.journeys.has(journey));
-  for (const part of [...copied, ...existing]) {
-    let journey = journeys.get(part.journey);
-    if (journey === undefined || part.route.length === 0) continue;
-    if (copied.includes(part)) journey = omit(journey, "route");
-    for (const { caller, calls } of part.route) {
+  for (const pasted of [...copied, ...existing]) {
+    let journey = journeys.get(pasted.journey);
+    if (journey === undefined || pasted.route.length === 0) continue;
+    if (copied.includes(pasted)) journey = omit(journey, "route");
+    for (const { caller, calls } of pasted.route) {
       const copy = ids.nodes.get(caller);
       // In another design, a node with the same ID can be unrelated.
       if (copy === undefined && calls.some(({ edge }) => design.edges.get(edge)?.source !== caller)) continue;

@@ -1,5 +1,8 @@
 import { catalog } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { ancestorsOf } from "#src/core/design/queries.ts";
 import {
   depthsFrom,
   forwards,
@@ -179,4 +182,13 @@ export function takeGroupName(wanted: string, taken: Set<string>): string {
   for (let number = 2; taken.has(name); number += 1) name = `${base}-${number}`;
   taken.add(name);
   return name;
+}
+
+/** Like `serviceName`, for a component of a design. */
+export function guessServiceName(design: Design, id: string): string {
+  const locations = ancestorsOf(design, id).filter((parent) =>
+    ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
+  );
+  const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
+  return serviceName(tokenize(nodeName(design, id)), location);
 }

@@ -5,10 +5,7 @@ import { resolveDesign } from "#src/core/compile/resolve/resolve-design.ts";
 import { type ResolvedEdge, type ResolvedNode, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { ancestorsOf } from "#src/core/design/queries.ts";
-import { serviceName } from "#src/core/inference/rules/target-groups.ts";
-import { tokenize } from "#src/core/inference/tokens.ts";
+import { guessServiceName } from "#src/core/inference/rules/target-groups.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -47,13 +44,7 @@ export function edgesBehind(
 const serviceNames = new WeakMap<ResolvedNode, string>();
 
 function serviceNameOf(design: Design, target: ResolvedNode): string {
-  return getOrCreate(serviceNames, target, () => {
-    const locations = ancestorsOf(design, target.node.id).filter((parent) =>
-      ["region", "availability-zone"].includes(design.nodes.get(parent)?.kind ?? ""),
-    );
-    const location = tokenize(locations.map((parent) => nodeName(design, parent)).join(" "));
-    return serviceName(tokenize(nodeName(design, target.node.id)), location);
-  });
+  return getOrCreate(serviceNames, target, () => guessServiceName(design, target.node.id));
 }
 
 /** Behind a gateway, numbered services in one location are different services if each has its own database. */

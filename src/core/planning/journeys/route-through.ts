@@ -18,7 +18,7 @@ interface Leg {
   readonly toId: string;
 }
 
-/** Whether a call can carry the request itself. A proxy's calls to a log or a session store are side calls. */
+/** Whether a call forwards the request itself. A proxy's calls to a log or a session store are side calls. */
 export function canForward(edge: ResolvedEdge): boolean {
   const { source, target, mode } = edge;
   if (source.kind.role !== "cache") return callerWaits(edge);

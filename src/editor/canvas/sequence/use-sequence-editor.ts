@@ -36,7 +36,7 @@ export function useSequenceEditor(journeyId: string, layout: SequenceLayout): Se
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
   const { rows } = layout;
-  // A removed row's key stays selected, so that undo returns to it. Until then, the row at its index stands in.
+  // A removed row's key stays selected, so that undo returns to it. Until then, the row at its index is active.
   const [selection, setSelection] = useState({ key: "", index: 0 });
   const [pending, setPending] = useState<CallPosition | null>(null);
   const [popup, setPopup] = useState<SequencePopup | null>(null);

@@ -6,25 +6,25 @@ import { useImageTheme } from "#src/editor/shared/theme-choice.ts";
 import { useToggleValue } from "#src/editor/widgets/persistent-toggle.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { createFontEmbedder } from "#src/io/svg/embed-font.ts";
-import { drawSequenceParts } from "#src/io/svg/sequence/draw-sequence.ts";
+import { drawSequencePanes } from "#src/io/svg/sequence/draw-sequence.ts";
 
-type Parts = ReturnType<typeof drawSequenceParts>;
+type Parts = ReturnType<typeof drawSequencePanes>;
 
 /** The attributes of an `img`. */
-interface PartImage {
+interface PaneImage {
   readonly src: string;
   readonly width: number;
   readonly height: number;
 }
 
-export type SequenceImages = Readonly<Record<keyof Parts, PartImage | undefined>>;
+export type SequenceImages = Readonly<Record<keyof Parts, PaneImage | undefined>>;
 
 const embedFont = createFontEmbedder();
 
 export function useSequenceImages(design: Design, layout: SequenceLayout): SequenceImages {
   const theme = useImageTheme();
   const logos = useToggleValue(showLogos) ? allLogos : undefined;
-  const parts = useMemo(() => drawSequenceParts(design, layout, { theme, logos }), [design, layout, theme, logos]);
+  const parts = useMemo(() => drawSequencePanes(design, layout, { theme, logos }), [design, layout, theme, logos]);
   return {
     header: useImage(parts.header),
     body: useImage(parts.body),
@@ -34,8 +34,8 @@ export function useSequenceImages(design: Design, layout: SequenceLayout): Seque
 }
 
 /** Returns the previous image until the next one is decoded, so that an edit never blanks the view. */
-function useImage({ svg, box: { width, height } }: Parts["body"]): PartImage | undefined {
-  const [image, setImage] = useState<PartImage>();
+function useImage({ svg, box: { width, height } }: Parts["body"]): PaneImage | undefined {
+  const [image, setImage] = useState<PaneImage>();
   useEffect(() => {
     let isCurrent = true;
     const load = async (): Promise<void> => {

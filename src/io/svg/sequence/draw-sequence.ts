@@ -28,17 +28,17 @@ export interface SequenceStyle {
   readonly logos?: Logos | undefined;
 }
 
-type PartName = "header" | "body" | "latencyHeader" | "latency";
+type PaneName = "header" | "body" | "latencyHeader" | "latency";
 
 /** Draws a layout as four SVG documents, so that the header and the latency column can stay in view. */
-export function drawSequenceParts(
+export function drawSequencePanes(
   design: Design,
   layout: SequenceLayout,
   style: SequenceStyle,
-): Readonly<Record<PartName, { readonly box: Box; readonly svg: string }>> {
+): Readonly<Record<PaneName, { readonly box: Box; readonly svg: string }>> {
   const { width, height, headerHeight, latencyX } = layout;
   const drawn = drawSequence(design, layout, style);
-  const toPart = (name: PartName, box: Box) => {
+  const toPane = (name: PaneName, box: Box) => {
     const background = svgRect(box, 0, `fill="${palettes[style.theme].panel}"`) + drawn.grid;
     const defs = `<defs>${name === "header" ? drawn.logos : ""}</defs>`;
     return { box, svg: `${svgRoot(box, "")}${defs}${background}${drawn[name]}</svg>` };
@@ -52,10 +52,10 @@ export function drawSequenceParts(
     { y: headerHeight, height: height - headerHeight },
   ];
   return {
-    header: toPart("header", { ...left, ...top }),
-    body: toPart("body", { ...left, ...bottom }),
-    latencyHeader: toPart("latencyHeader", { ...right, ...top }),
-    latency: toPart("latency", { ...right, ...bottom }),
+    header: toPane("header", { ...left, ...top }),
+    body: toPane("body", { ...left, ...bottom }),
+    latencyHeader: toPane("latencyHeader", { ...right, ...top }),
+    latency: toPane("latency", { ...right, ...bottom }),
   };
 }
 
@@ -64,7 +64,7 @@ export function drawSequence(
   design: Design,
   layout: SequenceLayout,
   { theme, logos }: SequenceStyle,
-): Readonly<Record<PartName | "logos" | "grid", string>> {
+): Readonly<Record<PaneName | "logos" | "grid", string>> {
   const { width, headerHeight, latencyX, participants, rows, frames, response, after, note } = layout;
   const palette = palettes[theme];
   const cards = new Map<Participant, DrawnCard>();
