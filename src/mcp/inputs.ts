@@ -57,7 +57,10 @@ export const inputs = {
     description: 'One entry per load, such as { "ratePerSecond": 800, "p50Ms": 12, "p99Ms": 90 }',
   },
   component: { type: "string", description: "ID of the component that was measured" },
-  journey: { type: "string", description: "ID of the journey that was measured (default: the busiest), or to draw as a sequence diagram" },
+  journey: {
+    type: "string",
+    description: "ID of the journey that was measured (default: the busiest), or to draw as a sequence diagram",
+  },
   adjust: { type: "string", description: "ID of the component to fit for a journey (default: the most plausible)" },
   endpoint: { type: "string", description: "Use only the results' requests to this endpoint" },
   instances: { type: "integer", description: "Number of the component's instances in the test" },

@@ -5,13 +5,38 @@ import type { SequenceCall, SequenceGroup, SequenceItem } from "#src/core/result
 import { layoutSequence } from "./layout-sequence.ts";
 import type { SequenceOptions } from "./sequence-layout.ts";
 
-const kinds = { app: "client", lb: "load-balancer", "api-1": "service", "api-2": "service", db: "relational-database", jobs: "queue", worker: "worker" };
-const design: Design = { ...emptyDesign(), nodes: new Map(Object.entries(kinds).map(([id, kind]) => [id, { id, kind }])) };
+const kinds = {
+  app: "client",
+  lb: "load-balancer",
+  "api-1": "service",
+  "api-2": "service",
+  db: "relational-database",
+  jobs: "queue",
+  worker: "worker",
+};
+const design: Design = {
+  ...emptyDesign(),
+  nodes: new Map(Object.entries(kinds).map(([id, kind]) => [id, { id, kind }])),
+};
 
-function call(edge: string, ms: number, items: readonly SequenceItem[] = [], fields: Partial<SequenceCall> = {}): SequenceCall {
+function call(
+  edge: string,
+  ms: number,
+  items: readonly SequenceItem[] = [],
+  fields: Partial<SequenceCall> = {},
+): SequenceCall {
   const [caller = "", target = ""] = edge.split(":");
   const defaults = { callIndex: 0, mode: "sync", operation: "read", condition: "always", calls: 1, visits: 1 } as const;
-  return { type: "call", edge, caller, target, ...defaults, latency: { addedMs: ms, eachMs: ms || 7 }, items, ...fields };
+  return {
+    type: "call",
+    edge,
+    caller,
+    target,
+    ...defaults,
+    latency: { addedMs: ms, eachMs: ms || 7 },
+    items,
+    ...fields,
+  };
 }
 
 function layOut(request: SequenceCall, meanMs: number | null, options: Partial<SequenceOptions> = {}) {
