@@ -58,7 +58,7 @@ export function stepNumbersByNode(sequence: JourneySequence): ReadonlyMap<string
 
 export const targetsOf = ({ copies }: Step): string[] => unique(copies.map(({ target }) => target));
 
-export function topSteps(items: readonly StepItem[]): readonly Step[] {
+function topSteps(items: readonly StepItem[]): readonly Step[] {
   return items.flatMap((item) => (item.type === "step" ? item : item.branches.flatMap((each) => topSteps(each.items))));
 }
 

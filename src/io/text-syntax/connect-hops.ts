@@ -37,7 +37,7 @@ export function toHops(hop: Hop, { nodes }: Draft, groups: GroupResolver): reado
 }
 
 /** Returns the connections between two components that a block's call can refer to. */
-export function edgesBetween({ edges }: Pick<Design, "edges">, source: string, target: string): readonly DesignEdge[] {
+function edgesBetween({ edges }: Pick<Design, "edges">, source: string, target: string): readonly DesignEdge[] {
   return [...edges.values()].filter(
     (edge) => edge.source === source && edge.target === target && !isExplicitlyDisplayOnly(edge),
   );
