@@ -147,10 +147,10 @@ const focusSelectors = [
   '[role="tab"][aria-selected="true"]',
   '[role="option"][tabindex="0"]',
   ".react-flow__node.selected",
+  ".react-flow__node-component",
   '[role="slider"]',
   'input:is(:checked, :not([type="radio"]))',
   "input",
-  ".react-flow__node-component",
   'button[tabindex="0"]',
   "button",
 ] as const;
