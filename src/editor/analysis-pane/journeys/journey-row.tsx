@@ -10,7 +10,7 @@ import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { JourneyRateField, JourneySloField } from "#src/editor/shared/journeys/journey-fields.tsx";
-import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
+import { isSequenceOpenSlice, showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";
@@ -39,6 +39,7 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew,
   const { id, name = id } = journey;
   // The steps describe the analysis, which a simulation's failures would contradict.
   const isSimulating = useUi(playbackSlice, ({ run }) => run !== null);
+  const hasSteps = useUi(isSequenceOpenSlice, (isOpen) => isSelected && !isOpen);
   useEffect(() => {
     if (isNew) row.current?.querySelector("input")?.focus();
   }, [isNew]);
@@ -78,8 +79,8 @@ export const JourneyRow = memo(function JourneyRow({ journey, isSelected, isNew,
       </div>
       {isNew ? <NewJourneyFields journey={journey} /> : null}
       {isSelected ? <HandledByField journeyId={id} isNew={isNew} /> : null}
-      {isSelected && !isSimulating ? <StepWaterfall journeyId={id} name={name} /> : null}
-      {isSelected ? (
+      {hasSteps && !isSimulating ? <StepWaterfall journeyId={id} name={name} /> : null}
+      {hasSteps ? (
         <div className={styles["links"]}>
           <PaneLink onClick={() => showSequence(session, id)}>Show sequence</PaneLink>
         </div>

@@ -8,7 +8,7 @@ import {
   type JourneyStep,
   journeySteps,
 } from "#src/core/metrics/journey-steps.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { PaneLink } from "../pane-text.tsx";
@@ -70,6 +70,7 @@ function StepRow({ step, totalMs, isSlowest }: StepRowProps) {
       <span className={styles["name"]}>
         <span translate="no">{name}</span>{" "}
         {visits !== null && visits < 0.995 ? <small>{formatPercent(visits, { digits: 2 })}</small> : null}
+        {visits !== null && visits > 1.05 ? <small>{formatNumber(visits)} calls</small> : null}
       </span>{" "}
       <span className={styles["track"]}>
         {totalMs > 0 ? (
