@@ -24,10 +24,12 @@ interface HandledByFieldProps {
   readonly isNew?: boolean;
   /** In a list of all journeys, the label is the journey's name, and changes to the others are already visible. */
   readonly isInList?: boolean;
+  /** Leaves out the Confirm button, for a parent that has its own. */
+  readonly hideConfirm?: boolean;
 }
 
 /** Chooses the service that handles a journey. Renders nothing if its client can reach only one. */
-export function HandledByField({ journeyId, isNew = false, isInList = false }: HandledByFieldProps) {
+export function HandledByField({ journeyId, isNew = false, isInList = false, hideConfirm }: HandledByFieldProps) {
   const session = useSessionCommands();
   const design = useSession((state) => state.design);
   const isReadOnly = useIsReadOnly();
@@ -60,7 +62,7 @@ export function HandledByField({ journeyId, isNew = false, isInList = false }: H
         disabled={isReadOnly}
         onChange={choose}
       />
-      {isGuess && !isReadOnly ? (
+      {isGuess && !isReadOnly && !hideConfirm ? (
         <Button size="small" aria-label={`Confirm the service of ${name}`} onClick={() => choose(null)}>
           Confirm
         </Button>

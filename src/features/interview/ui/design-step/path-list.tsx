@@ -1,6 +1,8 @@
 import { type ReactElement, useRef } from "react";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import { setHandledBy } from "#src/core/planning/journeys/call-commands.ts";
+import { handledByOf } from "#src/core/planning/journeys/handled-by.ts";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
@@ -30,9 +32,12 @@ export function PathList({ log, paths }: PathListProps): ReactElement {
   const session = useSessionCommands();
   const journeys = useSession(({ design }) => design.journeys);
   const selectedId = useUi(selectedJourneySlice);
+  const isReadOnly = useIsReadOnly();
   const list = useRef<HTMLUListElement>(null);
 
   function confirm(journey: string, path: JourneySteps, index: number): void {
+    if (!isReadOnly && handledByOf(session.store.getState().design, journey)?.isGuess)
+      session.runOrNotify("Confirm path", setHandledBy, { journeyId: journey, handlerId: null });
     log.add(confirmPathEvent(journey, path));
     const next = paths.find((other) => other.journey !== journey && needsConfirmation(other));
     selectJourney(session, next?.journey ?? null);
@@ -63,7 +68,7 @@ export function PathList({ log, paths }: PathListProps): ReactElement {
             </button>
             {isOpen && (
               <div className={styles["details"]}>
-                <HandledByField journeyId={journey} />
+                <HandledByField journeyId={journey} hideConfirm={needsConfirmation(state)} />
                 {path !== null && <PathStops journey={journey} path={path} />}
                 <Instructions {...state} />
                 {path !== null && needsConfirmation(state) && (
