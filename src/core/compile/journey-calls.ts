@@ -30,6 +30,16 @@ interface Resolution {
 
 const resolutions = new WeakMap<Design, Resolution | null>();
 
+/** Resolves the connections by their own settings, ignoring routes. Returns null if a component is invalid. */
+export function resolveWithoutRoutes(design: Design, catalog: Catalog): Resolution | null {
+  return getOrCreate(resolutions, design, () => {
+    const nodes = resolveNodes(design, catalog);
+    if (!nodes.ok) return null;
+    const resolved = resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing);
+    return { resolved, visits: new Map(), lists: new Map() };
+  });
+}
+
 /**
  * Returns the calls that a component makes for a journey. If the route doesn't list the component, it's the shortest
  * list that means the same as its connections' settings, with each connection at most once. Doesn't solve the design.
@@ -44,15 +54,7 @@ export function journeyCallsOf(
   if (journey === undefined) return [];
   const listed = listedCalls(journey, callerId);
   if (listed !== null) return listed;
-  const resolution = getOrCreate(resolutions, design, (): Resolution | null => {
-    const nodes = resolveNodes(design, catalog);
-    if (!nodes.ok) return null;
-    return {
-      resolved: resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing),
-      visits: new Map(),
-      lists: new Map(),
-    };
-  });
+  const resolution = resolveWithoutRoutes(design, catalog);
   const node = resolution?.resolved.nodeById.get(callerId);
   if (resolution === null || node === undefined) return [];
   const { resolved, visits, lists } = resolution;

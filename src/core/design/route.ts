@@ -52,13 +52,18 @@ export const routeSchema = listOf(
   limits.nodes,
 ) satisfies v.GenericSchema<unknown, Route>;
 
-interface HasRoute {
+export interface HasRoute {
   readonly route?: Route;
 }
 
 /** Returns the calls that a journey's route lists for a component, or null if it doesn't list that component. */
 export function listedCalls({ route }: HasRoute, callerId: string): readonly RouteCall[] | null {
   return route?.find(({ caller }) => caller === callerId)?.calls ?? null;
+}
+
+/** Whether a call runs in parallel with the one before it. */
+export function joinsPrevious(calls: readonly RouteCall[], index: number): boolean {
+  return calls[index]?.parallel !== undefined && calls[index]?.parallel === calls[index - 1]?.parallel;
 }
 
 /** Returns the calls per request that routes list over a connection, by journey ID. Omits the journeys that list none. */

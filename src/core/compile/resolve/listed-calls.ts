@@ -1,4 +1,4 @@
-import type { RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { ascending, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { isAdmissionTarget } from "./admission-checks.ts";
 import { always, CacheAsideLookups, isCacheCondition, type TargetsOf } from "./call-conditions.ts";
@@ -30,7 +30,7 @@ export function resolveListedCalls(
   const edgeById = new Map(edges.filter(isListable).map((edge) => [edge.edge.id, edge]));
   let order = 0;
   const explicit = listed.flatMap((call, callIndex): readonly ResolvedEdge[] => {
-    if (call.parallel === undefined || call.parallel !== listed[callIndex - 1]?.parallel) order = callIndex;
+    if (!joinsPrevious(listed, callIndex)) order = callIndex;
     const edge = edgeById.get(call.edge);
     if (edge === undefined) return [];
     const { calls = 1, operation = null, condition = "always", of = null } = call;

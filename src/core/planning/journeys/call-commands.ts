@@ -7,7 +7,7 @@ import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import type { RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -34,15 +34,14 @@ export function listCalls(
   { journeyId, callerId }: Caller,
   change: (calls: Calls) => Calls,
 ): CommandResult {
-  const changed = change(journeyCallsOf(design, catalog, journeyId, callerId));
+  const before = journeyCallsOf(design, catalog, journeyId, callerId);
+  const changed = change(before);
   const cacheIds = (list: Calls): readonly string[] =>
     [callerId, ...list.map(({ edge }) => design.edges.get(edge)?.target ?? "")].filter(
       (id) => kindOfNode(design, catalog, id)?.role === "cache",
     );
   const remaining = cacheIds(changed);
-  const removed = cacheIds(journeyCallsOf(design, catalog, journeyId, callerId)).filter(
-    (id) => !remaining.includes(id),
-  );
+  const removed = cacheIds(before).filter((id) => !remaining.includes(id));
   const lostCache = ({ condition, of }: RouteCall): boolean =>
     (condition === "hit" || condition === "miss") &&
     (of === undefined ? removed.length > 0 && remaining.length === 0 : removed.includes(of));
@@ -53,10 +52,6 @@ export function listCalls(
     return joinsPrevious(changed, index + 1) ? { ...call, parallel: ++group } : omit(call, "parallel");
   });
   return setRouteCalls(design, { journeyId, callerId, calls });
-}
-
-function joinsPrevious(calls: Calls, index: number): boolean {
-  return calls[index]?.parallel !== undefined && calls[index]?.parallel === calls[index - 1]?.parallel;
 }
 
 /** A call that lands inside a parallel group joins it. */

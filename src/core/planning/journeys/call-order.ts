@@ -3,7 +3,7 @@ import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
 import { makeCallSequential, makeCallsParallel } from "#src/core/design/commands/parallel-calls.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { listCalls } from "./call-commands.ts";
@@ -14,8 +14,8 @@ export function sharedCallNumbers(design: Design, callerId: string): ReadonlyMap
     .filter((id) => reachedBy(design, id).has(callerId))
     .map((id) => {
       let number = 0;
-      return journeyCallsOf(design, catalog, id, callerId).map(({ edge, parallel }, index, calls) => {
-        if (parallel === undefined || parallel !== calls[index - 1]?.parallel) number += 1;
+      return journeyCallsOf(design, catalog, id, callerId).map(({ edge }, index, calls) => {
+        if (!joinsPrevious(calls, index)) number += 1;
         return [edge, number] as const;
       });
     });

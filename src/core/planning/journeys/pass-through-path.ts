@@ -1,8 +1,7 @@
 import { catalog } from "#library/catalog.ts";
+import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
-import { modeledDesign } from "#src/core/compile/resolve/modeled-design.ts";
-import { resolveDesign } from "#src/core/compile/resolve/resolve-design.ts";
-import { type ResolvedEdge, type ResolvedNode, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { guessServiceName } from "#src/core/inference/rules/target-groups.ts";
@@ -10,18 +9,10 @@ import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 
-const graphs = new WeakMap<Design, ReadonlyMap<string, readonly ResolvedEdge[]>>();
-
 /** Returns the connections that a route can list for a caller: all but replication, fallbacks, and display-only ones. */
 export function routableEdges(design: Design, callerId: string): readonly ResolvedEdge[] {
-  const graph = getOrCreate(graphs, design, () => {
-    const nodes = resolveNodes(design, catalog);
-    const edges = nodes.ok
-      ? resolveDesign(modeledDesign(design), catalog, nodes.value, ({ outgoing }) => outgoing).edges
-      : [];
-    return groupBy(edges.filter(isListable), ({ edge }) => edge.source);
-  });
-  return graph.get(callerId) ?? [];
+  const resolved = resolveWithoutRoutes(design, catalog)?.resolved;
+  return resolved?.outgoing[resolved.nodeById.get(callerId)?.index ?? -1]?.filter(isListable) ?? [];
 }
 
 const proxyKinds: ReadonlySet<string> = new Set(["cdn", "reverse-proxy", "forward-proxy", "client-side-cache"]);

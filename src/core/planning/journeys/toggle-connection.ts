@@ -6,7 +6,7 @@ import { omit, rejectUnknownId } from "#src/core/design/commands/command-result.
 import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { type EdgeUse, edgeUsesOf, reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
@@ -85,7 +85,7 @@ export const applyConnectionEdit: Command<ConnectionEdit> = (design, { action, j
     const called = others.map((call) => siblings.find(({ edge }) => edge.id === call.edge));
     // The call takes its connection's place in the order, but doesn't split a parallel group.
     let index = called.findLastIndex((edge) => (edge?.order ?? 0) <= chosen.order) + 1;
-    while (others[index]?.parallel !== undefined && others[index]?.parallel === others[index - 1]?.parallel) index += 1;
+    while (joinsPrevious(others, index)) index += 1;
     const readsCache = (cacheId: string | null): boolean =>
       design.journeys.get(journeyId)?.operation !== "write" && called.some((edge) => edge?.edge.target === cacheId);
     return others.toSpliced(index, 0, ...edges.map((edge) => callOver(design, edge, readsCache(edge.of))));
