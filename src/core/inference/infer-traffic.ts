@@ -24,7 +24,7 @@ export function inferTraffic(design: Design): Design {
   guessFromLabels(sketch);
   guessReplies(sketch);
   guessTypesByPosition(sketch);
-  const order = guessLoops(sketch);
+  const order = guessLoops(sketch, confirmed.size);
 
   // Try splitting each request rate into reads and writes. If no component handles the writes differently, use only
   // reads.

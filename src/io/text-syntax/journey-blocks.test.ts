@@ -154,3 +154,23 @@ test.each([
 test("detects a block in a file and on the clipboard", () => {
   expect([isSketch(browse), hasRate(browse), parsePastedText(browse)?.journeys?.length]).toEqual([true, true, 1]);
 });
+
+describe("a loop over connections that exist outside the block", () => {
+  const loop = "app -> a -> b -> c -> a";
+
+  test("is an error if the block closes it", () => {
+    const read = openText("a.line.txt", `${loop}\njourney J: reads 1/s {\n${loop}\n}`);
+    expect(read.ok || read.problem).toMatchObject([{ code: "unbounded-call-loop", line: 3, column: 20 }]);
+  });
+
+  test("keeps its guessed end in an export", () => {
+    const { design } = applyTextSyntax(`${loop}; journey J: reads 1/s { ${loop} }`);
+    expect(edgeRatesOf(sketchFrom(writeTextSyntax(design)))).toEqual(edgeRatesOf(design));
+  });
+
+  test("has the same rates with a percentage on the call as on the connection", () => {
+    expect(edgeRatesOf(sketchFrom(`${loop}; journey J: reads 1/s { ${loop}: 50% }`))).toEqual(
+      edgeRatesOf(sketchFrom(`app reads 1/s; ${loop}: 50%`)),
+    );
+  });
+});

@@ -12,7 +12,7 @@ import { definedFields, indexById, sumBy } from "#src/core/util/collections.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Hop } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
-import { isRoutesOnly, leadingOperation, reachedNodes } from "./implied-calls.ts";
+import { leadingOperation, reachedNodes } from "./implied-calls.ts";
 import { listBlockCalls } from "./list-block-calls.ts";
 import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { withoutUsers } from "./plan-rates.ts";
@@ -111,9 +111,8 @@ export class JourneyPlanner {
       const message = `${journey.name ?? journey.id} never reaches ${name}.`;
       return { code: "not-allowed", at: (mention ?? block).at, message, expected: `a call to ${name} in this block` };
     }
-    for (const { problem, journeyId, entry, call } of routeProblems(inferred)) {
-      const { lists } = planned.find(({ journey }) => journey.id === journeyId) ?? {};
-      const at = [...(lists?.values() ?? [])][entry]?.[call]?.at;
+    for (const { problem, journey, entry, call } of routeProblems(inferred, this.journeys)) {
+      const at = [...(planned[journey]?.lists.values() ?? [])][entry]?.[call]?.at;
       const { code, message, expected } = problem;
       if (at !== undefined) return { at, code, message, expected: code === "unbounded-call-loop" ? loopFix : expected };
     }
@@ -123,19 +122,19 @@ export class JourneyPlanner {
 
 const loopFix = "no arrow for a response. For a real loop, add a percentage or “ends loop” to the call";
 
-function routeProblems(design: Design) {
-  // Inference ends every loop with a guess, but a loop that only routes use is more likely a mistake.
+/** The typed journeys come first, because only the first endless route gets an error. */
+function routeProblems(design: Design, typed: readonly Journey[]) {
+  // Inference ends every loop with a guess, but a loop that a block closes is more likely a mistake.
   const edges = [...design.edges.values()].map((edge) =>
-    isRoutesOnly(edge) && isGuessed(edge, "endsLoop")
-      ? { ...edge, settings: { ...edge.settings, endsLoop: false } }
-      : edge,
+    isGuessed(edge, "endsLoop") ? { ...edge, settings: { ...edge.settings, endsLoop: false } } : edge,
   );
-  const compiled = compileDesign({ ...design, edges: indexById(edges) }, catalog);
+  const journeys = indexById([...typed, ...design.journeys.values()]);
+  const compiled = compileDesign({ ...design, journeys, edges: indexById(edges) }, catalog);
   return (compiled.ok ? [] : compiled.problem).flatMap((problem) => {
     const found = /^\$\.journeys\[(\d+)\]\.route\[(\d+)\]\.calls\[(\d+)\]/.exec(problem.path);
     if (found === null) return [];
     const [, journey = 0, entry = 0, call = 0] = found.map(Number);
-    return [{ problem, journeyId: [...design.journeys.keys()][journey], entry, call }];
+    return [{ problem, journey, entry, call }];
   });
 }
 

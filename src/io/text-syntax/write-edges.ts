@@ -27,6 +27,7 @@ export interface EdgeText {
 /** Converts connections to text, in order. Drops duplicates that the syntax can't tell apart. */
 export function writeEdges(design: Design): readonly EdgeText[] {
   const weighted = findWeightedEdges(design);
+  const hasRoutes = [...design.journeys.values()].some(({ route }) => route !== undefined);
   const targetGroups = writeTargetGroups(design);
   const kindOf = (id: string): string => design.nodes.get(id)?.kind ?? "";
   const isDisplayOnly = (edge: DesignEdge): boolean =>
@@ -44,7 +45,8 @@ export function writeEdges(design: Design): readonly EdgeText[] {
       ...(operator === "->" && mode !== undefined ? [mode === "replication" ? "as replication" : "synchronous"] : []),
       ...writeCallOptions(userSettings(edge), weighted.has(edge.id)),
       ...(edge.drawnOnly === false ? ["not a reply"] : []),
-      ...(isRoutesOnly(edge) && isGuessed(edge, "endsLoop") ? ["ends loop"] : []),
+      // In a journey block, a loop with no stated end is an error.
+      ...(hasRoutes && edge.settings?.["mode"] !== "replication" && isGuessed(edge, "endsLoop") ? ["ends loop"] : []),
       ...(isRoutesOnly(edge) ? ["routes only"] : []),
       ...(targetGroups.has(edge.id) ? [`target group ${targetGroups.get(edge.id)}`] : []),
     ];

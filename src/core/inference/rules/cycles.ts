@@ -1,4 +1,6 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import {
   canGuess,
   depthsFrom,
@@ -71,8 +73,8 @@ function entryPoints({ nodes }: Sketch): readonly SketchNode[] {
 }
 
 /** Breaks every cycle that would repeat forever, and returns the nodes in topological order, callers first. */
-export function guessLoops(sketch: Sketch): readonly SketchNode[] {
-  depthFirstSearch(sketch, (edge) => !isDamped(edge), endLoop);
+export function guessLoops(sketch: Sketch, journeyCount: number): readonly SketchNode[] {
+  depthFirstSearch(sketch, (edge) => !isDamped(edge) && !isDampedByRoutes(edge, journeyCount), endLoop);
   return depthFirstSearch(
     sketch,
     ({ values }) => values.get("endsLoop") !== true,
@@ -84,6 +86,14 @@ function isDamped({ values, target }: SketchEdge): boolean {
   const [calls, condition] = [values.get("calls"), values.get("condition")];
   if (values.get("endsLoop") === true || (typeof calls === "number" && calls < 1)) return true;
   return condition === "miss" || condition === "hit" || condition === "fallback" || target.kind === "dead-letter-queue";
+}
+
+/** Returns true if only routes use the edge, and each does so less than once per request. */
+function isDampedByRoutes({ isListed, record, source: { listed }, values }: SketchEdge, journeyCount: number): boolean {
+  if (!isListed || (listed.size < journeyCount && !sameJson(values.get("calls"), {}))) return false;
+  return [...listed.values()].every(
+    (list) => sumBy(list, ({ edge, calls = 1 }) => (edge === record.id ? calls : 0)) < 1,
+  );
 }
 
 /**
