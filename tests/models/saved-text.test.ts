@@ -19,6 +19,7 @@ describe("a text export", () => {
   test.each([
     ["users 300/s -> api", "Users (client) reads 300/s -> API (service)"],
     ["sensors 5/s -> kafka", "Sensors (client) writes 5/s -> Kafka (stream)"],
+    ["users 1M/day -> foo: on write", "Users (client) writes 1M/day -> Foo (service): on write"],
     [
       "users 1M/day -> api -> foo: on write",
       "Users (client) reads 900k/day writes 100k/day -> API (service) -> Foo (service): on write",

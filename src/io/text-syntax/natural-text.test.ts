@@ -61,6 +61,7 @@ describe("natural text", () => {
     ["(web, mobile) -> api", "Web -> API\nMobile -> API"],
     ["api -> (redis: get, postgres) x2", "API -> Redis x2: get, PostgreSQL x2"],
     ["queue -> encoder x50 2 min; encoder -> s3", "Queue -> Encoder x50 120000 ms -> S3"],
+    ["api x5 takes .5s -> stripe: timeout .25s", "API x5 500 ms -> Stripe: timeout 250ms"],
     ["api 500us -> stripe: timeout 1m", "API 0.5 ms -> Stripe: timeout 60s"],
     ["frontend -> pg; lb -> frontend x6", "Frontend (service) x6 -> PostgreSQL\nLoad balancer -> Frontend"],
     ["lb -> frontend 40ms -> pg", "Load balancer -> Frontend (service) 40 ms -> PostgreSQL"],

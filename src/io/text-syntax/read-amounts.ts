@@ -30,14 +30,14 @@ const timeUnits = [
 ] as const;
 const timeUnit = timeUnits.map(([pattern]) => pattern).join("|");
 /** "5m" is a duration only next to a label such as "timeout". Elsewhere, it can be five million. */
-const duration = String.raw`(\d[\d.,]*)\s?(${timeUnit}|m)`;
+const duration = String.raw`(\.?\d[\d.,]*)\s?(${timeUnit}|m)`;
 
 function msPerUnit(unit = "ms"): number {
   return timeUnits.find(([pattern]) => new RegExp(`^1(?:${pattern})$`, "i").test(`1${unit}`))?.[1] ?? 60_000;
 }
 
 function toMs(digits = "", unit = "ms"): number | null {
-  const number = /^\d+\.\d+$/.test(digits) ? Number(digits) : amountOf(`${digits} ms`, "ms");
+  const number = /^\d*\.\d+$/.test(digits) ? Number(digits) : amountOf(`${digits} ms`, "ms");
   return number === null || unit === "ms" ? number : roundToDigits(number * msPerUnit(unit), 15);
 }
 
@@ -174,11 +174,14 @@ const suffixes: readonly Suffix<Amounts>[] = [
   countSuffix("(?:instance|node|server|pod|machine|host|vm|container|broker)s?", (instances) => ({ instances })),
   suffix(String.raw`x\s?(\d{1,7})|(\d{1,7})[x×]`, ([after, before]) => ({ instances: Number(after ?? before) })),
   { pattern: /[*×]\s?(\d{1,7})$/, read: ([number]) => ({ instances: Number(number) }) },
-  suffix(String.raw`(latency\s)?~?(\d[\d.,]*)\s?(${timeUnit})(\slatency)?`, ([prefix, digits, unit, label], before) => {
-    const latencyMs = otherMeasure.test(before) ? null : toMs(digits, unit?.toLowerCase());
-    const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
-    return latencyMs === null ? null : { latencyMs, ...(mayBeTtl && { mayBeTtl }) };
-  }),
+  suffix(
+    String.raw`(latency\s|takes\s)?~?(\.?\d[\d.,]*)\s?(${timeUnit})(\slatency)?`,
+    ([prefix, digits, unit, label], before) => {
+      const latencyMs = otherMeasure.test(before) ? null : toMs(digits, unit?.toLowerCase());
+      const mayBeTtl = msPerUnit(unit) > 1 && !prefix && !label;
+      return latencyMs === null ? null : { latencyMs, ...(mayBeTtl && { mayBeTtl }) };
+    },
+  ),
   suffix(String.raw`(?:${operation}\s)?${rate}`, ([verb, ...groups], before) => readRate(groups, verb, before)),
   suffix(String.raw`${rate}\s${operation}`, (groups, before) => readRate(groups, groups[5], before)),
 ];

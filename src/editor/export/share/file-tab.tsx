@@ -22,7 +22,7 @@ export function FileTab() {
     [design, isText],
   );
   const note = isText
-    ? "Reopens as a design, without positions, scenarios, or settings that the text syntax lacks."
+    ? "Reopens as a design, without positions, traits, scenarios, or settings that the text syntax lacks, so results can differ."
     : "Commit this file to Git to check its SLOs in CI.";
   return (
     <>
