@@ -27,7 +27,8 @@ export function openLoadTests(
       onConfirm={() => {
         close();
         waitingResults.splice(0, waitingResults.length, ...files);
-        host.onAdd({ ...designFromText("users 100/s -> api"), name: "Load test" });
+        const read = designFromText("users 100/s -> api");
+        if (read.ok) host.onAdd({ ...read.value, name: "Load test" });
       }}
     >
       {target === null ? "" : `${target.refusal}. `}A load test result sets the latency and capacity of components. Open

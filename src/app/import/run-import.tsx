@@ -173,7 +173,9 @@ async function importTextSyntax(text: string, host: ImportHost): Promise<boolean
     import("#src/editor/home/design-from-text.ts"),
   ]);
   if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || parsePastedText(text) === null) return false;
-  host.onAdd(designFromText(text));
+  const read = designFromText(text);
+  if (read.ok) host.onAdd(read.value);
+  else showDialog(host, "Can't import the pasted text", <ProblemList problems={read.problem} />);
   return true;
 }
 

@@ -1,14 +1,17 @@
 import { useState } from "react";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Problem } from "#src/core/design/document.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import styles from "./new-design-panel.module.css";
 
 export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => void }) {
   const [text, setText] = useState("");
+  const [error, setError] = useState<Problem | undefined>();
   async function createDesign(): Promise<void> {
     // The text parser loads on first use.
     const { designFromText } = await import("./design-from-text.ts");
-    onAdd(designFromText(text));
+    const read = designFromText(text);
+    if (read.ok) onAdd(read.value);
+    else setError(read.problem[0]);
   }
   return (
     <div>
@@ -21,13 +24,19 @@ export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => v
           autoComplete="off"
           spellCheck={false}
           value={text}
-          onChange={({ target }) => setText(target.value)}
+          onChange={({ target }) => {
+            setText(target.value);
+            setError(undefined);
+          }}
+          aria-invalid={error !== undefined}
           onKeyDown={(event) => {
             if (event.key === "Enter" && !isComposing(event) && text.trim() !== "") void createDesign();
           }}
         />
       </div>
-      <p className={styles["hint"]}>Type components to start a new design</p>
+      <p className={styles["hint"]} aria-live="polite">
+        {error === undefined ? "Type components to start a new design" : `${error.message} Expected ${error.expected}.`}
+      </p>
     </div>
   );
 }

@@ -23,9 +23,9 @@ export function openDetectedText(name: string, source: string): DesignReadResult
 }
 
 /** Reads every line as text syntax. The file name becomes the design's name. */
-export function openText(name: string, text: string): DesignReadResult {
+export function openText(name: string, text: string, isWholeDesign = true): DesignReadResult {
   const design = emptyDesign(titleFromFileName(name));
-  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes, isWholeDesign: true });
+  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes, isWholeDesign });
   if (plan.error !== null) {
     const { at, message, ...problem } = plan.error;
     return fail([{ ...problem, ...toDocumentWarning({ at, text: message }, text) }]);
