@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { previewQuickAdd } from "./quick-add-preview.ts";
 import { splitHighlights } from "./text-highlights.ts";
 
@@ -18,4 +19,12 @@ test("highlights an unrecognized quantity as a warning", () => {
   const text = "api -> postgres 500GB";
   const highlights = splitHighlights(text, preview(text)?.plan ?? { mentions: [], warnings: [] });
   expect(highlights.filter(({ hasWarning }) => hasWarning).map((highlight) => highlight.text)).toEqual(["500GB"]);
+});
+
+test("adds a typed connection to the selected journey if its route lists the caller", () => {
+  const { design } = applyTextSyntax(
+    "journey J: reads 9/s { app -> api -> x }; journey K: reads 1/s { app -> api -> x }",
+  );
+  const after = previewQuickAdd("api -> y: 10%", design, new Set(), undefined, undefined, "j")?.after;
+  expect(after && routesOf(after)).toMatchObject({ "J at api": "x, y calls=0.1", "K at api": "x" });
 });

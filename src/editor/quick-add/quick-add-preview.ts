@@ -4,6 +4,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { joiningJourney } from "#src/core/planning/journeys/toggle-connection.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
@@ -16,17 +17,19 @@ export interface QuickAddPreview {
   readonly after: Design;
 }
 
-/** Returns null if the text is blank. */
+/** Returns null if the text is blank. New connections join the journey with `journeyId`. */
 export function previewQuickAdd(
   text: string,
   design: Design,
   selected: ReadonlySet<string>,
   area: PlacementArea | undefined,
   parse: (text: string) => ParsedText = parseTextSyntax,
+  journeyId: string | null = null,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
   const plan = planText(parse(text), { ...area, design, selected });
-  const result = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
+  const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
+  const result = command(design, { records: plan.drawn, kinds: kindDirectory });
   if (!result.ok || plan.isEmpty) return { plan, after: design };
   const after = inferTraffic(result.value);
   const guesses = describeGuesses(design, after);

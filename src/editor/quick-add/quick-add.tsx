@@ -7,7 +7,8 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { inSelectedJourney, offerToUseNewEdge } from "#src/editor/shared/journeys/journey-actions.ts";
 import { setPreview } from "#src/editor/ui-store/canvas-slices.ts";
 import { openQuickAddSlice, placementAreaSlice } from "#src/editor/ui-store/handler-slices.ts";
-import { uiStore, usePublish } from "#src/editor/ui-store/ui-store.ts";
+import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
+import { uiStore, usePublish, useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
   useIsReadOnly,
   useRegisteredActions,
@@ -57,10 +58,11 @@ function QuickAddInput() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: The area is recomputed for each new entry.
   const area = useMemo(() => uiStore(session).get(placementAreaSlice)?.(), [session, isOpen, design]);
   const parse = useTextParser(draft);
+  const journeyId = useUi(selectedJourneySlice);
   const preview = useMemo(() => {
     const start = selected.size > 0 ? selected : lastAdded.current;
-    return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse) : null;
-  }, [isOpen, draft, design, selected, area, parse]);
+    return isOpen && parse !== null ? previewQuickAdd(draft, design, start, area, parse, journeyId) : null;
+  }, [isOpen, draft, design, selected, area, parse, journeyId]);
   const suggestions = useMemo(
     () => (preview === null || text !== draft ? null : suggestionsAt(draft, caret, preview.after, preview.plan)),
     [preview, text, draft, caret],
