@@ -89,6 +89,7 @@ export const journeySchema = recordOf({
   priority: v.exactOptional(choice(priorities)),
   keywords: v.exactOptional(listOf(label, 200)),
   route: v.exactOptional(routeSchema),
+  imported: v.exactOptional(freeSettings),
   quota: v.exactOptional(quotaSchema),
   ranges: v.exactOptional(recordOf({ ratePerSecond: v.exactOptional(settingRange) })),
   guessed: v.exactOptional(rulesByName),

@@ -37,9 +37,8 @@ export function addTraffic(
 ): Design {
   const rates = typedRates(choices);
   const nodes = [...createSketch(inferTraffic(design), [...design.journeys.values()]).nodes.values()];
-  const [main] = design.journeys.values();
-  const isCallback = ({ role, record: { id } }: SketchNode) =>
-    role !== "source" && added.has(id) && id !== main?.source;
+  const isCallback = ({ incoming, listed, record }: SketchNode) =>
+    incoming.length > 0 && listed.size > 0 && record.id !== [...design.journeys.values()][0]?.source;
   // If a person only uses an app, the app sends the requests.
   const senders = nodes.filter((node) =>
     design.journeys.size > 0
@@ -66,17 +65,7 @@ export function addTraffic(
   if (rates.length > 0 && sources.length === 0)
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
   const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));
-  for (const source of sources) {
-    // A single rate belongs to the journey of a sequence diagram, whether it reads or writes.
-    const routed = [...design.journeys.values()].find(
-      (journey) => journey.source === source.id && journey.route && added.has(source.id),
-    );
-    const own =
-      routed && shares.length === 1
-        ? shares.map(({ perSecond }) => ({ perSecond, operation: routed.operation ?? "read" }))
-        : shares;
-    planRates(source, { at: { from: 0, to: 0 }, rates: own }, draft, () => {});
-  }
+  for (const source of sources) planRates(source, { at: { from: 0, to: 0 }, rates: shares }, draft, () => {});
   if (rates.length > 0 && sources.length > 0) warnAboutUnreached(draft.design, added, rows);
   return draft.design;
 }

@@ -2,7 +2,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { withoutBrokenCalls } from "#src/core/design/route.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
+import { typedRates } from "./add-traffic.ts";
 import { applyCallerSizes } from "./apply-sizes.ts";
 import { buildEdges } from "./build-edges.ts";
 import { type BuiltNode, buildNodes, type Layer, warnIfShortened } from "./build-nodes.ts";
@@ -11,6 +14,7 @@ import { withRouteIds } from "./measured-routes.ts";
 import { mergeEdges } from "./merge-edges.ts";
 import { assignJourneyIds, mergeJourneys } from "./merge-journeys.ts";
 import { type IsOwn, mergeNodes } from "./merge-nodes.ts";
+import { mergeRoute } from "./merge-routes.ts";
 import type { Link } from "./orient-connections.ts";
 import { formatOrigin, parseOrigin } from "./provenance.ts";
 import { addSequenceJourneys } from "./sequence-journeys.ts";
@@ -51,24 +55,33 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
   const graph = { ...layer.graph, journeys: withRouteIds(layer.graph.journeys ?? [], design, links) };
   const merged = mergeJourneys(design, journeyIds, nodes, choices, { ...layer, graph });
   return {
-    design: withNotes(withSequence(merged, nodes, layer), layer),
+    design: withNotes(withoutBrokenCalls(withSequence(merged, nodes, layer, choices)), layer),
     nodes: [...nodes.values()].filter(({ node }) => design.nodes.has(node.id)),
     links,
   };
 }
 
-function withSequence(design: Design, nodes: ReadonlyMap<string, BuiltNode>, { graph, current, rows }: Layer): Design {
-  if (graph.sequence === undefined) return design;
+function withSequence(
+  design: Design,
+  nodes: ReadonlyMap<string, BuiltNode>,
+  layer: Layer,
+  choices: ImportChoices,
+): Design {
+  const { graph, current, rows } = layer;
+  const [rate, otherRate] = typedRates(choices);
   const draft = new Draft(design);
   addSequenceJourneys(draft, graph.sequence, {
     before: current,
     idOf: (key) => nodes.get(key)?.node.id,
     warn: (message) => rows.warn({ message }),
-    mayReplace: ({ id, name = id }) =>
-      rows.change(
-        { id: `route:${id}`, title: name, reason: "The diagram has a different route", change: "changed" },
-        true,
-      ),
+    operation: rate?.isTotal || otherRate ? undefined : rate?.operation,
+    merge(journey) {
+      const { id, name = id } = journey;
+      const [existing, merged] = [design.journeys.get(id), mergeRoute(journey, layer)];
+      if (existing === undefined || sameJson(existing.route, merged.route)) return merged;
+      const row = { id: `route:${id}`, title: name, reason: "The diagram has a different route" };
+      return rows.change({ ...row, change: "changed" }, true) ? merged : existing;
+    },
   });
   return draft.design;
 }

@@ -10,6 +10,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import type { Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";
 import type { IsOwn } from "./merge-nodes.ts";
+import { userRoutedEdgeIds } from "./merge-routes.ts";
 import type { Link } from "./orient-connections.ts";
 import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 
@@ -67,6 +68,7 @@ export function mergeEdges(
   }
   if (isSample) return { design: merged, links };
 
+  const routedIds = userRoutedEdgeIds(current);
   const builtKeys = new Set(usable.map(({ link }) => link.connection.key));
   const ids = [...design.edges.values()].flatMap((edge) => {
     const { id, source, target } = edge;
@@ -74,7 +76,7 @@ export function mergeEdges(
     // The user moved or copied this connection, or kept a component at its end that the source no longer has.
     const isUsers = [source, target].some((end) => design.nodes.get(end)?.imported === undefined);
     if (isUsers || builtKeys.has(parseOrigin(edge)?.key ?? "")) return [];
-    const isEdited = edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
+    const isEdited = routedIds.has(id) || edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
     const reason = `No longer in the source${isEdited ? ", but you changed it" : ""}`;
     if (rows.change({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason, edgeId: id }, !isEdited))
       return [id];

@@ -2,12 +2,14 @@ import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { keepJourneyCalls } from "#src/core/planning/journeys/keep-journey-calls.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
 import { roundRate, typedRates } from "./add-traffic.ts";
 import { type BuiltNode, type Layer, toLabel } from "./build-nodes.ts";
 import type { ImportChoices } from "./import-preview.ts";
 import type { ImportedJourney } from "./imported-graph.ts";
+import { mergeRoute, userRoute } from "./merge-routes.ts";
 
 /** Returns the ID of each measured journey by key. A journey keeps the ID of an existing one with the same name. */
 export function assignJourneyIds(
@@ -28,23 +30,34 @@ export function assignJourneyIds(
 }
 
 /**
- * Replaces the journeys that start where the measured ones do. Typed rates override the measured rates. If there are
- * neither, the new journeys share the rate of those that they replace.
+ * Replaces the journeys that start where the measured ones do, except for the user's routes. Typed rates override the
+ * measured rates. If there are neither, the new journeys share the rate of those that they replace.
  */
 export function mergeJourneys(
   design: Design,
   ids: ReadonlyMap<string, string>,
   nodes: ReadonlyMap<string, BuiltNode>,
   choices: ImportChoices,
-  { graph, rows }: Layer,
+  layer: Layer,
 ): Design {
+  const { graph, current, rows } = layer;
   const sourceOf = ({ source }: ImportedJourney): string => nodes.get(source)?.node.id ?? "";
   const measured = (graph.journeys ?? []).filter(
     (journey) => ids.has(journey.key) && design.nodes.has(sourceOf(journey)),
   );
   const sources = new Set(measured.map(sourceOf));
+  const measuredIds = new Set(ids.values());
   const replaced = [...design.journeys.values()].filter(({ source }) => sources.has(source));
-  const previousRate = sumBy(replaced, ({ ratePerSecond = 0 }) => ratePerSecond);
+  const others = replaced.filter(({ id }) => !measuredIds.has(id));
+  const oldIds = others.flatMap(({ id, name = id }) => {
+    const isEdited = userRoute(current.journeys.get(id)).length > 0;
+    const reason = isEdited
+      ? "No measured journey has this name, but you set its route"
+      : "Replaced by the measured journeys";
+    return rows.change({ id: `remove-journey:${id}`, title: name, reason, change: "removed" }, !isEdited) ? [id] : [];
+  });
+  const keptIds = others.flatMap(({ id, route }) => (route === undefined || oldIds.includes(id) ? [] : id));
+  const previousRate = sumBy(replaced, ({ id, ratePerSecond = 0 }) => (keptIds.includes(id) ? 0 : ratePerSecond));
   const hasRates = typedRates(choices).length > 0 || measured.some(({ ratePerSecond }) => ratePerSecond !== undefined);
   const rateOf = createRateFinder(measured, hasRates ? choices : { ratePerSecond: previousRate });
 
@@ -63,16 +76,11 @@ export function mergeJourneys(
       source: sourceOf(journey),
       ...(rate !== undefined && { ratePerSecond: roundRate(rate) }),
     };
-    journeys.set(id, next);
+    journeys.set(id, mergeRoute(next, layer));
   }
   // A per-journey setting must not refer to a journey that the design lacks.
   const unusedIds = [...ids.values()].filter((id) => !journeys.has(id));
   for (const id of unusedIds) journeys.set(id, { id, source: "" });
-  const measuredIds = new Set(ids.values());
-  const oldIds = replaced.flatMap(({ id, name = id }) => {
-    const row = { id: `remove-journey:${id}`, title: name, reason: "Replaced by the measured journeys" };
-    return !measuredIds.has(id) && rows.change({ ...row, change: "removed" }, true) ? [id] : [];
-  });
   const declinedIds = [...measuredIds].filter((id) => {
     const { name = id, ratePerSecond, source } = journeys.get(id) ?? {};
     if (source === "") return true;
@@ -88,7 +96,8 @@ export function mergeJourneys(
       const removed = removeJourney(remaining, { id });
       return removed.ok ? removed.value : remaining;
     },
-    { ...design, journeys },
+    // Measured connections have calls only for the measured journeys.
+    keepJourneyCalls(current, { ...design, journeys }, keptIds),
   );
 }
 

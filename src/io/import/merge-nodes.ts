@@ -7,6 +7,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { withoutGuessedSettings } from "../text-syntax/plan-settings.ts";
 import type { BuiltNode, Layer } from "./build-nodes.ts";
 import { mergeFacts } from "./merge-facts.ts";
+import { userRoutedEdgeIds } from "./merge-routes.ts";
 import { factsOf, importedFactsOf, linkedKeysOf, parseOrigin } from "./provenance.ts";
 
 /** Returns true if a record came from an earlier version of the source that's being imported. */
@@ -80,8 +81,11 @@ function removeMissing(
 ): Design {
   const builtIds = new Set([...built.values()].map(({ node }) => node.id));
   const leftOutIds = new Set([...matches.values()].map(({ id }) => id));
+  const routedIds = userRoutedEdgeIds(design);
   const usedIds = new Set([
-    ...[...design.edges.values()].flatMap(({ from, source, target }) => (from === undefined ? [source, target] : [])),
+    ...[...design.edges.values()].flatMap(({ id, from, source, target }) =>
+      from === undefined || routedIds.has(id) ? [source, target] : [],
+    ),
     ...[...design.journeys.values()].map(({ source }) => source),
   ]);
   const nodes = new Map(design.nodes);

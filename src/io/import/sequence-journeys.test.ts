@@ -1,15 +1,30 @@
 import { expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { importChart, warningsOf } from "#tests/support/io/charts.ts";
 import { readOrThrow } from "#tests/support/io/drawing-fixtures.ts";
+import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
+import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { formatLabels } from "#tests/support/sequences.ts";
+import { parseMermaid } from "../formats/mermaid/parse-mermaid.ts";
 import { readGraph } from "../formats/mermaid/read-graph.ts";
+import { planText } from "../text-syntax/plan-text.ts";
 import type { ImportChoices } from "./import-preview.ts";
 
 const chartOf = (body: string): string => `sequenceDiagram\nactor U\n${body.replaceAll("; ", "\n")}`;
 const importInto = (body: string, choices: ImportChoices, current?: Design): Design =>
   importGraph(readOrThrow(readGraph, chartOf(body)), choices, current).design;
+
+function paste(body: string, design: Design = emptyDesign()): Design {
+  const records = planText(parseMermaid(chartOf(body)), { design }).drawn;
+  const pasted = upsertRecords(design, { records, kinds: kindDirectory });
+  if (!pasted.ok) throw new Error(pasted.problem.message);
+  return inferTraffic(pasted.value);
+}
 
 test.each([
   [
@@ -44,7 +59,8 @@ test.each([
   ],
   ["a consumer that polls", "API-)SQS: event; Worker->>SQS: poll; Worker->>A: a", "event publish(poll async(a))"],
   ["sync and async calls to one target", "API->>A: a; API-)A: b", "a, b async"],
-])("imports %s as a route", (_name, body, calls) => {
+])("imports and pastes %s as a route", (_name, body, calls) => {
+  expect(formatLabels(paste(`U->>API: go; ${body}`))).toBe(`go(${calls})`);
   expect(formatLabels(importChart(chartOf(`U->>API: go; ${body}`)).design)).toBe(`go(${calls})`);
 });
 
@@ -81,4 +97,38 @@ test("gives the journey the typed rate, updates its route, and keeps a second di
     "POST /orders(b, a)",
     "GET /menu(a, b, c)",
   ]);
+});
+
+test("gives a pasted journey the rate that's typed for its client", () => {
+  const { design } = applyTextSyntax("U 50/s", { design: paste("U->>API: POST /orders") });
+  expect([...design.journeys.values()]).toMatchObject([{ operation: "write", ratePerSecond: 50 }]);
+});
+
+test.each([
+  ["U (client) reads 5/s -> API", { "u>api": 5 }],
+  ["U (client) reads 5/s", { "u>api": 5, "api>a": 5 }],
+])("keeps the traffic of %j flowing after a paste", (text, rates) => {
+  const design = paste("U->>API: go; API->>A: a", applyTextSyntax(text).design);
+  expect([edgeRatesOf(design), routesOf(design)["go at api"]]).toEqual([rates, "a label=a"]);
+});
+
+test.each([
+  [{ ratePerSecond: 8 }, "read"],
+  [{ writesPerSecond: 8 }, "write"],
+])("starts %j at the first sender if no client sends a message", (choices, operation) => {
+  const { journeys } = importInto("API->>A: a", choices);
+  expect([...journeys.values()]).toMatchObject([{ source: "api", operation, ratePerSecond: 8 }]);
+});
+
+test("gives a new rate to the same journey in an update", () => {
+  const body = "U->>API: POST /orders; API->>Stripe: pay; Stripe-)API: paid";
+  const { journeys } = importInto(body, { ratePerSecond: 9 }, importInto(body, { ratePerSecond: 8 }));
+  expect([...journeys.values()].map(({ ratePerSecond }) => ratePerSecond)).toEqual([9, undefined]);
+});
+
+test("makes each call once if a service calls back to its caller", () => {
+  const design = importInto("U->>API: go; API->>A: a; A->>B: b; B->>API: check", { ratePerSecond: 8 });
+  expect(edgeRatesOf(design)).toEqual({ "u>api": 8, "api>a": 8, "a>b": 8, "b>api": 8 });
+  const optional = importInto("U->>API: go; API->>A: a; A->>B: b; opt 50%; B->>API: check; end", { ratePerSecond: 8 });
+  expect(edgeRatesOf(optional)).toEqual({ "u>api": 8, "api>a": 8, "a>b": 8, "b>api": 4 });
 });

@@ -5,6 +5,7 @@ import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { callsFrom } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
@@ -23,8 +24,10 @@ interface SequenceContext {
   /** Returns a participant's node ID, unless the import left it out. */
   idOf(key: string): string | undefined;
   warn(message: string): void;
-  /** Returns false to keep the route that a journey already has. */
-  mayReplace(journey: Journey): boolean;
+  /** The journeys' operation, if the user gave one. */
+  readonly operation?: Operation | undefined;
+  /** Returns the journey to store. By default, the diagram's route replaces an existing one. */
+  merge?(journey: Journey): Journey;
 }
 
 const maxJourneys = 10;
@@ -33,7 +36,12 @@ const maxJourneys = 10;
  * Adds a journey with no rate for the diagram's first sender, each other client, and each async callback. If the design
  * has the journey from an earlier import, only its route changes.
  */
-export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, context: SequenceContext): void {
+export function addSequenceJourneys(
+  draft: Draft,
+  sequence: ImportedSequence | undefined,
+  context: SequenceContext,
+): void {
+  if (sequence === undefined) return;
   const isExact = sequence.exportedOperation !== undefined;
   const newEdges = (): readonly DesignEdge[] =>
     [...draft.edges.values()].filter(({ id }) => !context.before.edges.has(id));
@@ -60,10 +68,14 @@ export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, co
     const base = existing ?? { id: draft.newId(name, "journey"), name, source };
     const journey: Journey = { ...omit<Journey, "guessed">(base, "guessed"), operation, route };
     if (sameJson(existing?.route, route) || !checkRoute(design, journey, context)) continue;
-    if (existing !== undefined && !context.mayReplace(existing)) continue;
-    draft.journeys.set(journey.id, journey);
+    draft.journeys.set(journey.id, context.merge?.(journey) ?? journey);
     if (context.before.journeys.size === (existing === undefined ? 0 : 1)) continue;
-    // The design's other journeys must not start to use the new connections.
+    // The design's other journeys must not start to use the new connections, unless they have no others.
+    if (
+      callsFrom(context.before, source).length === 0 &&
+      !messages.some(({ target }) => context.before.nodes.has(target))
+    )
+      continue;
     const listed = new Set(route.flatMap(({ calls }) => calls.map(({ edge }) => edge)));
     for (const edge of newEdges())
       if (listed.has(edge.id) && context.before.nodes.has(edge.source))
@@ -75,7 +87,7 @@ export function addSequenceJourneys(draft: Draft, sequence: ImportedSequence, co
 function splitByStart(
   design: Design,
   { messages, exportedOperation }: ImportedSequence,
-  { idOf, warn }: SequenceContext,
+  { idOf, warn, operation: typedOperation }: SequenceContext,
 ): ReadonlyMap<Request, readonly SentMessage[]> {
   const edges = groupBy(
     [...design.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
@@ -86,7 +98,7 @@ function splitByStart(
     ({ target, label }, index) => (index === 0 || roleAt(target) === "store") && operationOfText(label) === "write",
   );
   const journeyOperation: Operation =
-    exportedOperation ?? (isWrite && !/^GET\b/.test(messages[0]?.label ?? "") ? "write" : "read");
+    typedOperation ?? exportedOperation ?? (isWrite && !/^GET\b/.test(messages[0]?.label ?? "") ? "write" : "read");
   const starts = new Map<string, Request>();
   const flows = new Map<Request, SentMessage[]>();
   const handled = new Map<number | null, { readonly start: Request; readonly request: Request }>();

@@ -1,4 +1,5 @@
 import type { DesignNode, Journey, LatencyTarget, Settings } from "#src/core/design/document.ts";
+import type { Draft } from "./design-draft.ts";
 
 /** A range of UTF-16 offsets in a text. `to` is exclusive. */
 export interface TextRange {
@@ -158,6 +159,8 @@ export interface ParsedText {
   readonly nodes: readonly ParsedNode[];
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
+  /** Adds a sequence diagram's journeys, once its connections exist. `ids` has the node ID of each parsed component. */
+  readonly addSequence?: (draft: Draft, ids: readonly string[], warn: (warning: ParseWarning) => void) => void;
   readonly notes: readonly ParsedNote[];
   readonly warnings: readonly ParseWarning[];
 }

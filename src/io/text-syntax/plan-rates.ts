@@ -44,6 +44,11 @@ export function planRates(
 /** Sets the total request rate that a component sends. Returns false if one of its journeys has no single rate. */
 function setTotal(node: DesignNode, ratePerSecond: number, draft: Draft): boolean {
   const journeys = [...draft.journeys.values()].filter(({ source }) => source === node.id);
+  const [only] = journeys;
+  if (journeys.length === 1 && only?.route !== undefined) {
+    setRate(only, node, only.operation ?? "read", ratePerSecond, draft);
+    return true;
+  }
   const changed =
     journeys.length === 0
       ? [{ ...newJourney(node, "read", draft), ratePerSecond, guessed: { operation: singleRateRule } }]

@@ -87,6 +87,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
   const error = blocks.finish(hops);
+  parsed.addSequence?.(draft, ids, warn);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));
   const notes = new NotePlanner(parsed, ids, added, draft);

@@ -5,6 +5,7 @@ import { buildNodes } from "../../import/build-nodes.ts";
 import { ImportRows } from "../../import/import-rows.ts";
 import type { ImportWarning } from "../../import/imported-graph.ts";
 import { type Link, orientConnections } from "../../import/orient-connections.ts";
+import { addSequenceJourneys } from "../../import/sequence-journeys.ts";
 import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning } from "../../text-syntax/parsed-text.ts";
 import { readGraph } from "./read-graph.ts";
 
@@ -13,7 +14,7 @@ const at = { from: 0, to: 0 };
 const path = "Pasted Mermaid";
 
 /**
- * Parses pasted or typed Mermaid, with the names, types, and directions that a file import gives it. If the text has no
+ * Parses pasted or typed Mermaid, with the names, types, directions, and routes that a file import gives it. If the text has no
  * usable chart, the result has only a warning.
  */
 export function parseMermaid(text: string): ParsedText {
@@ -71,6 +72,12 @@ export function parseMermaid(text: string): ParsedText {
   return {
     nodes,
     arrows,
+    addSequence: (draft, ids, warn) =>
+      addSequenceJourneys(draft, graph.sequence, {
+        before: draft.before,
+        idOf: (key) => ids[indexes.get(built.get(key)?.node.id ?? "") ?? -1],
+        warn: (message) => warn({ at, text: message }),
+      }),
     notes: (graph.notes ?? []).map((note) => ({ at, text: note.text })),
     warnings: [...(others > 0 ? [skippedPages] : []), ...graph.warnings].map(toWarning),
   };
