@@ -43,10 +43,10 @@ export function areTwins(first: DesignNode, second: DesignNode): boolean {
   return first.kind === second.kind && baseName(tokenize(first.name ?? "")) === baseName(tokenize(second.name ?? ""));
 }
 
-/** Returns whether two clients' names share all, some, or none of their stems. */
-export function compareClients(
+/** Returns whether two names share all, some, or none of their stems. */
+export function compareNames(
   first: Pick<DesignNode, "id" | "name">,
-  second: DesignNode,
+  second: Pick<DesignNode, "id" | "name">,
 ): "same" | "similar" | "different" {
   const [one, other] = [stemsOf(first.name ?? first.id), stemsOf(second.name ?? second.id)];
   if ([...one].join() === [...other].join()) return "same";

@@ -1,3 +1,4 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { indexById } from "#src/core/util/collections.ts";
 
@@ -9,7 +10,9 @@ import { indexById } from "#src/core/util/collections.ts";
 export function applySpec(design: Design, spec: Design): Design {
   const journeys = [...design.journeys.values()].map((journey) => {
     const required = spec.journeys.get(journey.id);
-    return required === undefined ? journey : { ...required, source: journey.source };
+    return required === undefined
+      ? journey
+      : { ...omit(required, "route"), source: journey.source, ...(journey.route && { route: journey.route }) };
   });
   return {
     ...design,

@@ -116,6 +116,19 @@ describe("paths", () => {
       ["status", "users"],
     ]);
   });
+
+  test.each([
+    ["journey Notify: writes 1/s { users -> api -> mysql }", ["users", "api", "mysql"]],
+    ["journey Other: writes 1/s { users -> api -> mysql }", ["users", "api", "mysql"]],
+    ["", expect.arrayContaining(["api"])],
+  ])("evaluates the routes of a text file with %j", async (block, notifyPath) => {
+    const read = openText("a.line.txt", `journey Look up: reads 1/s { users -> api -> cassandra }\n${block}`);
+    if (!read.ok) throw new Error("The sketch can't be read");
+    const question = await questionOf("notifications");
+    const spec = await loadSpec(question);
+    const { paths } = evaluateDesign({ design: adoptJourneys(read.value, spec), question, spec });
+    expect(paths.map(({ nodes }) => nodes)).toEqual([notifyPath, ["users", "api", "cassandra"]]);
+  });
 });
 
 describe("sizes", () => {

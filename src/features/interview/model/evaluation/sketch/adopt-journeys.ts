@@ -1,4 +1,5 @@
-import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
@@ -6,13 +7,15 @@ import { nodeName } from "#src/core/design/names.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { callsFrom, edgesTo } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { compareClients } from "#src/core/inference/names/role-hints.ts";
-import { indexById, unique } from "#src/core/util/collections.ts";
+import { compareNames } from "#src/core/inference/names/role-hints.ts";
+import { keepJourneyCalls } from "#src/core/planning/journeys/keep-journey-calls.ts";
+import { definedFields, indexById, unique } from "#src/core/util/collections.ts";
+import { isRoutesOnly } from "#src/io/text-syntax/implied-calls.ts";
 import { categoryOf } from "../roles/shared-roles.ts";
 
 /**
  * Gives a design the question's journeys if it lacks any, as a design from a text file does. They replace the journeys
- * of the clients that they start at.
+ * of the clients that they start at, and take their routes.
  */
 export function adoptJourneys(design: Design, spec: Design): Design {
   const missing = [...spec.journeys.values()].filter(({ id }) => !design.journeys.has(id));
@@ -30,9 +33,43 @@ export function adoptJourneys(design: Design, spec: Design): Design {
   const sources = new Set(clients.values());
   const kept = [...design.journeys.values()].filter(({ id, source }) => spec.journeys.has(id) || !sources.has(source));
   const adopted = missing.map((journey) => ({ ...journey, source: clients.get(journey.source) ?? journey.source }));
-  const journeys = indexById([...kept, ...adopted]);
+  const replaced = [...design.journeys.values()].filter((journey) => journey.route && !kept.includes(journey));
+  const routed = withRoutes(adopted, replaced);
+  const journeys = indexById([...kept, ...routed]);
   const edges = new Map([...design.edges].map(([id, edge]) => [id, openToGuesses(edge, journeys)]));
-  return inferTraffic(clearBrokenLinks({ ...design, nodes, edges, journeys }));
+  const result = inferTraffic(clearBrokenLinks({ ...design, nodes, edges, journeys }));
+  return routed.every(({ route }) => route) ? result : shareRouteEdges(result);
+}
+
+/** Gives each journey the route of the only one that matches it: by name, by a shared word, and then by operation. */
+function withRoutes(required: readonly Journey[], typed: readonly Journey[]): readonly Journey[] {
+  const hasSameOperation = (a: Journey, b: Journey): boolean => (a.operation ?? "read") === (b.operation ?? "read");
+  const rules: readonly (typeof hasSameOperation)[] = [
+    (a, b) => compareNames(a, b) === "same",
+    (a, b) => hasSameOperation(a, b) && [a, { id: a.id }].some((named) => compareNames(named, b) !== "different"),
+    hasSameOperation,
+  ];
+  const matches = new Map<Journey, Journey>();
+  for (const rule of rules)
+    for (const journey of required) {
+      const isMatch = (a: Journey, b: Journey): boolean =>
+        !matches.has(a) && ![...matches.values()].includes(b) && a.source === b.source && rule(a, b);
+      const [match, rival] = typed.filter((each) => isMatch(journey, each));
+      if (match && !rival && required.filter((each) => isMatch(each, match)).length === 1) matches.set(journey, match);
+    }
+  return required.map((journey) => ({
+    ...omit(journey, "route"),
+    ...definedFields({ route: matches.get(journey)?.route }),
+  }));
+}
+
+/** Lets the journeys that have no route use the connections that journey blocks added. */
+function shareRouteEdges(design: Design): Design {
+  const edges = [...design.edges.values()].map((edge) =>
+    isRoutesOnly(edge) ? { ...edge, settings: omit(edge.settings ?? {}, "calls") } : edge,
+  );
+  const routedIds = [...design.journeys.values()].flatMap(({ id, route }) => (route ? id : []));
+  return keepJourneyCalls(design, inferTraffic({ ...design, edges: indexById(edges) }), routedIds);
 }
 
 /** Turns inference on for an edge, and removes its settings that list a journey that no longer exists. */
@@ -53,7 +90,7 @@ function matchClients(design: Design, spec: Design): Map<string, string> {
       categoryOf(node) === "source" ||
       (callsFrom(design, node.id).length > 0 && edgesTo(design, node.id).every(({ drawnOnly }) => drawnOnly === true)),
   );
-  const compare = (id: string, node: DesignNode): string => compareClients(spec.nodes.get(id) ?? { id }, node);
+  const compare = (id: string, node: DesignNode): string => compareNames(spec.nodes.get(id) ?? { id }, node);
   const isClient = (node: DesignNode): boolean => categoryOf(node) === "source";
   const rules: readonly ((source: string, node: DesignNode) => boolean)[] = [
     (source, { id }) =>
