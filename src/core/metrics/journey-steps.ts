@@ -14,7 +14,7 @@ export interface JourneyStep extends Placement {
   readonly visits: number | null;
   /** The step's part of the journey's mean latency. Null if latency is unbounded. */
   readonly addedMs: number | null;
-  /** The step's own mean latency, if a slower parallel step hides it. `addedMs` is then 0. */
+  /** The mean latency of one call, if a slower parallel step hides it. `addedMs` is then 0. */
   readonly hiddenMs: number | null;
 }
 
@@ -55,7 +55,14 @@ export function journeySteps(flow: JourneyFlowReport): JourneySteps {
   const steps = [...placements].map(([nodeId, placement]): JourneyStep => {
     const { visits = null, addedMs = null, ownMs = 0 } = latencies.get(nodeId) ?? {};
     const label = numbers.get(nodeId) ?? String(++lastNumber);
-    return { ...placement, nodeId, label, visits, addedMs, hiddenMs: addedMs === 0 && ownMs > 0 ? ownMs : null };
+    return {
+      ...placement,
+      nodeId,
+      label,
+      visits,
+      addedMs,
+      hiddenMs: addedMs === 0 && ownMs > 0 ? ownMs / (visits || 1) : null,
+    };
   });
   steps.sort(ascending(({ label }) => Number(label)));
   const result: JourneySteps = {

@@ -10,8 +10,8 @@ export interface Placement {
 
 /**
  * Lays out a waterfall with one bar per component, in call order, at the first call that the response waits for.
- * Alternatives start together, and the next call starts after their sum, because each time is already weighted by its
- * fraction of the requests.
+ * Branches start together, and the next call starts after their sum, because each time is already weighted by the
+ * requests that wait for it.
  * @param times The mean time per request of each component to place.
  */
 export function placeComponents(
@@ -40,7 +40,7 @@ export function placeComponents(
     const alternativeTo = at.alternativeTo ?? directCalls([item])[0]?.target ?? null;
     return item.branches.reduce((endMs, { items }, index) => {
       const branchEndMs = placeAll(items, isParallel || index === 0 ? at : { ...at, alternativeTo });
-      return isParallel ? Math.max(endMs, branchEndMs) : endMs + branchEndMs - at.startMs;
+      return endMs + branchEndMs - at.startMs;
     }, at.startMs);
   }
 

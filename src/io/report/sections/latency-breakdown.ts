@@ -66,14 +66,20 @@ function latencyBar({ design }: ReportContext, journey: JourneyReport, colors: M
   const unbounded = breakdown.flatMap(({ node, waitMs }) => (waitMs === null ? nodeName(design, node) : []));
   if (unbounded.length > 0)
     return { label, text: `Unbounded queueing at ${formatNameList(unbounded, 2)}`, segments: [] };
+  // The breakdown counts all parallel work, so it's scaled to the part that requests wait for.
+  const latencies = new Map(journey.flow?.steps.map(({ node, latency }) => [node, latency]));
+  const countedMs = (node: string, ms: number): number => {
+    const { addedMs = 0, ownMs = 0 } = latencies.get(node) ?? {};
+    return ownMs > 0 ? (ms * addedMs) / ownMs : ms;
+  };
   const nodeTimes = breakdown.map(({ node, serviceMs, waitMs }) => ({
     id: node,
     name: nodeName(design, node),
     // Keeps unrelated components apart if their times happen to be equal.
     kind: design.nodes.get(ownerId(node))?.kind,
-    ms: serviceMs + (waitMs ?? 0),
+    ms: countedMs(node, serviceMs + (waitMs ?? 0)),
   }));
-  const network = { name: "Network", ms: sumBy(breakdown, ({ networkMs }) => networkMs) };
+  const network = { name: "Network", ms: sumBy(breakdown, ({ node, networkMs }) => countedMs(node, networkMs)) };
   const times = [
     ...groupIdenticalNodes(nodeTimes).map(({ name, count, row }) => ({ name, ms: count * row.ms })),
     network,

@@ -1,6 +1,8 @@
 import { ProgramFlow, skipProbability } from "#src/core/engine/flow/program-flow.ts";
 import { callsOf, childSteps, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { solveLoop } from "#src/core/engine/flow/visit-ratios.ts";
+import { constantDistribution } from "#src/core/engine/latency/basic-distributions.ts";
+import { criticalPathFractions, type ParallelBranch } from "#src/core/engine/latency/critical-path-fractions.ts";
 import type { AnalysisModel, Program } from "#src/core/engine/model/analysis-model.ts";
 import type {
   CallOverhead,
@@ -9,7 +11,7 @@ import type {
   HandlerTimes,
   NodeLatency,
 } from "#src/core/engine/model/solution.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { ascending, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { instantSuccess } from "../outcome.ts";
 import type { PreparedModel } from "../prepared-model.ts";
 import { steadyStateDistribution } from "../solution-results.ts";
@@ -23,7 +25,11 @@ interface Weight {
   readonly counted: number;
 }
 
+type TimedBranch = ParallelBranch & { readonly meanMs: number };
+
 const noWeight: Weight = { runs: 0, counted: 0 };
+/** A parallel branch is hidden if its part of the wait is below this multiple of the largest part. */
+const minBranchRatio = 0.02;
 
 /** Computes each handler's times on first use. */
 export function handlerTimes(prepared: PreparedModel, flows: SolvedFlows): HandlerTimes {
@@ -37,8 +43,8 @@ export function handlerTimes(prepared: PreparedModel, flows: SolvedFlows): Handl
 
 /**
  * Splits a journey's mean latency among nodes, so the shares add up to the mean. A node gets its own time, plus the
- * network time, retries, and connection waits of calls to it. Of parallel branches, the slowest gets the whole wait for
- * the join. Requires a finite mean.
+ * network time, retries, and connection waits of calls to it. Of parallel branches, each gets the waits in which it
+ * finishes last. Requires a finite mean.
  */
 export function attributeLatency(
   prepared: PreparedModel,
@@ -127,6 +133,21 @@ function splitCall(model: AnalysisModel, evaluation: SolvedFlows["evaluation"], 
   return { overheadMs: callMs - calleeFraction * calleeMs, calleeFraction };
 }
 
+/** Splits the wait for a join among its branches, and leaves out those that almost never finish last. */
+function joinFractions(branches: readonly TimedBranch[], needed: number | null): ReadonlyMap<TimedBranch, number> {
+  const timed = branches.filter(({ meanMs }) => meanMs > 0);
+  if (needed !== null && needed < timed.length) {
+    // A quorum waits for the last response that it needs, not for the slowest.
+    const fastestFirst = timed.reverse().sort(ascending(({ meanMs }) => meanMs));
+    return new Map(fastestFirst.slice(needed - 1, needed).map((branch) => [branch, 1]));
+  }
+  const fractions = criticalPathFractions(timed);
+  const cutoff = minBranchRatio * Math.max(...fractions);
+  const counted = fractions.map((fraction) => (fraction < cutoff ? 0 : fraction));
+  const total = sum(counted);
+  return new Map(timed.map((branch, index) => [branch, (counted[index] ?? 0) / total]));
+}
+
 function splitHandler({ model }: PreparedModel, { evaluation, conditions }: SolvedFlows, routine: number): HandlerTime {
   const flow = new ProgramFlow(conditions);
   const calls: CallTime[] = [];
@@ -145,15 +166,15 @@ function splitHandler({ model }: PreparedModel, { evaluation, conditions }: Solv
     const branches = program.branches.map((branch) => {
       const probability = 1 - skipProbability(branch);
       const step = probability < 1 && branch.op === "repeat" ? branch.step : branch;
-      return { step, probability, meanMs: probability * meanOfStep(step) };
+      const distribution = evaluation.outcomeOf(step, routine).distribution ?? constantDistribution(0);
+      return { step, probability, distribution, meanMs: probability * distribution.meanMs };
     });
-    const fastestFirst = branches.filter(({ meanMs }) => meanMs > 0).reverse();
-    fastestFirst.sort((first, second) => first.meanMs - second.meanMs);
-    // A quorum waits for the last response that it needs, not for the slowest.
-    const last = fastestFirst[(program.needed ?? Number.POSITIVE_INFINITY) - 1] ?? fastestFirst.at(-1);
+    const fractions = joinFractions(branches, program.needed);
+    const joinMs = meanOfStep(program);
     for (const branch of branches) {
       const { runs, counted } = scaled(weight, branch.probability);
-      collect(branch.step, { runs, counted: branch === last ? (counted * meanOfStep(program)) / last.meanMs : 0 });
+      const ms = (fractions.get(branch) ?? 0) * joinMs;
+      collect(branch.step, { runs, counted: ms > 0 ? (counted * ms) / branch.meanMs : 0 });
     }
   }
 
