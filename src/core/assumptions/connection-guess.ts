@@ -41,6 +41,11 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
       : value === "write"
         ? `${source} has another entry point for reads, so ${target} takes the uploads and writes`
         : `${source} loads static content from a CDN and still needs ${target} for the rest`,
+  files: ({ source }) => `the CDN that ${source} calls serves only files, which API requests don't need`,
+  purge: ({ source }) => `a service writes to ${source} only to purge it`,
+  lookup: ({ source }) => `${source} looks up data in a cache, and fetches it on a miss`,
+  uniform: ({ source }) => `${source} has no data that some requests write and others read`,
+  "client-name": ({ source }) => `a service behind ${source} is named for one of its clients`,
   primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
   "separate-cache": ({ source, target }) =>
     `the name of the cache that ${source} calls suggests it doesn't cache ${target}`,

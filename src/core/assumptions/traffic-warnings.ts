@@ -83,7 +83,7 @@ const setOn = (edges: readonly SketchEdge[], key: string, value: JsonValue): Edi
     ),
   );
 
-function describe(design: Design, { check, node, edges, journeys }: TrafficProblem): Description | null {
+function describe(design: Design, { check, node, edges, journeys, hasCopies }: TrafficProblem): Description | null {
   const [name, id, [edge]] = [nameOf(node), node.record.id, edges];
   const targets = formatNameList(edges.map(({ target }) => nameOf(target)));
   if (check === "dead-end") {
@@ -109,12 +109,17 @@ function describe(design: Design, { check, node, edges, journeys }: TrafficProbl
         fix: "Reverse the connection",
         apply: (current) => reverseEdge(current, { id: edge.record.id, kinds }),
       };
-    case "split-events":
-      return {
-        message: `${targets} each get only some of the events, because ${name} is a queue.`,
-        fix: "Change it to pub/sub",
-        apply: (current) => changeKind(current, { id, kind: "pub-sub", kinds }),
-      };
+    case "split-events": {
+      const message = `${targets} each get only some of the events, because ${name} is a queue.`;
+      // Pub/sub would also deliver each event to every copy of a service.
+      return hasCopies === true
+        ? { message, fix: "Give each service its own queue" }
+        : {
+            message,
+            fix: "Change it to pub/sub",
+            apply: (current) => changeKind(current, { id, kind: "pub-sub", kinds }),
+          };
+    }
     case "waits-for-background":
       return {
         message: `Requests block on ${name}, which looks like background work.`,

@@ -4,7 +4,7 @@ import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
 import { type Flow, isOrdinaryCall, listedOn, type Operation, operationsOn } from "./rules/node-traffic.ts";
-import { splitsEvents } from "./rules/node-types.ts";
+import { competingServices } from "./rules/node-types.ts";
 import { isEntry } from "./rules/routing.ts";
 import {
   areInDifferentRegions,
@@ -41,6 +41,8 @@ export interface TrafficProblem {
   readonly node: SketchNode;
   readonly edges: readonly SketchEdge[];
   readonly journeys: readonly Journey[];
+  /** For split events, whether some of the consumers are copies of one service. */
+  readonly hasCopies?: boolean;
 }
 
 interface TracedFlow extends Flow {
@@ -165,7 +167,14 @@ function checkIdle(node: SketchNode, traffic: Traffic): TrafficProblem[] {
 }
 
 function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
-  if (splitsEvents(node)) return problem("split-events", node, node.outgoing, flows);
+  const services = unique(competingServices(node));
+  if (services.length > 1) {
+    const edges = node.outgoing.filter(({ target }) => isService(target));
+    return problem("split-events", node, edges, flows).map((found) => ({
+      ...found,
+      hasCopies: services.length < edges.length,
+    }));
+  }
   if (["queue", "stream", "pub-sub"].includes(node.kind))
     return node.outgoing.some((edge) => flows.some((flow) => uses(edge, flow)))
       ? []

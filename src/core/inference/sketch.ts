@@ -206,6 +206,13 @@ export function forwards({ role, kind }: SketchNode): boolean {
   return role === "source" || role === "router" || kind === "cdn" || kind === "reverse-proxy";
 }
 
+/** Returns the sources of the requests that reach a node without passing a service. */
+export function clientsOf(node: SketchNode): readonly SketchNode[] {
+  const upstream = new Set([node]);
+  for (const { incoming } of upstream) for (const { source } of incoming) if (forwards(source)) upstream.add(source);
+  return [...upstream].filter(({ hasJourney }) => hasJourney);
+}
+
 export function depthsFrom(
   starts: Iterable<SketchNode>,
   follows: (edge: SketchEdge) => boolean = isCall,

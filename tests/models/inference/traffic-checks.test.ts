@@ -41,6 +41,22 @@ describe("a plausible reading", () => {
     [`${both} -> envoy -> api, etcd`, "envoy-to-api", 100],
     [`${both} -> gateway -> menu subgraph, cart subgraph`, "gateway-to-menu-subgraph", 100],
     [`${both} -> api -> kafka -> projector -> read db`, "projector-to-read-db", 10],
+    ["sensors 100/s -> worker -> redis 90% -> mysql", "redis-to-mysql", 10],
+    ["sensors 100/s -> worker -> redis 90%, mysql, kafka", "worker-to-mysql", 10],
+    ["sensors 100/s -> worker -> redis 90%, mysql", "worker-to-mysql", 100],
+    ["sensors 100/s -> worker -> redis 90%, geocoder: on miss", "worker-to-geocoder", 10],
+    ["users 100/s -> api -> redis 90%, geocoder", "api-to-geocoder", 10],
+    ["users reads 100/s -> cdn 90% -> api; authors writes 5/s -> cms -> cdn", "cdn-to-api", 10],
+    ["drivers 30/s, riders 70/s -> gateway -> driver api, trip api", "gateway-to-trip-api", 70],
+    ["users 30/s, partners 70/s -> gateway -> user api, trip api", "gateway-to-trip-api", 50],
+    [`${both} -> gateway -> menu api, stock api, cart api: POST /items`, "gateway-to-cart-api", 10],
+    ["users 100/s -> gateway -> votes 60%, polls 40%; votes -> kafka; polls -> mysql", "votes-to-kafka", 60],
+    ["users 100/s -> api -> validator, kafka", "api-to-kafka", 100],
+    ["users 100/s -> api -> redis, kafka", "api-to-kafka", 10],
+    ["terminals 100/s -> api -> mysql -> kafka", "mysql-to-kafka", 100],
+    [`${both} -> api -> mysql, kafka: every request`, "api-to-kafka", 100],
+    [`${both} -> api -> mysql; api ~> worker`, "api-to-worker", 10],
+    ["cron writes 6/min -> loader -> clickhouse", "loader-to-clickhouse", 0.1],
   ])("of %s gives %s %d req/s", (text, connection, rate) => {
     const design = open(text);
     expect(callRates(design)).toMatchObject({ [connection]: rate });
@@ -54,6 +70,15 @@ describe("a plausible reading", () => {
     ["a remote replica", "api; us-east-1 { api -> mysql }", "eu-west-1 { replica }; mysql => replica"],
   ])("adds no latency for %s", (_, request, addition) => {
     expect(latenciesOf(`${both} -> ${request}; ${addition}`)).toEqual(latenciesOf(`${both} -> ${request}`));
+  });
+
+  it.each([
+    ["Track order", { "users-to-cdn": 90, "users-to-api": 130 }],
+    ["Load images", { "users-to-cdn": 30, "users-to-api": 100 }],
+  ])("keeps API requests away from a CDN for files, next to the journey %s", (name, rates) => {
+    const design = open(`${both} -> api, cdn; cdn -> s3`);
+    const journeys = new Map(design.journeys).set("other", { id: "other", name, source: "users", ratePerSecond: 30 });
+    expect(callRates(inferTraffic({ ...design, journeys }))).toMatchObject(rates);
   });
 
   it("guesses no cache miss if only writes arrive", () => {
@@ -75,6 +100,7 @@ describe("traffic warnings", () => {
     ["dead-end", `${both} -> lb -> api: on write`],
     ["reversed-consumer", `${both} -> api -> kafka; worker -> kafka`],
     ["split-events", `${both} -> api -> order events (queue) -> dispatch worker, notification worker`],
+    ["split-events", `${both} -> api -> queue -> dispatch worker, notification worker`],
     ["waits-for-background", `${both} -> api -> mysql -> audit service`, withoutEdgeGuesses],
     [
       "remote-reads",
@@ -87,6 +113,11 @@ describe("traffic warnings", () => {
     const fixed = warnings[0]?.apply?.(design);
     expect(fixed?.ok && warningsOf(fixed.value)).toEqual([]);
     expect(fixed?.ok && warningsOf(inferTraffic(fixed.value))).toEqual([]);
+  });
+
+  it("doesn't offer pub/sub if copies of a service would each get every event", () => {
+    const design = open(`${both} -> api -> queue: order placed; queue -> mailer 1, mailer 2, indexer`);
+    expect(warningsOf(design)).toMatchObject([{ check: "split-events", fix: "Give each service its own queue" }]);
   });
 
   it("names only the first idle component, and hints at unwritten data", () => {

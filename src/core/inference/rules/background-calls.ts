@@ -1,8 +1,8 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { forwards, guess, isStore, type SketchEdge } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
+import { forwards, guess, isService, isStore, type SketchEdge } from "../sketch.ts";
+import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
 import type { Visit } from "./node-traffic.ts";
 
@@ -25,11 +25,13 @@ export function isChangeStream({ source, target }: SketchEdge): boolean {
 }
 
 const starting = tokenize("start trigger schedule enqueue kick launch");
-const jobs = tokenize("job cron batch background nightly etl");
+export const jobs: Tokens = tokenize(
+  "job etl elt batch background cron nightly export exporter backup snapshot airflow spark dbt glue",
+);
 
-export function startsJob({ source, target, label }: SketchEdge): boolean {
+export function startsJob({ source, target, label, values }: SketchEdge): boolean {
   if (source.role !== "server" || source.kind === "task-scheduler" || source.kind === "worker") return false;
-  if (target.kind === "worker" && hasAny(target.name, jobs)) return true;
+  if (target.kind === "worker" && (values.get("mode") === "asynchronous" || hasAny(target.name, jobs))) return true;
   return ["worker", "saga-orchestrator", "task-scheduler"].includes(target.kind) && hasAny(label, starting);
 }
 
@@ -46,18 +48,16 @@ function periodOf(label: string): number | null {
   return seconds === undefined ? null : Number(count) * seconds;
 }
 
-const refreshing = tokenize("refresh reload poll sync load pull scrape");
-
 /** Each instance makes a scheduled call once per period. The model has only calls per request, so convert at peak load. */
-function guessSchedule({ node, flows, calls, hasWrites }: Visit, edge: SketchEdge): void {
+function guessSchedule({ node, flows, calls, hasReads, hasWrites }: Visit, edge: SketchEdge): void {
   const { label, record, target } = edge;
   if (label.size === 0 || node.role === "broker" || node.hasJourney) return;
   const period = periodOf((record.name ?? "").toLowerCase());
   if (period === null || (hasWrites && isLabeledBatch(edge))) return;
   // In "update location every 4 s", the period is each client's, and is already part of the rate.
-  const isPerClient =
-    forwards(node) || labeledOperation(edge) === "write" || target.role === "cache" || target.role === "broker";
-  if (isPerClient && (calls.length === 1 || !hasAny(label, refreshing))) return;
+  const takesUpdates = target.role === "broker" || (target.role === "cache" && (!hasReads || calls.length === 1));
+  const isEntryCall = forwards(node) && (calls.length === 1 || isService(target) || forwards(target));
+  if (isEntryCall || takesUpdates || labeledOperation(edge) === "write") return;
   const rate = sumBy(unique(flows.map(({ journey }) => journey)), ({ ratePerSecond = 0 }) => ratePerSecond);
   const fraction = Number(userSettings(node.record)["instances"] ?? 1) / (period * rate);
   if (!(fraction < 1)) return;

@@ -1,5 +1,6 @@
 import { guess, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
+import { jobs } from "./background-calls.ts";
 import { defaultBatchSize, isLabeledBatch } from "./guess-from-labels.ts";
 import { carries, type Visit } from "./node-traffic.ts";
 import { namesAlert } from "./side-calls.ts";
@@ -49,10 +50,12 @@ const archives = tokenize("archive lake lakehouse datalake backup cold glacier p
 const media = tokenize(
   "transcoder transcode transcoding encoder encoding thumbnail thumbnailer resize resizer renderer image photo video media pdf upload file crawler fetcher",
 );
-const jobs = tokenize("job etl elt batch cron nightly export exporter backup snapshot airflow spark dbt glue");
 
 function isBulkLoad({ source, target }: SketchEdge): boolean {
-  if (source.role === "source") return false;
+  // One run of a scheduled job is already a batch.
+  const isScheduled = ({ kind, hasJourney }: SketchNode): boolean => kind === "task-scheduler" && hasJourney;
+  if (source.role === "source" || isScheduled(source) || source.incoming.some((edge) => isScheduled(edge.source)))
+    return false;
   if (target.kind === "data-warehouse" || target.kind === "time-series-database") return true;
   if (isStore(source) && target.role === "server") return hasAny(target.name, jobs) || target.kind === "task-scheduler";
   if (target.kind !== "object-storage") return false;

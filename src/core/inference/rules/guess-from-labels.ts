@@ -8,7 +8,8 @@ const writing = tokenize(
 );
 /** These are also nouns, or have other uses, so they count only as a label's verb or after "on". */
 const writingVerbs = tokenize(
-  "send publish produce emit ingest enqueue append commit add edit change place reserve pay purchase checkout register signup start trigger invalidate purge",
+  `send publish produce emit ingest enqueue append attach commit add edit change remove cancel place reserve book pay debit
+  deduct refund transfer purchase checkout register signup start trigger invalidate purge`,
 );
 export const everyRequest = tokenize(
   "click clickstream view viewing pageview impression exposure log logging metric telemetry usage trace span",

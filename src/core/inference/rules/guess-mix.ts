@@ -1,12 +1,14 @@
 import type { Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { depthsFrom, forwards, isStore, type Sketch, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { clientsOf, depthsFrom, forwards, isStore, type Sketch, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
+import { isChangeStream } from "./background-calls.ts";
+import { hasUserHitRate } from "./cache-calls.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isOverhead, type Operation } from "./node-traffic.ts";
 import { namedKind } from "./node-types.ts";
 import type { Mix } from "./read-write-split.ts";
-import { operationInName } from "./routing.ts";
+import { everyone, excludedClients, operationInName } from "./routing.ts";
 import { isSideEffect } from "./side-calls.ts";
 
 const devices = tokenize(
@@ -14,10 +16,6 @@ const devices = tokenize(
 );
 const personal = tokenize("mobile user customer support");
 const audiences = tokenize("reader viewer watcher listener searcher analyst dashboard");
-/** These stand for all of a product's users, who both read and write. */
-const everyone = tokenize(
-  "user customer client browser app mobile web visitor member shopper buyer player tenant employee people internet traffic",
-);
 const machines = tokenize("sdk terminal pos atm truck car scanner machine system sender source event");
 
 /** Guesses whether a rate without an explicit mix is reads, writes, or both. */
@@ -35,16 +33,22 @@ export function guessMix(sketch: Sketch, source: SketchNode, journeys: readonly 
     (source.role === "source"
       ? (namedKind(source.record) ?? "client") !== "client"
       : source.kind !== "service" && !forwards(source));
-  return (isMachine && calls.some(isForWrites)) || suppliesReaders(sketch, source, journeys) ? "writes" : "both";
+  const hasSideEffects = calls.some((edge) => isForWrites(edge) || edge.target.outgoing.some(feedsConsumer));
+  return (isMachine && hasSideEffects) || suppliesReaders(sketch, source, journeys) ? "writes" : "both";
 }
 
 /** Returns the calls that are part of a source's requests, which end at brokers and data stores. */
 function callsFrom(source: SketchNode, follows: (edge: SketchEdge) => boolean): readonly SketchEdge[] {
   const isInRequest = (edge: SketchEdge): boolean =>
     (edge.source === source || (edge.source.role !== "broker" && !isStore(edge.source))) &&
-    !isOverhead(edge) &&
+    (edge.source.kind !== "cdn" || clientsOf(edge.source).includes(source)) &&
+    isMainCall(source, edge) &&
     follows(edge);
   return [...depthsFrom([source], isInRequest).keys()].flatMap(({ outgoing }) => outgoing.filter(isInRequest));
+}
+
+function isMainCall(client: SketchNode, edge: SketchEdge): boolean {
+  return !isOverhead(edge) && excludedClients(edge.source).get(edge)?.includes(client.record.id) !== true;
 }
 
 function explicitOperation(edge: SketchEdge): Operation | null {
@@ -58,7 +62,7 @@ function entryOperation(source: SketchNode): Operation | null {
   const reached = new Set([source]);
   for (const node of reached) {
     for (const edge of forwards(node) ? node.outgoing : []) {
-      if (isOverhead(edge)) continue;
+      if (!isMainCall(source, edge)) continue;
       const [explicit, { target }] = [explicitOperation(edge), edge];
       if (explicit === null && forwards(target) && target.outgoing.length > 0) reached.add(target);
       else operations.add(explicit ?? (isSideEffect(edge) || operationInName(target) === "write" ? "write" : null));
@@ -74,29 +78,30 @@ function isForWrites(edge: SketchEdge): boolean {
   return edge.target.role === "broker" || labeledOperation(edge) === "write" || isSideEffect(edge);
 }
 
+const feedsConsumer = (edge: SketchEdge): boolean => isChangeStream(edge) && !isStore(edge.target);
+
 const guards = tokenize("limit limiter ratelimit quota dedup dedupe deduplication idempotency schema");
 
 function hasDataToRead(source: SketchNode): boolean {
   // Next to a direct upload, a service without data only signs the URL.
   const uploads = source.outgoing.some((edge) => isStore(edge.target) && isForWrites(edge));
+  // If a service's writes have a destination in the diagram, its data for reads would be there too.
+  const storesWrites = ({ role, outgoing }: SketchNode): boolean =>
+    role === "server" &&
+    outgoing.some((edge) => isForWrites(edge) && (isStore(edge.target) || edge.target.role === "broker"));
   return callsFrom(source, (edge) => !isForWrites(edge)).some(
-    ({ target, label }) =>
+    ({ source: caller, target, label }) =>
       (isStore(target) ||
         target.role === "broker" ||
-        (target.outgoing.every(isOverhead) && !(uploads && target.role === "server"))) &&
+        (target.outgoing.every(isOverhead) && !(target.role === "server" && (uploads || storesWrites(caller))))) &&
       !hasAny(target.name, guards) &&
       !hasAny(label, guards),
   );
 }
 
-function expectsReads({ target, values }: SketchEdge): boolean {
-  const hasHitRate = target.record.settings?.["hitRatio"] !== undefined && !isGuessed(target.record, "hitRatio");
-  return (
-    target.kind === "cdn" ||
-    target.role === "replica" ||
-    hasHitRate ||
-    (values.get("condition") ?? "fallback") !== "fallback"
-  );
+function expectsReads({ source, target, values }: SketchEdge): boolean {
+  if (target.kind === "cdn") return forwards(source);
+  return target.role === "replica" || hasUserHitRate(target) || (values.get("condition") ?? "fallback") !== "fallback";
 }
 
 /** Data that's read is written somewhere. Returns true if the other clients only read, and this one reaches their data. */
@@ -109,7 +114,11 @@ function suppliesReaders({ nodes }: Sketch, source: SketchNode, journeys: readon
       readers.push(other);
     else if (!isGuessed(journey, "operation")) return false;
   }
-  const read = depthsFrom(readers, (edge) => edge.target.role !== "broker" && !isStore(edge.source));
+  const read = depthsFrom(
+    readers,
+    (edge) =>
+      edge.target.role !== "broker" && !isStore(edge.source) && readers.some((reader) => isMainCall(reader, edge)),
+  );
   const own = callsFrom(source, () => true);
   // A client that shares the readers' services, or has a cache in front of a database, reads too.
   const hasCachedStore = own.some(({ target }) => target.kind === "cache") && own.some(({ target }) => isStore(target));

@@ -71,7 +71,7 @@ export function guessTypesByPosition({ nodes }: Sketch): void {
     }
   }
   for (const node of guessable) if (isExternalApi(node)) setType(node, "external-api", true);
-  for (const node of guessable) if (splitsEvents(node) && !node.name.has("sqs")) setType(node, "pub-sub", true);
+  for (const node of guessable) if (isEventBus(node)) setType(node, "pub-sub", true);
 }
 
 /** A route's meaning depends on which components are routers, caches, and so on, so a name without a type keeps that. */
@@ -281,19 +281,25 @@ function brokerKindOf({ kind, name, incoming, outgoing }: SketchNode): string | 
 
 const events = tokenize("event topic bus exchange fanout broadcast broker rabbitmq activemq");
 
-/** Returns true if a queue divides events among different services, although each service needs all of them. */
-export function splitsEvents({ kind, record: stored, name, incoming, outgoing, listed }: SketchNode): boolean {
+/** Returns the service of each consumer among which a queue divides its messages, unless the user chose that split. */
+export function competingServices({ kind, record: stored, outgoing, listed }: SketchNode): readonly string[] {
   // A route was written for the type that the node had then.
-  if (kind !== "queue" || (listed.size > 0 && stored.kind === kind)) return false;
+  if (kind !== "queue" || (listed.size > 0 && stored.kind === kind)) return [];
   const isOpen = ({ record }: SketchEdge): boolean =>
     record.guessed !== undefined && ["weight", "targetGroup"].every((key) => userSettings(record)[key] === undefined);
   const consumers = outgoing.filter(({ target }) => isService(target));
-  if (consumers.length < 2 || !consumers.every(isOpen)) return false;
+  return consumers.every(isOpen) ? consumers.map(({ target }) => serviceName(target.name)) : [];
+}
+
+/** Different services each need every event. SQS can't deliver a message to more than one. */
+function isEventBus(node: SketchNode): boolean {
+  const services = competingServices(node);
+  if (services.length < 2 || new Set(services).size < services.length || node.name.has("sqs")) return false;
   // An event is named in the past tense, as in "order placed".
-  const hasEvents =
-    hasAny(name, events) ||
-    incoming.some(({ label }) => hasAny(label, events) || /[^e]ed$/.test([...label].at(-1) ?? ""));
-  return hasEvents && new Set(consumers.map(({ target }) => serviceName(target.name))).size === consumers.length;
+  return (
+    hasAny(node.name, events) ||
+    node.incoming.some(({ label }) => hasAny(label, events) || /[^e]ed$/.test([...label].at(-1) ?? ""))
+  );
 }
 
 const authorizing = tokenize("authorize authorizer authenticate authz authn jwt opa");

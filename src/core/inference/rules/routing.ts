@@ -1,10 +1,12 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { appendTo, sum, unique } from "#src/core/util/collections.ts";
+import { appendTo, descending, sum, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import {
   behindPooler,
+  clientsOf,
+  depthsFrom,
   forwards,
   guess,
   isReplication,
@@ -12,23 +14,73 @@ import {
   isStore,
   type SketchEdge,
   type SketchNode,
-  takesQueries,
 } from "../sketch.ts";
-import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
+import { baseName, hasAny, stem, stemsOf, type Tokens, tokenize } from "../tokens.ts";
+import { hasTrait } from "../traits/traits.ts";
+import { guessCacheCalls } from "./cache-calls.ts";
 import { isFanOut } from "./guess-from-labels.ts";
-import { carries, type Flow, guessJourneys, isUndecided, restrict, type Visit } from "./node-traffic.ts";
+import {
+  carries,
+  type Flow,
+  guessJourneys,
+  isOrdinaryCall,
+  isUndecided,
+  restrict,
+  type Visit,
+} from "./node-traffic.ts";
 import { hasUserShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit, hasKeywords: boolean): void {
-  if (visit.calls.length < 2) return;
-  if (!hasKeywords) guessEntries(visit);
-  guessPrimaries(visit);
-  guessSeparateCaches(visit);
+  if (visit.calls.length > 1) {
+    if (!hasKeywords) guessEntries(visit);
+    guessPrimaries(visit);
+  }
+  guessCacheCalls(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
   if (hasKeywords || services.length < 2 || services.some(hasUserShare)) return;
   guessByJourneyName(visit, services);
   guessByServiceName(visit, services);
+  if (!services.some(({ rules }) => rules.has("calls"))) guessByClientName(visit, services);
+}
+
+function guessByClientName({ node, flows }: Visit, services: readonly SketchEdge[]): void {
+  const excluded = excludedClients(node);
+  const fits = (edge: SketchEdge, flow: Flow): boolean =>
+    carries(edge, flow) && excluded.get(edge)?.includes(flow.journey.source) !== true;
+  const stranded = flows.filter((flow) => !services.some((edge) => fits(edge, flow)));
+  for (const edge of excluded.keys()) {
+    const users = flows.filter((flow) => fits(edge, flow) || stranded.includes(flow));
+    if (users.length > 0 && users.length < flows.length) guessJourneys(edge, users, "client-name");
+  }
+}
+
+/** These stand for all of a product's users, who both read and write. */
+export const everyone: Tokens = tokenize(
+  "user customer client browser app mobile web visitor member shopper buyer player tenant employee people internet traffic",
+);
+
+/**
+ * If clients share a router and a service is named for one of them, as "driver API" is, the others use the rest. Returns
+ * the IDs of the clients that skip each service.
+ */
+export function excludedClients(router: SketchNode): ReadonlyMap<SketchEdge, readonly string[]> {
+  const clients = forwards(router) && router.outgoing.length > 1 ? clientsOf(router) : [];
+  if (clients.length < 2) return new Map();
+  const services = router.outgoing.filter((edge) => isService(edge.target) && isOrdinaryCall(edge));
+  const owned = clients.map(({ name }) =>
+    servicesNamedBy({ name: [...name].filter((token) => !everyone.has(token)).join(" ") }, services),
+  );
+  const rest = services.filter((edge) => !owned.flat().includes(edge));
+  if (rest.length === services.length || services.some(hasUserShare)) return new Map();
+  const shared = owned.every((own) => own.length > 0) ? rest : [];
+  const used = owned.map((own) => (own.length > 0 ? [...own, ...shared] : rest.length > 0 ? rest : services));
+  return new Map(
+    services.map((edge) => [
+      edge,
+      clients.flatMap(({ record }, index) => (used[index]?.includes(edge) ? [] : record.id)),
+    ]),
+  );
 }
 
 /** Returns true if the node is an entry point, such as a load balancer or a proxy in front of services. */
@@ -52,6 +104,7 @@ function guessEntries(visit: Visit): void {
   }
   for (const edge of buckets ?? []) restrict(visit, edge, "write", "entry");
   for (const cdn of cdns ?? []) {
+    if (isUndecided(cdn) && !hasUserShare(cdn)) guessFileJourneys(visit, cdn, backends);
     // Limit the CDN to reads even if there are none, so that an upload isn't stored once per entry point.
     if (hasWrites && isUndecided(cdn) && !hasUserShare(cdn)) guess(cdn, "condition", "read", "entry");
     for (const edge of backends) {
@@ -59,6 +112,26 @@ function guessEntries(visit: Visit): void {
       else if (backends.length === 1 && isUndecided(edge)) guess(edge, "condition", "always", "entry");
     }
   }
+}
+
+/**
+ * A CDN without a service behind it can't serve API requests. It gets the journeys that load files, or else the busiest
+ * read, which stands for page loads.
+ */
+function guessFileJourneys({ flows }: Visit, cdn: SketchEdge, backends: readonly SketchEdge[]): void {
+  const reads = flows.filter(({ operation }) => operation === "read");
+  if (reads.length < 2 || [...depthsFrom([cdn.target], ({ source }) => forwards(source)).keys()].some(isService))
+    return;
+  const files = reads.filter(({ journey }) => hasTrait(journey, "staticContent"));
+  const busiest = reads.toSorted(descending(({ journey }) => journey.ratePerSecond ?? 0)).slice(0, 1);
+  guessJourneys(cdn, files.length > 0 ? files : busiest, "files");
+  const needsBackend = ({ journey: { id, name = "" } }: Flow): boolean =>
+    [...depthsFrom(backends.map(({ target }) => target)).keys()].some(
+      (node) => node.listed.has(id) || (isService(node) && hasAny(stemsOf(node.record.name ?? ""), stemsOf(name))),
+    );
+  const rest = flows.filter((flow) => !files.includes(flow) || needsBackend(flow));
+  if (rest.length > 0 && rest.length < flows.length)
+    for (const edge of backends.filter(isUndecided)) guessJourneys(edge, rest, "files");
 }
 
 function guessPrimaries(visit: Visit): void {
@@ -75,29 +148,6 @@ function guessPrimaries(visit: Visit): void {
     if (store.role === "store" && isPrimary(store)) restrict(visit, edge, "write", "primary");
     // A call to a replica is limited to reads by its type, but a call to the replica's pooler isn't.
     else if (store.role === "replica" && store !== edge.target) restrict(visit, edge, "read", "primary");
-  }
-}
-
-const separateDataKeywords = tokenize(
-  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
-);
-
-/**
- * Detects caches that hold separate data, such as sessions. Database calls then happen on every request, not only on a
- * miss.
- */
-function guessSeparateCaches({ node, calls, hasReads }: Visit): void {
-  const caches = calls.filter(({ target }) => target.role === "cache");
-  if (!hasReads || node.role !== "server" || caches.length === 0) return;
-  if (
-    !caches.every(
-      ({ target, label }) => hasAny(target.name, separateDataKeywords) || hasAny(label, separateDataKeywords),
-    )
-  )
-    return;
-  for (const edge of calls) {
-    if (takesQueries(edge.target) && !hasAny(edge.target.name, separateDataKeywords) && isUndecided(edge))
-      guess(edge, "condition", "always", "separate-cache");
   }
 }
 
@@ -136,19 +186,28 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
 }
 
 /** Returns the services whose names best match the journey's name. Returns an empty array if all services tie. */
-export function servicesNamedBy({ name = "" }: Journey, services: readonly SketchEdge[]): readonly SketchEdge[] {
+export function servicesNamedBy(
+  { name = "" }: Pick<Journey, "name">,
+  services: readonly SketchEdge[],
+): readonly SketchEdge[] {
   // Ignore generated names such as "Users: reads", which don't refer to a user service.
   const wanted = /: (?:reads|writes)$/.test(name)
     ? []
     : [...tokenize(name)].filter((token) => !genericTokens.has(token));
   if (wanted.length === 0) return [];
   const countMatches = (tokens: Tokens): number =>
-    wanted.filter((token) => [...tokens].some((other) => stem(token) === stem(other))).length;
+    wanted.filter((token) => [...tokens].some((other) => sharesRoot(token, other))).length;
   const scores = services.map(({ target, label }) => Math.max(countMatches(target.name), countMatches(label)));
   const best = Math.max(...scores);
   return best === 0 || scores.every((score) => score === best)
     ? []
     : services.filter((_, index) => scores[index] === best);
+}
+
+/** Also matches the endings that `stem` leaves, as in "editor" and "shipping". */
+function sharesRoot(first: string, second: string): boolean {
+  const rootOf = (token: string): string => stem(token).replace(/(?<=.{4})or$|(?<=(.))\1$/, "");
+  return rootOf(first) === rootOf(second);
 }
 
 const readers = tokenize(
@@ -168,6 +227,14 @@ function guessByServiceName(visit: Visit, services: readonly SketchEdge[]): void
     if (operation !== null && services.some((other) => operationOf(other) !== operation))
       restrict(visit, edge, operation, "service-name");
   }
+  // If a label says where a router's writes go, its other services get the reads.
+  const writing = services.filter(
+    ({ values, rules }) => values.get("condition") === "write" && rules.get("condition") === "label",
+  );
+  if (forwards(visit.node) && writing.length > 0)
+    for (const edge of services)
+      if (writing.every(({ target }) => baseName(target.name) !== baseName(edge.target.name)))
+        restrict(visit, edge, "read", "service-name");
   const [undecided, ...otherUndecided] = services.filter(isUndecided);
   if (undecided === undefined || otherUndecided.length > 0 || services.length > 2) return;
   const sibling = services.find((edge) => edge !== undecided)?.values.get("condition");

@@ -1,10 +1,12 @@
 import { catalog } from "#library/catalog.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import {
+  depthsFrom,
   forwards,
   guess,
   isCoordinator,
   isService,
+  isStore,
   isTelemetrySink,
   type SketchEdge,
   type SketchNode,
@@ -13,7 +15,7 @@ import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
 import { everyRequest } from "./guess-from-labels.ts";
 import { completeNode } from "./node-settings.ts";
-import { carries, restrict, type Visit } from "./node-traffic.ts";
+import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
 
 /** Guesses traffic for calls that most requests don't make, such as retries, alerts, and telemetry. */
 export function guessSideCall(visit: Visit, edge: SketchEdge): void {
@@ -34,15 +36,26 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
 }
 
 function guessSideEffect(visit: Visit, edge: SketchEdge): void {
+  const isMixGuessed = visit.flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
   // If the user gave one rate, a percentage refers to that rate, and not to the writes that were guessed from it.
-  const isShareOfTotal =
-    Number(edge.values.get("calls")) < 1 && visit.flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
-  if (isShareOfTotal) guess(edge, "condition", "always", "percentage");
+  if (isMixGuessed && Number(edge.values.get("calls")) < 1) guess(edge, "condition", "always", "percentage");
+  else if (isMixGuessed && hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
   else restrict(visit, edge, "write", "side-effect");
 }
 
+/** Returns true if a service has no data that some requests write and others read. */
+function hasOneRequestType({ node, calls, hasReads }: Visit, edge: SketchEdge): boolean {
+  if (node.role !== "server" || !hasReads) return false;
+  const others = calls.filter((call) => !isSideEffect(call) && !isOverhead(call));
+  if (edge.target.role !== "broker") return others.length === 0;
+  if (others.some(({ target }) => target.role === "cache")) return false;
+  const written = depthsFrom([edge.target]);
+  return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
+    (read) => written.has(read) || (isStore(read) && read.kind !== "search-index"),
+  );
+}
+
 const perRequest = tokenize("each every encrypt decrypt sign tokenize detokenize unwrap introspect introspection");
-const signIn = tokenize("auth authentication login signin");
 const sensitiveData = tokenize("token card pii hsm");
 const settings = tokenize("config configuration flag secret discovery");
 
@@ -52,7 +65,7 @@ function isTokenCheck({ calls }: Visit, { source, target, label, values }: Sketc
     !values.has("weight") &&
     isHostedIdentity(target) &&
     !hasAny(label, perRequest) &&
-    !hasAny(source.name, signIn)
+    source.kind !== "authentication-service"
   );
 }
 
@@ -76,15 +89,14 @@ export function guessEvent(visit: Visit, edge: SketchEdge): void {
 }
 
 const configKinds: ReadonlySet<string> = new Set(["secrets-store", "configuration-store", "service-registry"]);
-const queryTools = tokenize("dashboard ui query querier");
-const dashboards = tokenize("grafana kibana dashboard ui");
+const dashboards = tokenize("grafana kibana dashboard ui query querier");
 
 /** Returns true for a dashboard query, as opposed to the telemetry that the same components ingest. */
 function isDashboardQuery({ node, calls, hasReads, isSampled }: Visit, { target }: SketchEdge): boolean {
   if (!hasReads || isSampled || !(isTelemetrySink(node) || isTelemetrySink(target))) return false;
   if (hasAny(target.name, alerting)) return false;
   if (isTelemetrySink(node)) return true;
-  if (!forwards(node)) return hasAny(node.name, queryTools) && calls.every((edge) => isTelemetrySink(edge.target));
+  if (!forwards(node)) return hasAny(node.name, dashboards) && calls.every((edge) => isTelemetrySink(edge.target));
   return hasAny(target.name, dashboards) || calls.every((edge) => isTelemetrySink(edge.target));
 }
 
@@ -138,6 +150,7 @@ const viewConsumers = tokenize("click clickstream pageview impression");
 export function isSideEffect(edge: SketchEdge): boolean {
   const { source, target, label } = edge;
   if (source.role === "broker" || isTelemetrySink(target)) return false;
+  if (/\b(?:every|each|all) (?:request|call|access)/.test([...label].join(" "))) return false;
   if (target.role !== "broker") {
     return (
       writtenKinds.has(target.kind) ||

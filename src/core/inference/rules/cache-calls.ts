@@ -1,0 +1,72 @@
+import { userSettings } from "#src/core/design/guesses.ts";
+import { clientsOf, guess, isService, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import { hasAny, tokenize } from "../tokens.ts";
+import { labeledOperation } from "./guess-from-labels.ts";
+import { guessJourneys, isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
+import { isSideEffect } from "./side-calls.ts";
+
+/** Guesses what a component's caches hold, and which calls they save. */
+export function guessCacheCalls(visit: Visit): void {
+  if (visit.node.kind === "cdn") guessPurges(visit);
+  const caches = visit.calls.filter(({ target }) => target.role === "cache");
+  const [first] = caches;
+  if (visit.node.role !== "server" || first === undefined) return;
+  if (visit.hasReads && caches.every(holdsSeparateData)) {
+    for (const edge of visit.calls)
+      if (takesQueries(edge.target) && !hasAny(edge.target.name, separateData) && isUndecided(edge))
+        guess(edge, "condition", "always", "separate-cache");
+  } else if (caches.length === 1 && first.target.kind === "cache") guessLookup(visit, first);
+}
+
+const separateData = tokenize(
+  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
+);
+
+function holdsSeparateData({ target, label }: SketchEdge): boolean {
+  return hasAny(target.name, separateData) || hasAny(label, separateData);
+}
+
+export function hasUserHitRate({ record }: SketchNode): boolean {
+  return userSettings(record)["hitRatio"] !== undefined;
+}
+
+/** A hit rate or a call on miss must have an effect: something reads the cache, and a hit saves a call. */
+function guessLookup({ calls, hasReads }: Visit, lookup: SketchEdge): void {
+  const cache = lookup.target;
+  const misses = calls.filter(({ values }) => values.get("condition") === "miss");
+  if (misses.length === 0 && !hasUserHitRate(cache)) return;
+  if (labeledOperation(lookup) === "write" || !isUndecided(lookup)) return;
+  const others = calls.filter((edge) => edge !== lookup && !isOverhead(edge));
+  const sources = others.filter(
+    (edge) =>
+      isUndecided(edge) && !edge.values.has("calls") && !edge.values.has("mode") && labeledOperation(edge) !== "write",
+  );
+  const needsOrigin = misses.length === 0 && cache.outgoing.length === 0;
+  if (!hasReads) {
+    // If another component can read the cache, this one may only update it.
+    const isUpdated = cache.incoming.length > 1 || userSettings(cache.record)["strategy"] !== undefined;
+    if (isUpdated && misses.length === 0) return;
+    // The write must still go somewhere, so a database is the cache's origin only if another call takes the write.
+    const store = sources.find(({ target }) => takesQueries(target));
+    const isWrittenElsewhere = others.some(
+      (edge) => edge !== store && (edge.target.role === "broker" || takesQueries(edge.target)),
+    );
+    const origins = needsOrigin && isWrittenElsewhere && store !== undefined ? [store] : misses;
+    for (const edge of [lookup, ...origins]) guess(edge, "operation", "read", "lookup");
+  }
+  // The engine puts a database behind the cache by default, but not a service.
+  if (!needsOrigin || others.some(({ target }) => takesQueries(target))) return;
+  const [origin, other] = sources.filter(
+    (edge) => (isService(edge.target) || edge.target.role === "external") && !isSideEffect(edge),
+  );
+  if (origin === undefined || other !== undefined || calls.indexOf(origin) < calls.indexOf(lookup)) return;
+  guess(origin, "condition", "miss", "lookup");
+  if (!hasReads) guess(origin, "operation", "read", "lookup");
+}
+
+/** A CDN passes on its clients' writes. A write from a service is a purge, which ends there. */
+function guessPurges({ node, flows, calls }: Visit): void {
+  const clients = clientsOf(node).map(({ record }) => record.id);
+  const passed = flows.filter(({ journey, operation }) => operation === "read" || clients.includes(journey.source));
+  if (passed.length > 0 && passed.length < flows.length) for (const edge of calls) guessJourneys(edge, passed, "purge");
+}
