@@ -12,7 +12,7 @@ export const apply = 8;
 export const root = 16;
 /** The instance running the request failed, so its fallback handlers don't run. */
 export const killed = 32;
-/** The replication lag of this write was already recorded once per replica instance. */
-export const lagRecorded = 64;
+/** The latency and replication lag of this request were already recorded once per replica instance. */
+export const timedPerInstance = 64;
 /** A proxy sent the request, so `pinnedInstance` and `proxyWaitMs` are set. */
 export const pinned = 128;

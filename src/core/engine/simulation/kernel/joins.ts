@@ -57,9 +57,13 @@ export function onBranchEnded(machine: Machine, record: PendingRecord, branch: F
   record.ownMs = Math.max(record.ownMs, ownMs);
   frame.flags |= branch.flags & frameFlag.accepted;
   if (branch.cause === 0) {
-    if ((frame.flags & frameFlag.apply) !== 0 && (branch.flags & frameFlag.accepted) !== 0) {
-      frame.node!.meter.recordReplicationLag(machine.nowMs - frame.started);
-      frame.flags |= frameFlag.lagRecorded;
+    const isApply = (frame.flags & frameFlag.apply) !== 0;
+    const isInstance = (branch.flags & (frameFlag.accepted | frameFlag.visit)) === frameFlag.accepted;
+    // A replica's instances work independently, so its latency isn't that of the slowest one.
+    if (isInstance && (isApply || frame.node!.primaryCount > 0)) {
+      if (isApply) frame.node!.meter.recordReplicationLag(machine.nowMs - frame.started);
+      frame.node!.meter.residenceMs.add(frame.ownMs + ownMs);
+      frame.flags |= frameFlag.timedPerInstance;
     }
     record.needed--;
     if (record.needed > 0) return;

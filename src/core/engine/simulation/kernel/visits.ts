@@ -55,10 +55,11 @@ export function visitEnded(machine: Machine, frame: Frame): void {
   const meter = frame.node!.meter;
   if (hasSucceeded) meter.completed++;
   else meter.failed++;
+  const isTimed = (flags & frameFlag.timedPerInstance) !== 0;
   // Record the time of accepted requests. A node with no server pool never sets `accepted`, so also count any success.
-  if (hasSucceeded || (flags & frameFlag.accepted) !== 0) meter.residenceMs.add(frame.ownMs);
+  if (!isTimed && (hasSucceeded || (flags & frameFlag.accepted) !== 0)) meter.residenceMs.add(frame.ownMs);
   if ((flags & frameFlag.apply) !== 0 && hasSucceeded) {
-    if ((flags & frameFlag.lagRecorded) === 0) meter.recordReplicationLag(machine.nowMs - frame.started);
+    if (!isTimed) meter.recordReplicationLag(machine.nowMs - frame.started);
     // The replica applied the write, so it's no longer in flight.
     frame.caller!.call!.edge.pendingApplies--;
   }
