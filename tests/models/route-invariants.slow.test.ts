@@ -19,14 +19,12 @@ function prepare(design: Design): PreparedAnalysis {
   return prepared.value;
 }
 
-/** Returns the rounded report, without the fields that describe a connection's settings. */
-function resultsOf(design: Design): unknown {
+/** Returns the rounded report. A connection's read or write filter shows only if it's set, so `filters` can hide it. */
+function resultsOf(design: Design, filters: readonly string[] = []): unknown {
   const report = fullReportAt(prepare(design), catalog, 1);
   const edges = report.edges.map((edge) => ({
     ...edge,
-    condition: null,
-    conditionByJourney: null,
-    hitRatio: null,
+    condition: filters.includes(edge.condition) ? "always" : edge.condition,
     followsRoutes: null,
   }));
   const risks = report.risks.map((risk) => ({ ...risk, fix: risk.fix?.title }));
@@ -62,9 +60,9 @@ describe.each([...sampleOf(realisticDesigns, 7), ...generated])("$id", ({ open }
       edges: new Map([...open().edges].map(([id, { guessed: _, ...edge }]) => [id, edge])),
       journeys: new Map([...open().journeys].map(([id, { guessed: _, ...journey }]) => [id, journey])),
     };
-    const [expected, listed] = [resultsOf(design), withListedCallers(design)];
-    expect(resultsOf(listed)).toEqual(expected);
-    expect(resultsOf(withScrambledSettings(listed))).toEqual(expected);
+    const [listed, filters] = [withListedCallers(design), ["read", "write"]];
+    expect(resultsOf(listed)).toEqual(resultsOf(design));
+    expect(resultsOf(withScrambledSettings(listed), filters)).toEqual(resultsOf(design, filters));
   });
 
   it.each([1, 2, 3])("makes every listed call of random routes with seed %i", (seed) => {
@@ -90,10 +88,6 @@ it.each(generatedDesigns(bySize({ small: 2, full: 12 }), 14))(
     const file = printDesignFile(withRandomRoutes(open(), 1));
     const { metrics } = compareRandomDesign({ file, constructs: [] }, 1, 1_000_000);
     expect(metrics.length).toBeGreaterThan(0);
-    // The solvers differ on the latency of a database's own replicas even without routes.
-    const compared = metrics.filter(
-      ({ subject, metric }) => !(subject.endsWith("/replicas") && metric === "residenceMean"),
-    );
-    expect(compared.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
+    expect(metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
   },
 );

@@ -318,3 +318,22 @@ describe("a cache behind a proxy", () => {
     expectSolversAgree(text);
   });
 });
+
+it.each(["asynchronous", "synchronous"])(
+  "times each instance of a database's %s replicas in both solvers",
+  (replication) => {
+    const nodes: readonly NodeText[] = [client, ["db", "relational-database", { replicasPerShard: 3, replication }]];
+    expectSolversAgree({ ...connected([["client", "db"]], "write"), nodes });
+  },
+);
+
+it("reports no cache condition if the caller only writes to its cache", () => {
+  const text = connected(
+    [
+      ["api", "cache"],
+      ["api", "db", read],
+    ],
+    "write",
+  );
+  expect(reportOf(text).edge("api-db")).toMatchObject({ condition: "always", callsPerSecond: 100 });
+});

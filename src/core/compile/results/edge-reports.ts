@@ -54,10 +54,14 @@ export function conditionReport(
   const { exceptions } = edge;
   const routed = followsRoutes(edge) && { followsRoutes: true as const };
   if (edge.condition === "miss" && edge.conditionInferred) {
-    const related = routed ? [edge] : (resolved.outgoing[edge.source.index] ?? []);
-    const calls = related.flatMap(({ index }) => callsOfEdge[index] ?? []);
     const isWrite = (call: number) => model.routines[model.calls[call]?.routine ?? -1]?.operation === "write";
-    if (calls.length > 0 && calls.every(isWrite)) return { condition: "always", ...routed };
+    const lookups = resolved.outgoing[edge.source.index]?.filter(({ cache }) => cache?.node.id === edge.of) ?? [];
+    // Only a read that follows a cache read can depend on a miss.
+    const [writesTarget, writesCache] = [[edge], lookups]
+      .map((edges) => edges.flatMap(({ index }) => callsOfEdge[index] ?? []))
+      .map((calls) => calls.length > 0 && calls.every(isWrite));
+    const isFiltered = writesTarget && edge.edge.settings?.["condition"] === "write";
+    if (writesTarget || writesCache) return { condition: isFiltered ? "write" : "always", ...routed };
   }
   const readerIds =
     exceptions.size === 0
