@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { design } from "#tests/support/design/sample-designs.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { slidesOf } from "./slides.ts";
 
 const shop = design("reader 100/s -> api -> cache", "writer 10/s -> api", "api -> db", "zone: db");
@@ -39,4 +40,12 @@ test("slidesOf sorts frames by explicit order, then row by row", () => {
   expect(slides.map(({ name }) => name)).toEqual(["first", "left", "right", "below"]);
   expect(slides[1]?.shown?.has("reader")).toBe(true);
   expect(slides[1]?.shown?.has("db")).toBe(false);
+});
+
+test("shows only the components that a journey's route calls", () => {
+  const design = sketchFrom(
+    "journey A: reads 1/s {\napp -> api -> db\n}\njourney B: reads 1/s {\napp -> api -> stripe\n}",
+  );
+  const [, ...slides] = slidesOf(design, new Map([["app", { x: 0, y: 0, width: 1, height: 1 }]]));
+  expect(slides.map(({ fitIds }) => fitIds.toSorted().join())).toEqual(["api,app,db", "api,app,stripe"]);
 });

@@ -1,7 +1,10 @@
-import type { Annotation, Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import { catalog } from "#library/catalog.ts";
+import { traceRouting } from "#src/core/compile/trace-routing.ts";
+import type { Annotation, Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 
 export interface Slide {
   readonly name: string;
@@ -40,10 +43,12 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
     [source, ...ancestorsOf(design, source)].some((id) => boxes.has(id)),
   );
   if (journeys.length < 2) return [overview];
+  const routing = traceRouting(design, catalog);
   return [
     overview,
     ...journeys.map((journey) => {
-      const nodeIds = findReachableNodes(design, journey);
+      const flow = routing.ok ? routing.value.journeys.find(({ id }) => id === journey.id)?.flow : undefined;
+      const nodeIds = flow === undefined ? reachedBy(design, journey.id) : journeySteps(flow).nodeIds;
       const containerIds = [...nodeIds].flatMap((id) => ancestorsOf(design, id));
       return {
         name: journey.name ?? journey.id,
@@ -75,23 +80,4 @@ function itemsInFrame(frame: Box, boxes: ReadonlyMap<string, Box>): ReadonlySet<
     return offsetX >= 0 && offsetX <= frame.width && offsetY >= 0 && offsetY <= frame.height;
   };
   return new Set([...boxes].flatMap(([id, box]) => (inside(box) ? [id] : [])));
-}
-
-/** Returns the IDs of all nodes that a journey's requests can reach. */
-function findReachableNodes(
-  { edges }: Design,
-  { id: journey, source, operation = "read" }: Journey,
-): ReadonlySet<string> {
-  const other = operation === "read" ? "write" : "read";
-  const isTraversed = ({ drawnOnly, settings = {} }: DesignEdge): boolean => {
-    const { calls, condition } = settings;
-    const isForOtherJourneys = isPlainRecord(calls) && !Object.hasOwn(calls, journey);
-    return drawnOnly !== true && condition !== other && !isForOtherJourneys;
-  };
-  const reached = new Set([source]);
-  // Iterating a Set also visits the entries added during iteration.
-  for (const id of reached) {
-    for (const edge of edges.values()) if (edge.source === id && isTraversed(edge)) reached.add(edge.target);
-  }
-  return reached;
 }
