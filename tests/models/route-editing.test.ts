@@ -24,6 +24,7 @@ import { describeGuessedRoutes, withHandledBy } from "#src/core/planning/journey
 import { formatHandlers, handledByOf } from "#src/core/planning/journeys/handled-by.ts";
 import { joiningJourney, setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 /** Adds "browse" (100 reads/s) and "buy" (10 writes/s) from `app`. */
@@ -203,4 +204,8 @@ describe("call commands", () => {
     const args = { edge: { id: "new", source: "api", target: "fraud", guessed: {} } };
     expect(callsOf(run(listed, joiningJourney(addEdge, "browse"), args)).at(-1)).toEqual({ edge: "new" });
   });
+});
+
+it("doesn't offer a DNS resolver as a journey's service", async () => {
+  expect(handledByOf(await templateDesign("dns-resolution"), "visit")).toBeNull();
 });

@@ -1,4 +1,4 @@
-import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -78,7 +78,7 @@ function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
   for (const edge of edgesBehind(design, first, awaited)) {
     const { target, isAdmissionCheck } = edge;
     const isCounter = isAdmissionCheck && target.expectations.admission === "counts";
-    if (forwardsRequests(design, target) || target.kind.id === "dns" || isCounter) continue;
+    if (forwardsRequests(design, target) || resolvesNames(design, target) || isCounter) continue;
     const group = groups.find((members) => members.some((other) => leadToCopies(design, other, edge)));
     if (group === undefined) groups.push([edge]);
     else group.push(edge);
@@ -93,6 +93,13 @@ function handlersBehind(design: Design, sourceId: string): readonly Handler[] {
       const copies = others.length === 0 ? "" : ` + ${others.length} ${others.length === 1 ? "copy" : "copies"}`;
       return { id, copyIds, label: nodeName(design, id) + copies };
     });
+}
+
+/** Whether a component is a name server, or a resolver, which calls only name servers and caches. */
+function resolvesNames(design: Design, component: ResolvedNode): boolean {
+  const isNameServer = (node: ResolvedNode): boolean => node.kind.id === "dns" && !forwardsRequests(design, node);
+  const calls = routableEdges(design, component.node.id).filter(({ cache }) => cache === null);
+  return isNameServer(component) || (calls.length > 0 && calls.every(({ target }) => isNameServer(target)));
 }
 
 export function formatHandlers({ current }: HandledBy): string {
