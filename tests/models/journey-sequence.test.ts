@@ -14,6 +14,7 @@ const kinds: Readonly<Record<string, string>> = {
   cache: "cache",
   db: "relational-database",
   gateway: "api-gateway",
+  proxy: "reverse-proxy",
   queue: "queue",
 };
 
@@ -54,6 +55,10 @@ test.each<[string, Record<string, Settings>]>([
   ["[a & cache], db miss", { "api a": { order: 1 }, "api cache": { order: 1 }, "api db": { order: 2 } }],
   ["gateway([75% a | 25% b])", { "api gateway": { retries: 2 }, "gateway a": { weight: 3 }, "gateway b": {} }],
   ["[50% a | 50% b]", { "api a": { calls: 0.5, targetGroup: "x" }, "api b": { calls: 0.5, targetGroup: "x" } }],
+  ["a x0.1, [30% b | 70% c]", { "api a": { calls: 0.1 }, "api b": { calls: 0.3 }, "api c": { calls: 0.7 } }],
+  ["a x0.5, db x0.5", { "api a": { calls: 0.5 }, "api db": { calls: 0.5 } }],
+  ["proxy(a)", { "api proxy": {}, "proxy a": {} }],
+  ["gateway(db), a(gateway(db))", { "api gateway": {}, "api a": {}, "a gateway": {}, "gateway db": {} }],
   ["a(c(db)), b(c repeat)", { "api a": {}, "api b": {}, "a c": {}, "b c": {}, "c db": {} }],
   ["queue publish(a async(db)), a(db)", { "api queue": {}, "queue a": {}, "api a": {}, "a db": {} }],
   ["a x0.5(api loop)", { "api a": { calls: 0.5 }, "a api": {} }],

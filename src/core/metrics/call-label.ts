@@ -23,7 +23,7 @@ const verbsByKind: ReadonlyMap<string, string> = new Map([
 function verbOf(design: Design, { caller, target, mode, operation }: SequenceCall): string {
   const [from, to] = [caller, target].map((id) => kindOfNode(design, catalog, id)?.role);
   const isRead = operation === "read";
-  if (mode === "replication") return "Replicate";
+  if (mode === "replication" || (from === "store" && to === "replica" && !isRead)) return "Replicate";
   if (to === "broker") return "Publish";
   if (from === "broker") return "Deliver";
   if (to === "store" || to === "replica") return isRead ? "Read" : "Write";

@@ -107,7 +107,7 @@ function mapSteps(items: readonly StepItem[], map: (step: Step) => readonly Step
 
 export const isAsyncStep = ({ call }: Step): boolean => call.mode === "async" || call.mode === "replication";
 
-function syncItems(items: readonly StepItem[]): readonly StepItem[] {
+export function syncItems(items: readonly StepItem[]): readonly StepItem[] {
   return mapSteps(items, (step) => (isAsyncStep(step) ? [] : [{ ...step, items: syncItems(step.items) }]));
 }
 

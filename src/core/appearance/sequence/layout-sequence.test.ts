@@ -76,6 +76,26 @@ describe("layoutSequence", () => {
     expect([text.at(-1), total]).toEqual(["Step 4: Deliver, jobs to worker, 1 call, async, takes 14 ms", "3.00"]);
   });
 
+  it("names the copy that gets most requests", () => {
+    const branches = [0.99, 0.01].map((share, index) => ({
+      share,
+      items: [call(`lb:api-${index + 1}`, 1, [], { visits: share })],
+    }));
+    expect(layOut(call("app:lb", 1, [{ ...choice, branches, areCopies: true }]), 3).text[0]).toContain("99% to api-1");
+  });
+
+  it("ends an activation before the async work that it starts", () => {
+    const send = call("api-1:worker", 0, [call("worker:db", 0)], { mode: "async" });
+    const { activations, rows } = layOut(call("app:api-1", 0, [send], { mode: "async" }), 0, { showAsyncCalls: true });
+    const lastY = rows.at(-1)?.arrow.y ?? 0;
+    expect(activations.map(({ box }) => box.y + box.height > lastY)).toEqual([true, false]);
+  });
+
+  it("draws no response if the source waits for nothing", () => {
+    const sequence = { journey: "Beat", source: "worker", items: [], sourceMs: 1, meanMs: 1 };
+    expect(layoutSequence(design, sequence, { showMetrics: true }).response).toBeNull();
+  });
+
   it("shows no times if metrics are hidden, and explains if they're unbounded", () => {
     const hidden = layOut(balanced, 15, { showMetrics: false });
     expect([hidden.total, hidden.note, hidden.latencyX]).toEqual([null, null, hidden.width]);

@@ -41,9 +41,11 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const left = numberX + numberWidth / 2 + 4;
 
   const syncCount = list.rows.filter((row) => !row.isAfterResponse).length;
-  const requests = list.rows.filter((row) => row.parentKey === null && !row.isAfterResponse);
+  const requests = list.rows.filter(
+    (row) => row.parentKey === null && !row.isAfterResponse && row.step.call.target !== sequence.source,
+  );
   // A rare call, such as a DNS lookup or a fallback, isn't the one that responds.
-  const usual = requests.filter(({ step }) => step.visits >= 0.5 && step.call.target !== sequence.source);
+  const usual = requests.filter(({ step }) => step.visits >= 0.5);
   const request = covers(range, syncCount - 1) ? (usual.at(-1) ?? requests.at(-1)) : undefined;
   const groups = [
     ...(range.start === 0 || request !== undefined ? [[sequence.source]] : []),
@@ -92,7 +94,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
     const endY = (start === requestIndex ? response : stack.rows.get(end - 1))?.arrow.y ?? bottom - 6;
     return { participant, box: { x: participant.x - 3.5, y, width: 7, height: endY + 6 - y } };
   });
-  const afterTitle = syncCount === 0 ? "Async" : "After the response";
+  const afterTitle = requests.length === 0 ? "Async" : "After the response";
   return {
     width,
     height: note === null ? bottom : bottomOf(note.box) + 8,

@@ -11,6 +11,7 @@ import {
   type StepGroup,
   type StepItem,
   sequenceSteps,
+  syncItems,
   targetsOf,
 } from "#src/core/metrics/sequence-steps.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
@@ -134,7 +135,7 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
         ...(names.length === 0 || isUnfolded ? [] : [{ text: `via ${names.join(", ")}`, ...via }]),
         ...[
           describeOverload(design, hops, options),
-          describeSpread(hops.findLast(({ spread }) => spread !== undefined) ?? last),
+          describeSpread(design, hops.findLast(({ spread }) => spread !== undefined) ?? last, options),
           describeOmission(last, steps, numbers),
         ].flatMap((text) => (text ? { text } : [])),
         ...(callCount === 0 || via.isExpanded ? [] : [{ text: formatQuantity(callCount, "call"), ...calls }]),
@@ -146,7 +147,10 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
     });
     const scope = { depth: depth + 1, parentKey: step.key, isAfterResponse, isUnfolded: hops.length < path.length };
     if (!isFolded) addItems(last.items, scope, startMs + addedMs);
-    if (rows.length > start + 1) activations.push({ start, end: rows.length });
+    // The target is active until it has made its last call. It doesn't wait for the async work that follows.
+    const awaited = allSteps(syncItems(last.items)).map(({ key }) => key);
+    const end = rows.findLastIndex((row) => row.parentKey === step.key || awaited.includes(row.step.key)) + 1;
+    if (end > start + 1) activations.push({ start, end });
   };
 
   const { source, sourceMs = 0 } = sequence;
@@ -215,10 +219,16 @@ function describeOverload(design: Design, hops: readonly Step[], { showMetrics, 
   return targets.length === 1 ? "overloaded" : `overloaded: ${participantName(design, [ownerId(node.id)])}`;
 }
 
-function describeSpread(step: Step): string {
+/** A copy with this fraction of the requests is the main one, as with a standby region or a canary. */
+const mainCopyFraction = 0.75;
+
+function describeSpread(design: Design, step: Step, { showMetrics }: SequenceOptions): string {
   const count = targetsOf(step).length;
   if (count === 1 || step.spread === undefined) return "";
-  return step.spread === "parallel" ? `all ${count} in parallel` : `1 of ${count}`;
+  if (step.spread === "parallel") return `all ${count} in parallel`;
+  const main = step.copies.find(({ visits }) => visits > mainCopyFraction * step.visits);
+  if (main === undefined || !showMetrics) return `1 of ${count}`;
+  return `${formatPercent(main.visits / step.visits)} to ${participantName(design, [main.target])}`;
 }
 
 function describeOmission({ call }: Step, steps: readonly Step[], numbers: ReadonlyMap<string, string>): string {

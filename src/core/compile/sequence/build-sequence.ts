@@ -109,7 +109,9 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
     // Calls that the response waits for must appear, even if async or skipped work already showed them.
     const occurrence = `${signature} ${isAsync} ${visits > 0}`;
     const omitted = visit.length === 0 ? undefined : reasonToOmit(signature, occurrence, path);
-    if (omitted === undefined) shown.add(occurrence);
+    // A repeated call through a router or pooler still shows its real target.
+    const onlyForwards = visit.length === 1 && visit[0]?.planned.edge.source.kind.role === "router";
+    if (omitted === undefined && !onlyForwards) shown.add(occurrence);
     const items = omitted === undefined ? itemsOf(visit, { isAsync, path: [...path, signature] }) : [];
     const isKnown = times !== null && (!isAsync || hops.every(({ routine }) => times.isBounded(routine)));
     const latency = isKnown ? latencyOf(hops, visits, omitted === undefined ? ownTimeOf : meanOf) : null;

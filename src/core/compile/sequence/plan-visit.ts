@@ -44,7 +44,33 @@ export function planVisit(compiled: CompiledDesign, requests: Requests): readonl
     ),
   );
   const handlers = getOrCreate(groups, visitKey(requests), () => []);
-  return getOrCreate(plans, handlers, () => planCalls(compiled, requests, handlers));
+  return getOrCreate(plans, handlers, () => withSplits(planCalls(compiled, requests, handlers)));
+}
+
+/** Three shares of 33.3% still make a whole. */
+const splitTolerance = 0.002;
+
+/** Adjacent calls to similar targets are alternatives if their percentages add up to 100%. */
+function withSplits(calls: readonly PlannedCall[]): readonly PlannedCall[] {
+  const result = [...calls];
+  const describe = ({ fields: { mode, condition }, edge: { source, primary } }: PlannedCall): string =>
+    `${mode} ${condition} ${source.kind.role === "source" ? "" : primary.kind.role}`;
+  for (const [start, first] of calls.entries()) {
+    let [end, total] = [start, 0];
+    for (let next = result[end]; next !== undefined && total < 1 - splitTolerance; next = result[++end]) {
+      const { edge, fields, frames } = next;
+      const isShare = fields.calls < 1 && edge.batch === 1 && edge.source.kind.role !== "broker";
+      if (!isShare || frames.length > 0 || describe(next) !== describe(first)) break;
+      total += fields.calls;
+    }
+    if (end - start < 2 || Math.abs(total - 1) > splitTolerance) continue;
+    const group = { type: "alternatives", group: first.key, size: end - start } as const;
+    for (const [offset, { fields, ...call }] of calls.slice(start, end).entries()) {
+      const frames = [{ ...group, branch: call.key, share: fields.calls / total }];
+      result[start + offset] = { ...call, frames, fields: { ...fields, calls: 1 } };
+    }
+  }
+  return result;
 }
 
 function planCalls(
@@ -137,5 +163,8 @@ function conditionOf(edge: ResolvedEdge, outlined: OutlinedCall, operation: Oper
   if (condition === "fallback") return condition;
   if ((condition !== "hit" && condition !== "miss") || !outlined.followsLookup) return "always";
   const isOwnCache = edge.of === edge.source.node.id;
+  // A proxy without a cache forwards every request.
+  if (isOwnCache && conditionInferred && edge.source.kind.hitRatio(edge.source.node.settings ?? {}) === 0)
+    return "always";
   return conditionInferred && !isOwnCache && operationOver(edge, operation) === "write" ? "always" : condition;
 }
