@@ -34,7 +34,7 @@ test.each([
   ],
   ["parallel calls", "par; API->>A: a; A->>C: c; and; API->>B: b; end; API->>A: d; A->>C: c", "[a(c) & b], d repeat"],
   ["loops and percentages", "loop 3 times; API->>A: a; opt 20%; A->>B: b; end; end", "a x3(b x0.2)"],
-  ["an error branch", "alt paid; API->>A: a; else card declined; API->>B: b; end", "a x0.99, b x0.01"],
+  ["an error branch", "alt paid; API->>A: a; else card declined; API->>B: b; end", "[99% a | 1% b]"],
   ["an alternative that only replies", "alt unknown; API-->>U: 404; else; API->>A: a; end", "a"],
   [
     "cache outcomes",

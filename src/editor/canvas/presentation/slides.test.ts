@@ -47,5 +47,5 @@ test("shows only the components that a journey's route calls", () => {
     "journey A: reads 1/s {\napp -> api -> db\n}\njourney B: reads 1/s {\napp -> api -> stripe\n}",
   );
   const [, ...slides] = slidesOf(design, new Map([["app", { x: 0, y: 0, width: 1, height: 1 }]]));
-  expect(slides.map(({ fitIds }) => fitIds.toSorted().join())).toEqual(["api,app,db", "api,app,stripe"]);
+  expect(slides.map(({ fitIds }) => fitIds.toSorted().join())).toEqual(["api,app,database", "api,app,stripe"]);
 });

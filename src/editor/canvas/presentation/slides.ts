@@ -2,9 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
-import { ancestorsOf } from "#src/core/design/queries.ts";
-import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 
 export interface Slide {
   readonly name: string;
@@ -48,7 +48,10 @@ export function slidesOf(design: Design, boxes: ReadonlyMap<string, Box>): reado
     overview,
     ...journeys.map((journey) => {
       const flow = routing.ok ? routing.value.journeys.find(({ id }) => id === journey.id)?.flow : undefined;
-      const nodeIds = flow === undefined ? reachedBy(design, journey.id) : journeySteps(flow).nodeIds;
+      const nodeIds =
+        flow === undefined
+          ? reachableFrom([journey.source], (id) => callsFrom(design, id).map(({ target }) => target))
+          : journeySteps(flow).nodeIds;
       const containerIds = [...nodeIds].flatMap((id) => ancestorsOf(design, id));
       return {
         name: journey.name ?? journey.id,
