@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { createServer } from "./server.ts";
 
 const parentFolder = mkdtempSync(join(tmpdir(), "plimsoll-mcp-"));
@@ -19,12 +19,12 @@ const folder = join(parentFolder, "project");
 const client = new Client({ name: "test", version: "1" });
 const design = "web 100/s -> api x2 -> pg";
 
+const rasterize = vi.fn(async (_image: unknown) => null);
+
 beforeAll(async () => {
   mkdirSync(folder);
   const [serverTransport, clientTransport] = InMemoryTransport.createLinkedPair();
-  await createServer({ folder, write: (path, text) => writeFileSync(path, text), rasterize: async () => null }).connect(
-    serverTransport,
-  );
+  await createServer({ folder, write: (path, text) => writeFileSync(path, text), rasterize }).connect(serverTransport);
   await client.connect(clientTransport);
 });
 
@@ -237,3 +237,14 @@ test.each(["relational-database", "load-balancer", "queue"])(
     expect(await callTool("find_parts", { kind })).toContain(`${kind}/managed-`);
   },
 );
+
+test("save_design draws a journey as a sequence diagram, and saves nothing if the journey is unknown", async () => {
+  const args = {
+    design: "journey Checkout: writes 5/s {\nweb -> api -> pg: save order\n}",
+    file: "route.plimsoll.json",
+  };
+  expect(await callTool("save_design", { ...args, journey: "missing" })).toMatch(/^Rejected: journey.*checkout/s);
+  expect(existsSync(join(folder, args.file))).toBe(false);
+  expect(await callTool("save_design", { ...args, journey: "checkout" })).toMatch(/^Saved/);
+  expect(rasterize.mock.lastCall?.[0]).toContain("Step 2: save order, API to PostgreSQL");
+});

@@ -13,7 +13,7 @@ import type { SourceFile } from "../import/graph-reader.ts";
 import { baseName } from "../import/paths.ts";
 import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
-import { hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
+import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
 import { explainUnsupported, findNearMiss } from "./explain-unsupported.ts";
 
@@ -105,7 +105,10 @@ function identifyText(
 /** Plain arrows are both D2 and text syntax, so the extension decides unless a request rate shows that it's a sketch. */
 function detectOtherFormat(text: string, name: string): ReadableFormat | null {
   const format = detectFormat(text, name);
-  return format?.folder === "d2" && hasRate(text) && isSketch(text) ? detectFormat(text) : format;
+  if (format?.folder !== "d2" || !isSketch(text)) return format;
+  // A journey block looks like a D2 container with a label.
+  if (hasJourneyBlock(text)) return null;
+  return hasRate(text) ? detectFormat(text) : format;
 }
 
 function rejectLoadTest(name: string): DesignReadResult {

@@ -29,8 +29,11 @@ export function isSketch(text: string): boolean {
 
 /** Returns true if a component has a request rate, which no other diagram language can express. */
 export function hasRate(text: string): boolean {
-  const { nodes, journeys } = parseTextSyntax(text.slice(0, sampleLength));
-  return journeys !== undefined || nodes.some(({ rates }) => rates !== undefined);
+  return parseTextSyntax(text.slice(0, sampleLength)).nodes.some(({ rates }) => rates !== undefined);
+}
+
+export function hasJourneyBlock(text: string): boolean {
+  return parseTextSyntax(text.slice(0, sampleLength)).journeys !== undefined;
 }
 
 export function isProse(text: string): boolean {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { hasRate, isSketch } from "./detect-sketch.ts";
+import { hasJourneyBlock, isSketch } from "./detect-sketch.ts";
 import { openText } from "./open-text.ts";
 import { parsePastedText } from "./parse-pasted-text.ts";
 import { writeTextSyntax } from "./write-text-syntax.ts";
@@ -152,7 +152,11 @@ test.each([
 });
 
 test("detects a block in a file and on the clipboard", () => {
-  expect([isSketch(browse), hasRate(browse), parsePastedText(browse)?.journeys?.length]).toEqual([true, true, 1]);
+  expect([isSketch(browse), hasJourneyBlock(browse), parsePastedText(browse)?.journeys?.length]).toEqual([
+    true,
+    true,
+    1,
+  ]);
 });
 
 describe("a loop over connections that exist outside the block", () => {
