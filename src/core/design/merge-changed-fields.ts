@@ -1,5 +1,7 @@
+import { unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { isPlainRecord } from "./json-value.ts";
+import { type HasRoute, listedCalls, type Route, type RouteCall } from "./route.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -45,9 +47,9 @@ function mergeFields(
   const set = (key: string, value: unknown) => (value === undefined ? result.delete(key) : result.set(key, value));
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
     if (sameJson(ownField(before, key), ownField(after, key))) continue;
-    // A journey's route merges by caller. An edge also has a `route`, which holds its pinned segments.
+    // A journey's route merges call by call. An edge also has a `route`, which holds its pinned segments.
     if (depth === null && key === "route" && !Object.hasOwn(current, "target")) {
-      const entries = Object.values(mergeFields(byCaller(current), byCaller(before), byCaller(after), 0, onConflict));
+      const entries = mergeRoutes(current, before, after, onConflict);
       set(key, entries.length === 0 ? undefined : entries);
       continue;
     }
@@ -82,7 +84,43 @@ function nestedFields(fields: Fields, key: string): Fields {
   return isPlainRecord(value) ? value : {};
 }
 
-function byCaller({ route }: Fields): Fields {
-  const entries: readonly unknown[] = Array.isArray(route) ? route : [];
-  return Object.fromEntries(entries.filter(isPlainRecord).map((entry) => [entry["caller"], entry]));
+function mergeRoutes(current: HasRoute, before: HasRoute, after: HasRoute, onConflict?: () => void): Route {
+  const versions = [current, before, after];
+  return unique(versions.flatMap(({ route = [] }) => route.map(({ caller }) => caller))).flatMap((caller) => {
+    const [now, old, next] = versions.map((journey) => listedCalls(journey, caller) ?? undefined);
+    const calls =
+      now && old && next
+        ? mergeCalls(byUse(now), byUse(old), byUse(next), onConflict)
+        : mergeChangedFields({ calls: now }, { calls: old }, { calls: next }, onConflict).calls;
+    return calls === undefined ? [] : [{ caller, calls }];
+  });
+}
+
+type CallsByUse = Readonly<Record<string, RouteCall>>;
+
+/** Identifies each call by its connection and the number of earlier calls over it. */
+function byUse(calls: readonly RouteCall[]): CallsByUse {
+  const keyOf = ({ edge }: RouteCall, index: number): string =>
+    `${edge} ${calls.slice(0, index).filter((other) => other.edge === edge).length}`;
+  return Object.fromEntries(calls.map((call, index) => [keyOf(call, index), call]));
+}
+
+/** Keeps the current order unless the change reorders the calls. An added call follows its predecessor. */
+function mergeCalls(
+  current: CallsByUse,
+  before: CallsByUse,
+  after: CallsByUse,
+  onConflict?: () => void,
+): readonly RouteCall[] {
+  const shared = (calls: CallsByUse): readonly string[] =>
+    Object.keys(calls).filter((key) => key in before && key in after);
+  const [leading, other] = sameJson(shared(before), shared(after)) ? [current, after] : [after, current];
+  const order = Object.keys(leading);
+  let previous = "";
+  for (const key of Object.keys(other)) {
+    if (!order.includes(key)) order.splice(order.indexOf(previous) + 1, 0, key);
+    previous = key;
+  }
+  const merged = mergeChangedFields(current, before, after, onConflict);
+  return order.flatMap((key) => merged[key] ?? []);
 }

@@ -1,11 +1,16 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { addEdge } from "#src/core/design/commands/edge-commands.ts";
+import { addJourney } from "#src/core/design/commands/journey-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { addNode, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
+import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nextId } from "#src/core/design/ids.ts";
+import { listedCalls } from "#src/core/design/route.ts";
 import { seededRandom } from "#src/core/util/random.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { maxRetainedChanges } from "#src/features/collaboration/model/messages.ts";
@@ -106,6 +111,47 @@ const move = ({ session }: Peer, x: number) =>
 const add = (peer: Peer) => peer.session.run("Add", addNode, { node: node(nextId(designOf(peer), "service")), kinds });
 const connect = ({ session }: Peer, target: string) =>
   session.run("Join", addEdge, { edge: { id: "e", source: "a", target } });
+
+test.each([1, 2, 3, 4, 5])(
+  "concurrent edits of a route lose only the calls over deleted connections, with seed %i",
+  (seed) => {
+    const random = seededRandom(seed);
+    const { room, ada, ben } = startHostAndGuest();
+    const ids = Array.from({ length: 40 }, (_, index) => `e${index}`);
+    for (const id of ids) ada.session.run("Join", addEdge, { edge: { id, source: "a", target: "b" } });
+    ada.session.run("Add", addJourney, { journey: { id: "j", source: "a", route: [{ caller: "a", calls: [] }] } });
+    room.deliverAll();
+    const callsOf = (peer: Peer) => listedCalls(designOf(peer).journeys.get("j") ?? {}, "a") ?? [];
+    const pickPeer = (): Peer => (random.below(2) === 0 ? ada : ben);
+    const deliverSome = () => random.below(3) === 0 && room.deliver(random.below(2) === 0 ? "ada" : "ben");
+    const expectOneValidDesign = (): void => {
+      room.deliverAll();
+      expect(printDesignFile(designOf(ben))).toBe(printDesignFile(designOf(ada)));
+      expect(readDesignFile(printDesignFile(designOf(ada)), kinds).ok).toBe(true);
+    };
+    for (const [index, edge] of ids.entries()) {
+      if (random.below(4) === 0)
+        pickPeer().session.run("Remove", removeItems, { ids: [`e${index - random.below(3)}`] });
+      const peer = pickPeer();
+      const before = random.below(5) === 0 ? callsOf(peer).toReversed() : callsOf(peer);
+      const calls = before.toSpliced(random.below(before.length + 1), 0, { edge });
+      peer.session.run("Call", setRouteCalls, { journeyId: "j", callerId: "a", calls });
+      deliverSome();
+    }
+    expectOneValidDesign();
+    expect(callsOf(ada).length).toBeGreaterThan(20);
+    expect(
+      callsOf(ada)
+        .map(({ edge }) => edge)
+        .sort(),
+    ).toEqual([...designOf(ada).edges.keys()].sort());
+    for (let step = 0; step < 40; step += 1) {
+      pickPeer().session[random.below(3) === 0 ? "redo" : "undo"]();
+      deliverSome();
+    }
+    expectOneValidDesign();
+  },
+);
 
 describe("a host and a guest editing one design", () => {
   test("applies a guest's edit optimistically, and gives concurrently added nodes distinct IDs", () => {
