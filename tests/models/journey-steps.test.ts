@@ -191,6 +191,9 @@ describe("tracing paths without solving", () => {
 });
 
 describe("toggling a connection", () => {
+  const servicesOf = (design: Design, journeyId: string): readonly string[] =>
+    handledByOf(design, journeyId)?.current.map(({ id }) => id) ?? [];
+
   /** Toggles every connection in every journey, and returns the number of edits. */
   function expectTogglesToWork(design: Design): number {
     const before = reportOf(design, 0.01);
@@ -206,7 +209,12 @@ describe("toggling a connection", () => {
         expect(inferTraffic(edited), subject).toBe(edited);
         expect(stepsOf(after, journeyId).edgeIds.has(edgeId), subject).toBe(edit.action === "add");
         const moved = movedJourneys(design, edited, journeyId);
-        for (const id of moved) expect(handledByOf(edited, id)?.isGuess, subject).toBe(true);
+        // If the edit leaves the journey with one service, other journeys' guesses may only drop that service.
+        for (const id of moved) {
+          const taken = servicesOf(edited, journeyId);
+          expect([taken.length, handledByOf(edited, id)?.isGuess], subject).toEqual([1, true]);
+          expect(servicesOf(edited, id), subject).toEqual(servicesOf(design, id).filter((each) => each !== taken[0]));
+        }
         for (const { id } of before.journeys.filter((other) => other.id !== journeyId && !moved.includes(other.id)))
           expect(stepsOf(after, id).edgeIds, subject).toEqual(stepsOf(before, id).edgeIds);
       }

@@ -83,13 +83,20 @@ export function guessTraffic(
     }
     for (const edge of node.outgoing) {
       const flows: Flow[] = [];
-      for (const flow of visit.flows)
+      for (const flow of visit.flows) {
         for (const operation of operationsOn(edge, flow)) flows.push(flowsOf.get(flow.journey)?.[operation] ?? flow);
+        if (isUnfinished(node, flow) && carries(edge, flow)) flows.push(flow);
+      }
       if (flows.length > 0) arrive(edge.target, flows, historyAfter(visit, edge));
     }
     dropOverriddenGuesses(visit);
   }
   return needWrites;
+}
+
+/** A route that stops at a client or router is still being edited, so other journeys don't take over its services. */
+function isUnfinished({ role, listed }: SketchNode, { journey }: Flow): boolean {
+  return (role === "source" || role === "router") && listed.get(journey.id)?.length === 0;
 }
 
 function isWrite({ operation }: Flow): boolean {
