@@ -6,6 +6,7 @@ import type { DesignNode } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { defaultRequirements } from "#src/core/design/requirements.ts";
+import { listedCallCounts } from "#src/core/design/route.ts";
 import { hasServicePercentiles, isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -165,6 +166,9 @@ class CandidateFinder {
     const { edge, source, condition, conditionInferred } = call;
     // Skip a connection that has guesses, because the Assumptions list already shows its condition.
     if (edge.guessed !== undefined || followsRoutes(call)) return [];
+    // The setting doesn't apply to listed reads, so varying it would understate the effect.
+    const { journeys } = this.#state.design;
+    if ([...listedCallCounts(journeys, edge).keys()].some((id) => journeys.get(id)?.operation !== "write")) return [];
     if (!conditionInferred || condition !== "miss" || source.kind.role === "cache" || this.#factor < 1) return [];
     return [
       { of: "edge", id: edge.id, setting: "condition", value: "miss", tried: "always", estimatedEffect: effect / 2 },

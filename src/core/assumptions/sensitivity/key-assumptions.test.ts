@@ -90,6 +90,26 @@ test("reports the hit ratio and the call-on-miss condition for a database behind
   ]);
 });
 
+test.each([
+  ["read", false],
+  ["write", true],
+])("if a route lists a %s, varies the call-on-miss condition: %s", (operation, isVaried) => {
+  const route = [{ caller: "api", calls: [{ edge: "api-cache" }, { edge: "api-db" }] }];
+  const state = solve({
+    journeys: [
+      { id: "j", source: "client", ratePerSecond: 350 },
+      { id: "k", source: "client", ratePerSecond: 10, operation, route },
+    ],
+    nodes: [
+      { id: "api", kind: "service", settings: { instances: 9 } },
+      { id: "cache", kind: "cache" },
+      { id: "db", kind: "relational-database", settings: { capacityPerSecond: 100, variability: 1 } },
+    ],
+    edges: ["client-api", "api-cache", "api-db"],
+  });
+  expect(keyAssumptionIds(state).includes("api-db.condition")).toBe(isVaried);
+});
+
 test("reports the peak factor if traffic is derived from the requirements", () => {
   const requirements = { dailyActiveUsers: 864 * defaultCapacity, requestsPerUserPerDay: 20 };
   const spec = { ...service(0, { capacityPerSecond: defaultCapacity }), journeys: [{ id: "j", source: "client" }] };
