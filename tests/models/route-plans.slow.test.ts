@@ -1,39 +1,122 @@
-import { expect, test } from "vitest";
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { describe, expect, test } from "vitest";
+import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { applyMove } from "#src/core/planning/scaling/moves/apply-move.ts";
+import { applyMoveTo } from "#src/core/planning/scaling/moves/apply-move.ts";
 import { findMoves } from "#src/core/planning/scaling/moves/find-moves.ts";
 import { MoveContext, recordsPerSecond } from "#src/core/sizing/move-context.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
 import { designWithoutNode } from "#src/core/what-if/remove-node.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
+import { templates } from "#src/io/templates/templates.ts";
+import { templateDesign } from "../support/io/sample-designs.ts";
 import { withListedCallers } from "../support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { sampleOf } from "../support/sample-size.ts";
 
-function ratesOf(design: Design | null | undefined) {
-  const variant = design && evaluateVariant({ design, catalog });
+function variantOf(design: Design): Variant {
+  const variant = evaluateVariant({ design, catalog });
+  if (variant === null) throw new Error(`${design.name} doesn't compile`);
+  return variant;
+}
+
+/** Returns each component's rate, and each journey's availability and its mean latency at a load that it can serve. */
+function metricsOf(design: Design | null | undefined): readonly string[] | null {
+  const variant = design && evaluateVariant({ design, catalog }, {}, 0.01);
   if (!variant) return null;
-  const context = new MoveContext(variant.compiled, variant.prepared);
-  return variant.compiled.resolved.nodes.map(
-    (node) => `${node.node.id} ${recordsPerSecond(context.flowsAt(node)).toPrecision(8)}`,
+  const { compiled, prepared, analysis, solution } = variant;
+  const context = new MoveContext(compiled, prepared);
+  return [
+    ...compiled.resolved.nodes.map(
+      (node) => `${node.node.id} ${Math.fround(recordsPerSecond(context.flowsAt(node)))}/s`,
+    ),
+    ...compiled.model.journeyIds.flatMap((id, index) => [
+      `${id} ${Math.fround(solution().journeys[index]?.distribution?.meanMs ?? 0)} ms`,
+      `${id} ${Math.fround(analysis.loadIndependent.journeyAvailability[index] ?? 0)} available`,
+    ]),
+  ];
+}
+
+/** Lists every caller, and clears the settings that routes replace, as on a connection that a journey block adds. */
+function withOnlyRoutes(design: Design): Design {
+  const listed = withListedCallers(design);
+  const edges = new Map(design.edges);
+  for (const resolved of variantOf(listed).compiled.resolved.edges) {
+    const edge = edges.get(resolved.edge.id);
+    if (edge === undefined || resolved.journeyCalls === undefined || !isListable(resolved)) continue;
+    const { condition: _condition, of: _of, operation: _operation, ...settings } = edge.settings ?? {};
+    const { ranges: _ranges, ...rest } = edge;
+    edges.set(edge.id, { ...rest, settings: { ...settings, calls: {} } });
+  }
+  return { ...listed, edges };
+}
+
+/** Returns the design after each of its risks' fixes, by the fix's title. */
+function fixedDesigns({ design, analysis }: Variant): ReadonlyMap<string, Design | null> {
+  return new Map(
+    fullReportAt(analysis, catalog, 1).risks.flatMap(({ fix, title }) => {
+      if (fix === null) return [];
+      const fixed = applyEdit(design, { edit: fix.edit, kinds });
+      return [[`${title}: ${fix.title}`, fixed.ok ? fixed.value : null] as const];
+    }),
   );
 }
 
-test.each([...realisticDesigns, ...generatedDesigns(3)])(
-  "scaling moves and removals change the traffic of $id alike, with and without routes",
-  ({ open }) => {
-    const [plain, routed] = [open(), withListedCallers(open())].map((design) => evaluateVariant({ design, catalog }));
-    if (!plain || !routed) throw new Error("The design doesn't compile");
-    for (const move of findMoves(plain.compiled, plain.prepared).moves) {
-      const changed = applyMove(routed.design, catalog, move);
-      expect.soft(ratesOf(changed), JSON.stringify(move)).toEqual(ratesOf(applyMove(plain.design, catalog, move)));
-      if (changed !== null) expect(readDesignFile(printDesignFile(changed), kindDirectory).ok).toBe(true);
+/** The small sample always has an end-to-end health check, a proxy's side calls, a write-only caller, and a limiter. */
+const templateIds = new Set([
+  "disaster-recovery",
+  "load-balancer-service",
+  "task-scheduler",
+  "distributed-rate-limiter",
+  ...sampleOf(templates, 8).map(({ id }) => id),
+]);
+
+describe.each([
+  ...realisticDesigns,
+  ...generatedDesigns(3),
+  ...[...templateIds].map((id) => ({ id: `template ${id}`, open: () => templateDesign(id) })),
+])("$id, with and without routes", ({ open }) => {
+  const versions = once(async () => {
+    const opened = await open();
+    // A risk is less severe if its traffic is a guess, so confirm the guesses first.
+    const design = {
+      ...opened,
+      edges: indexById([...opened.edges.values()].map(({ guessed: _, ...edge }) => edge)),
+      journeys: indexById([...opened.journeys.values()].map(({ guessed: _, route: _route, ...journey }) => journey)),
+    };
+    return { plain: variantOf(design), routed: variantOf(withOnlyRoutes(design)) };
+  });
+
+  test("each fix has the same effect", async () => {
+    const { plain, routed } = await versions();
+    expect(metricsOf(routed.design)).toEqual(metricsOf(plain.design));
+    const [expected, actual] = [fixedDesigns(plain), fixedDesigns(routed)];
+    expect.soft([...actual.keys()]).toEqual([...expected.keys()]);
+    for (const [title, design] of actual) expect.soft(metricsOf(design), title).toEqual(metricsOf(expected.get(title)));
+  });
+
+  test("each scaling move has the same effect", async () => {
+    const { plain, routed } = await versions();
+    const { moves } = findMoves(plain.compiled, plain.prepared);
+    expect.soft(findMoves(routed.compiled, routed.prepared).moves).toEqual(moves);
+    for (const move of moves) {
+      const changed = applyMoveTo(routed, move);
+      expect.soft(metricsOf(changed), JSON.stringify(move)).toEqual(metricsOf(applyMoveTo(plain, move)));
+      if (changed !== null) expect(readDesignFile(printDesignFile(changed), kinds).ok).toBe(true);
     }
+  });
+
+  test("removing a component has the same effect", async () => {
+    const { plain, routed } = await versions();
     for (const id of plain.design.nodes.keys()) {
       const [expected, actual] = [plain, routed].map(({ compiled }) => designWithoutNode(compiled.resolved, id));
       if (expected?.bypass !== "goes-without")
-        expect.soft(ratesOf(actual?.design), id).toEqual(ratesOf(expected?.design));
+        expect.soft(metricsOf(actual?.design), id).toEqual(metricsOf(expected?.design));
     }
-  },
-);
+  });
+});

@@ -1,8 +1,9 @@
 import { journeysWithoutAlternative } from "#src/core/compile/link/failed-targets.ts";
 import { dependsOnCacheOutcome, edgesForJourney } from "#src/core/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
+import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
 import { callsByJourney, withoutCaches } from "#src/core/compile/resolve/calls-without-cache.ts";
-import { hasCopy } from "#src/core/compile/resolve/copies.ts";
+import { groupCopies, hasCopy, picksOneTarget } from "#src/core/compile/resolve/copies.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
@@ -34,6 +35,12 @@ export function designWithoutNode(
   if (isRouter && downstream.length > 1) return null;
   const incoming = edges.filter(({ target }) => target === node);
   const bypass = bypassOf(design, node, downstream.length > 0, incoming, outgoing);
+  // A router picks one target, so it can't take over several calls that each request needs.
+  const needsAll =
+    bypass === "asks-behind" &&
+    !picksOneTarget(node) &&
+    groupCopies(downstream.filter((call) => callerWaits(call))).length > 1;
+  if (needsAll && incoming.some(({ source }) => picksOneTarget(source))) return null;
   const joined =
     bypass === "asks-behind"
       ? {

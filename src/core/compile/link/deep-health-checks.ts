@@ -2,6 +2,7 @@ import { distributionOfTime } from "#src/core/engine/latency/service-time-distri
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
+import { meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies } from "../resolve/copies.ts";
 import type { ResolvedDesign, ResolvedEdge } from "../resolve/resolved-design.ts";
@@ -11,12 +12,12 @@ import type { ScenarioState } from "../scenario.ts";
  * Returns the calls that a proxy's health check makes through the edge's target: the target's required sync calls,
  * followed through any router that has only one target. It's empty unless the check includes dependencies.
  */
-export function checkedDependencies({ outgoing, edges }: ResolvedDesign, edge: ResolvedEdge): readonly ResolvedEdge[] {
+export function checkedDependencies(resolved: ResolvedDesign, edge: ResolvedEdge): readonly ResolvedEdge[] {
   const check = edge.source.expectations.upstream?.healthCheck;
   if (check?.includesDependencies !== true) return [];
-  if (check.isEndToEnd === true) return endToEndDependencies(edges, edge);
+  if (check.isEndToEnd === true) return endToEndDependencies(resolved, edge);
   const requiredCalls = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => {
-    const calls = outgoing[target.index] ?? [];
+    const calls = resolved.outgoing[target.index] ?? [];
     const hasAlternative =
       calls.some(({ condition }) => condition === "fallback") || (target.kind.role === "router" && calls.length > 1);
     if (hasAlternative) return [];
@@ -33,8 +34,9 @@ export function checkedDependencies({ outgoing, edges }: ResolvedDesign, edge: R
  * Returns the calls that a read through the edge needs, in every tier. Behind a group of copies, only the components
  * that all of them need count.
  */
-function endToEndDependencies(edges: readonly ResolvedEdge[], edge: ResolvedEdge): readonly ResolvedEdge[] {
+function endToEndDependencies({ design, edges }: ResolvedDesign, edge: ResolvedEdge): readonly ResolvedEdge[] {
   const known = new Map<number, readonly ResolvedEdge[]>();
+  const readers = [...design.journeys.values()].filter(({ operation }) => operation !== "write");
   const isRequired = (call: ResolvedEdge): boolean =>
     callerWaits(call) &&
     !call.optional &&
@@ -42,6 +44,7 @@ function endToEndDependencies(edges: readonly ResolvedEdge[], edge: ResolvedEdge
     call.calls !== 0 &&
     call.mode !== "replication" &&
     call.condition !== "write" &&
+    (readers.length === 0 || readers.some(({ id }) => meanCalls(call, id) > 0)) &&
     call.cache?.expectations.cacheAside !== true;
   const behind = ({ target }: ResolvedEdge): readonly ResolvedEdge[] => {
     const cached = known.get(target.index);

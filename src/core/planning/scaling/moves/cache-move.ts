@@ -40,7 +40,7 @@ export const proposeCache: Propose = (context, database) => {
   const isInMemory = database.kind.id === "key-value-store" && (database.serving?.latencyMs ?? 0) <= inMemoryLatencyMs;
   if (!isDatabase(database) || isInMemory) return null;
   const edges = accessEdges(context, database);
-  if (edges.some((edge) => edge.source.kind.role === "cache" || guardingCaches(edge).length > 0)) return null;
+  if (edges.some((edge) => isCached(context, edge))) return null;
   const flows = edges.flatMap((edge) => context.flowsOver(edge));
   const writers = journeysOf(flows.filter(isWrite));
   // A journey that reads a record and then writes it needs the current value.
@@ -94,6 +94,14 @@ export const proposeCache: Propose = (context, database) => {
     },
   };
 };
+
+/** A cache that the caller only writes absorbs none of its reads. */
+function isCached(context: MoveContext, edge: ResolvedEdge): boolean {
+  const isLookup = (call: ResolvedEdge): boolean =>
+    guardingCaches(edge).includes(call.cache?.node.id ?? "") &&
+    (context.flowsOver(call).some(isRead) || !context.flowsOver(edge).some(isRead));
+  return edge.source.kind.role === "cache" || context.outgoing(edge.source).some(isLookup);
+}
 
 function canCheckCacheFirst(context: MoveContext, edge: ResolvedEdge): boolean {
   const { source, mode, condition, transaction } = edge;
@@ -162,7 +170,7 @@ function addToRoutes(
     const reads = calls.filter((call) => isOver(lookup.reads, call, isRead));
     const anchor = lastWrite ?? (lookup.cached.some((journey) => journey.id === id) ? reads[0] : undefined);
     if (anchor === undefined) return calls;
-    const { operation, parallel } = anchor;
+    const { operation = lookup.reads.length === 0 ? "write" : undefined, parallel } = anchor;
     const added = { edge, ...(operation && { operation }) };
     const isInGroup = (call: RouteCall): boolean =>
       call === anchor || (parallel !== undefined && call.parallel === parallel);

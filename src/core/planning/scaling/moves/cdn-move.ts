@@ -17,7 +17,10 @@ export const proposeCdn: Propose = (context, origin) => {
   const entries = journeysOf(context.flowsAt(origin).filter((flow) => isRead(flow) && flow.perSecond > 0)).flatMap(
     (journey) =>
       entryEdges(context, origin, journey)
-        .filter((edge) => originsBehind(context, edge, journey).every((node) => contentOf(context, node, journey)))
+        .filter((edge) => {
+          const origins = originsBehind(context, edge, journey);
+          return origins.length > 0 && origins.every((node) => contentOf(context, node, journey));
+        })
         .map((edge) => ({ edge, journey })),
   );
   const allowed = entries.filter(({ journey }) => isEventual(journey));
