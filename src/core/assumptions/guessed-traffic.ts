@@ -1,6 +1,7 @@
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -119,4 +120,16 @@ export function formatCalls(design: Design, calls: JsonValue): string {
   if (journeys.length === 0) return "no journey";
   if (journeys.length > 2) return `${journeys.length} journeys only`;
   return `${journeys.map((id) => journeyName(design, id)).join(" and ")} only`;
+}
+
+/** Returns an empty string for a call that has only defaults. */
+export function formatCallDetails(design: Design, { label, calls, operation, condition, parallel }: RouteCall): string {
+  const details = [
+    label,
+    calls && formatCalls(design, calls),
+    operation && `as ${operation}`,
+    condition && conditionLabels[condition],
+    parallel && "in parallel",
+  ];
+  return details.filter(Boolean).join(", ");
 }

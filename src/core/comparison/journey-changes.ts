@@ -1,7 +1,8 @@
+import { formatCallDetails } from "#src/core/assumptions/guessed-traffic.ts";
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -94,14 +95,20 @@ function describeCallChanges(
   const name = nodeName(after, id);
   if (later === null) return [`${name} follows its connections`];
   const targets = formatTargets(after, later);
-  const hasSameTargets = earlier !== null && formatTargets(before, earlier) === targets;
-  return [hasSameTargets ? `labels or settings of calls from ${name} changed` : `${name} now calls ${targets}`];
+  if (earlier === null || formatTargets(before, earlier) !== targets) return [`${name} now calls ${targets}`];
+  return later.flatMap((call, index) => {
+    const previous = earlier[index] ?? call;
+    if (sameJson(previous, call)) return [];
+    const [from, to] = [previous, call].map((each) => formatCallDetails(after, each) || "defaults");
+    const details = from === to ? "" : ` (${from} → ${to})`;
+    return `call from ${name} to ${formatTargets(after, [call])} changed${details}`;
+  });
 }
 
 function formatTargets(design: Design, calls: readonly RouteCall[]): string {
-  const parts = calls.map(({ edge, parallel }, index) => {
-    const isParallel = parallel !== undefined && parallel === calls[index - 1]?.parallel;
-    return `${index === 0 ? "" : isParallel ? " in parallel with " : " then "}${nodeName(design, design.edges.get(edge)?.target ?? "")}`;
+  const parts = calls.map(({ edge }, index) => {
+    const target = nodeName(design, design.edges.get(edge)?.target ?? "");
+    return index === 0 ? target : ` ${joinsPrevious(calls, index) ? "in parallel with" : "then"} ${target}`;
   });
   return parts.join("") || "nothing";
 }

@@ -1,7 +1,6 @@
-import { conditionLabels, formatCalls } from "#src/core/assumptions/guessed-traffic.ts";
+import { formatCallDetails } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import type { RouteCall } from "#src/core/design/route.ts";
 import { applyConnectionEdit, routableUsesOf } from "#src/core/planning/journeys/toggle-connection.ts";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -39,7 +38,7 @@ export function EdgeJourneys({ design, edge }: { readonly design: Design; readon
             <span>
               <span translate="no">{name}</span>{" "}
               <span className={styles["quiet"]}>
-                {calls.map((call) => formatCall(design, call)).join("; ") || "no calls"}
+                {calls.map((call) => formatCallDetails(design, call) || "on the route").join("; ") || "no calls"}
               </span>
             </span>
             <Button
@@ -55,15 +54,4 @@ export function EdgeJourneys({ design, edge }: { readonly design: Design; readon
       })}
     </InspectorSection>
   );
-}
-
-function formatCall(design: Design, { label, calls, operation, condition, parallel }: RouteCall): string {
-  const details = [
-    label,
-    calls && formatCalls(design, calls),
-    operation && `as ${operation}`,
-    condition && conditionLabels[condition],
-    parallel && "in parallel",
-  ];
-  return details.filter(Boolean).join(", ") || "on the route";
 }
