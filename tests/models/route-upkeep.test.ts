@@ -1,19 +1,34 @@
 import { expect, test } from "vitest";
-import { kindDirectory as kinds } from "#library/catalog.ts";
+import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
+import { applyVariations } from "#src/core/assumptions/sensitivity/apply-variations.ts";
+import { describeChanges } from "#src/core/comparison/compare-designs.ts";
 import { diffDesigns } from "#src/core/design/change.ts";
+import { changeScopeOf } from "#src/core/design/change-scope.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { duplicateItems, pasteFragment } from "#src/core/design/commands/insert-copies.ts";
+import { addSimilarJourney, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { addNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { insertInEdge, reconnectEdge, reverseEdge, setDrawnOnly } from "#src/core/design/commands/rewire-commands.ts";
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
+import { setEdgeSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { copyFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { listedCalls } from "#src/core/design/route.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
+import {
+  moveCall,
+  removeCall,
+  resetRoute,
+  setCallParallel,
+  updateCall,
+} from "#src/core/planning/journeys/call-commands.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { reportOf, templateDesign } from "../support/io/sample-designs.ts";
+import { sketchFrom } from "../support/sketches.ts";
 
 const food = await templateDesign("food-delivery");
 const id = "order-service-to-payments";
@@ -81,4 +96,92 @@ test.each([
   expect(readDesignFile(text, kinds)).toMatchObject({
     problem: [{ message, path: "$.journeys[1].route[1].calls[1].edge", line }],
   });
+});
+
+const at = (index: number) => ({ journeyId: "order", callerId: "order-service", index });
+const labeled = run(food, updateCall, { ...at(0), fields: { label: "Reserve" } });
+
+test("concurrent edits of one caller's calls all apply, and undo reverts only its own", () => {
+  const [moved, removed] = [run(food, moveCall, { ...at(3), toIndex: 0 }), run(food, removeItems, { ids: [id] })];
+  for (const edits of [
+    [labeled, moved, removed],
+    [removed, moved, labeled],
+  ]) {
+    const merged = edits.reduce(
+      (design, edited) => mergeChange(design, diffDesigns(food, edited), false, kinds).design,
+      food,
+    );
+    expect(targets(merged)).toEqual(["order-events", "orders", "orders"]);
+    const { design, says } = mergeChange(merged, diffDesigns(removed, food), true, kinds);
+    expect([targets(design), says]).toEqual([["order-events", "orders", "payments", "orders"], null]);
+    expect(listedCalls(design.journeys.get("order") ?? {}, "order-service")?.[1]?.label).toBe("Reserve");
+  }
+});
+
+test("labeling a listed call needs no new analysis", () => {
+  expect(changeScopeOf(diffDesigns(food, labeled))).toBe("drawing");
+  const doubled = run(labeled, updateCall, { ...at(0), fields: { calls: 2 } });
+  expect(changeScopeOf(diffDesigns(food, doubled))).toBe("metrics");
+});
+
+const blocks = sketchFrom(`journey Browse: reads 10/s {
+  app -> gateway: open menu
+  gateway -> menu service -> menu db
+}
+journey Order: writes 10/s {
+  web -> gateway -> order service -> orders db, stripe
+}`);
+
+test("a new journey follows a similar route over connections that only routes use, without its labels", () => {
+  const design = run(blocks, addSimilarJourney, { id: "new", source: "app" });
+  expect(reachedBy(design, "new")).toEqual(reachedBy(blocks, "browse"));
+  expect(listedCalls(design.journeys.get("new") ?? {}, "app")).toEqual([{ edge: "app-to-gateway" }]);
+});
+
+test("a journey keeps its route if its source changes", () => {
+  const from = (design: Design, source: string): Design =>
+    run(design, updateJourney, { journey: { ...design.journeys.get("browse"), id: "browse", source } });
+  const moved = from(blocks, "web");
+  expect([...reachedBy(moved, "browse")]).toEqual(["web", "gateway", "menu-service", "menu-db"]);
+  expect(targets(moved, "app", "browse")).toBeUndefined();
+  expect(new Set(from(from(moved, "stripe"), "web").journeys.get("browse")?.route)).toEqual(
+    new Set(moved.journeys.get("browse")?.route),
+  );
+});
+
+test("a comparison describes each change of a route", () => {
+  const changesTo = (design: Design) =>
+    describeChanges({ before: { design: blocks, report: null }, after: { design, report: null }, catalog }).map(
+      ({ text }) => text,
+    );
+  expect(
+    [
+      run(blocks, moveCall, { ...at(1), toIndex: 0 }),
+      run(blocks, setCallParallel, { ...at(1), isParallel: true }),
+      run(run(blocks, removeCall, at(0)), removeCall, at(0)),
+      run(blocks, updateCall, { ...at(0), fields: { calls: 3 } }),
+      run(blocks, updateCall, { ...at(0), fields: { label: "Save" } }),
+      run(blocks, resetRoute, at(0)),
+    ].flatMap(changesTo),
+  ).toEqual([
+    "Order: Order service now calls Stripe then Orders DB",
+    "Order: Order service now calls Orders DB in parallel with Stripe",
+    "Order: Order service now calls nothing",
+    "Order: call from Order service to Orders DB changed (defaults → 3 per request)",
+    "Order: call from Order service to Orders DB changed (defaults → Save)",
+    "Order: Order service follows its connections",
+  ]);
+});
+
+test.each([0, 1, 3])("varying a connection's 2 calls to %i scales its listed calls", (value) => {
+  const factor = { of: "edge", id, setting: "calls", integer: false } as const;
+  const design = run(food, setEdgeSetting, { id, key: "calls", value: 2 });
+  const rateIn = (varied: Design): number => reportOf(varied).edges.find((edge) => edge.id === id)?.callsPerSecond ?? 0;
+  expect(rateIn(applyVariations(design, [{ factor, value }], catalog)) / rateIn(design)).toBeCloseTo(value / 2, 1);
+});
+
+test("a fix's new connection joins the routes that list its caller, unless it's a fallback", () => {
+  const edge = { id: "new", source: "order-service", target: "menu-db" };
+  const edit = { newEdges: [edge, { ...edge, id: "spare", settings: { condition: "fallback" } }] };
+  expect(targets(run(blocks, applyEdit, { edit, kinds }))).toEqual(["orders-db", "stripe", "menu-db"]);
 });

@@ -69,7 +69,13 @@ function recordScopeOf(
   const changed = unique([...oldFields.keys(), ...newFields.keys()]).filter(
     (key) => !sameJson(oldFields.get(key), newFields.get(key)),
   );
-  return widestScope(changed.map((key) => fields.get(key) ?? recordScope));
+  const isRelabeled = (key: string): boolean =>
+    key === "route" && withoutLabels(oldFields.get(key)) === withoutLabels(newFields.get(key));
+  return widestScope(changed.map((key) => fields.get(key) ?? (isRelabeled(key) ? "drawing" : recordScope)));
+}
+
+function withoutLabels(route: unknown): string {
+  return JSON.stringify(route, (key, value: unknown) => (key === "label" ? undefined : value));
 }
 
 function widestScope(found: readonly ChangeScope[]): ChangeScope {

@@ -5,7 +5,7 @@ import type { RouteEntry } from "./route.ts";
 export interface DesignEdit {
   /** Settings to merge into existing nodes, by node ID. */
   readonly nodeSettings?: Readonly<Record<string, Settings>>;
-  /** Settings to merge into existing edges, by edge ID. */
+  /** Settings to merge into existing edges, by edge ID. Listed calls keep their own fields: see `routeCalls`. */
   readonly edgeSettings?: Readonly<Record<string, Settings>>;
   readonly newNodes?: readonly DesignNode[];
   readonly newEdges?: readonly DesignEdge[];

@@ -2,7 +2,6 @@ import { succeed } from "#src/core/util/result.ts";
 import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design } from "../document.ts";
 import type { KindDirectory } from "../kind-directory.ts";
-import { callsFrom } from "../queries.ts";
 import { mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
 import type { CommandResult } from "./command-result.ts";
@@ -47,9 +46,9 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     if (!outcome.ok) return outcome;
     changed = outcome.value;
   }
-  // A caller's first call and its async calls don't compete with the listed ones, so every journey makes them.
-  for (const { id, source, settings: { mode, calls: count } = {} } of edit.newEdges ?? []) {
-    if (mode !== "asynchronous" && callsFrom(design, source).length > 0) continue;
+  // Every journey uses a fix's new connections. Routes don't list replication or fallbacks.
+  for (const { id, source, settings: { mode, condition, calls: count } = {} } of edit.newEdges ?? []) {
+    if (mode === "replication" || condition === "fallback") continue;
     const call = { edge: id, ...(typeof count === "number" && count > 0 && { calls: count }) };
     changed = mapListedCalls(changed, ({ caller, calls }) => (caller === source ? [...calls, call] : calls));
   }

@@ -6,17 +6,20 @@ import { checkId } from "../file/check-id.ts";
 import { checkArrivals } from "../file/check-references.ts";
 import { checkRoute } from "../file/check-routes.ts";
 import { ValidationErrorList } from "../file/validation-error.ts";
-import { confirmEdits, confirmGuesses, isGuessed, singleRateRule } from "../guesses.ts";
+import { confirmEdits, confirmGuesses, isGuessed, singleRateRule, userSettings } from "../guesses.ts";
 import { nextId } from "../ids.ts";
 import { isPlainRecord } from "../json-value.ts";
 import { limits } from "../limits.ts";
 import { defaultJourneyName } from "../names.ts";
 import { clearBrokenLinks } from "../optional-links.ts";
+import { callsFrom } from "../queries.ts";
 import { adjustJourneyRanges } from "../ranges.ts";
+import { listedCalls, type Route, type RouteCall, withListedCalls } from "../route.ts";
 import {
   applyIfValid,
   checkNewRecord,
   checkRecord,
+  omit,
   put,
   recordPath,
   rejectUnknownId,
@@ -37,7 +40,7 @@ export const addJourney: Command<{ readonly journey: Journey }> = (design, { jou
 export const updateJourney: Command<{ readonly journey: Journey }> = (design, { journey: updated }) => {
   const before = design.journeys.get(updated.id);
   if (before === undefined) return rejectUnknownId("journeys", updated.id);
-  const journey = adjustJourneyRanges(confirmEdits(before, updated));
+  const journey = adjustJourneyRanges(confirmEdits(before, withCallsOfSource(design, updated, before.source)));
   const errors = new ValidationErrorList();
   const path = recordPath(design, "journeys", journey.id);
   const checked = checkRecord(journeySchema, journey, path, errors);
@@ -46,6 +49,21 @@ export const updateJourney: Command<{ readonly journey: Journey }> = (design, { 
   checkArrivals({ path: path, fields: { ...journey } }, errors);
   return applyIfValid(errors, () => ({ ...design, journeys: put(design.journeys, checked ?? journey) }));
 };
+
+/** Gives a journey's new source the listed calls of its old one, as far as it's connected to the same targets. */
+function withCallsOfSource(design: Design, journey: Journey, oldSource: string): Journey {
+  const listed = listedCalls(journey, oldSource);
+  if (listed === null || listedCalls(journey, journey.source) !== null) return journey;
+  const edges = callsFrom(design, journey.source);
+  const calls = listed.flatMap((call) => {
+    const edge = edges.find(({ target }) => target === design.edges.get(call.edge)?.target);
+    return edge === undefined ? [] : [{ ...call, edge: edge.id }];
+  });
+  if (calls.length === 0 || edges.some(({ target }) => target === oldSource)) return journey;
+  // If some calls can't move, the old list stays, so that switching back restores them.
+  const rest = calls.length === listed.length ? withListedCalls(journey, oldSource, null) : journey;
+  return withListedCalls(rest, journey.source, calls);
+}
 
 /** Removes a journey and its per-journey edge settings. Its endpoints stay. */
 export const removeJourney: Command<{ readonly id: string }> = (design, { id }) => {
@@ -95,8 +113,11 @@ export const addSimilarJourney: Command<{ readonly id: string; readonly source: 
   const siblings = [...design.journeys.values()].filter((journey) => journey.source === source);
   const operation = siblings.some((journey) => operationOf(journey) === "read") ? "write" : "read";
   const name = defaultJourneyName(design, source, operation);
-  const added = addJourney(design, { journey: { id, name, source, operation, guessed: {} } });
   const similar = siblings.find((journey) => operationOf(journey) === operation) ?? siblings[0];
+  const route = similar === undefined ? [] : requiredEntries(design, similar);
+  const added = addJourney(design, {
+    journey: { id, name, source, operation, guessed: {}, ...(route.length > 0 && { route }) },
+  });
   return added.ok && similar !== undefined ? succeed(withSamePath(added.value, id, similar.id)) : added;
 };
 
@@ -110,6 +131,18 @@ export const setJourneyOperation: Command<{ readonly journey: Journey; readonly 
   const name = isRenamed ? { name: defaultJourneyName(design, journey.source, operation) } : {};
   return updateJourney(design, { journey: { ...journey, ...name, operation } });
 };
+
+/** Returns the lists that use a connection whose own settings leave the journey out, without their labels. */
+function requiredEntries({ edges }: Design, { id, route = [] }: Journey): Route {
+  const isRouteOnly = (call: RouteCall): boolean => {
+    const edge = edges.get(call.edge);
+    const counts = edge && userSettings(edge)["calls"];
+    return isPlainRecord(counts) && !Object.hasOwn(counts, id);
+  };
+  return route
+    .filter(({ calls }) => calls.some(isRouteOnly))
+    .map(({ caller, calls }) => ({ caller, calls: calls.map((call) => omit(call, "label")) }));
+}
 
 function withSamePath(design: Design, id: string, similarId: string): Design {
   const edges = new Map(design.edges);

@@ -1,6 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { withJourneyKeywords } from "./journey-keywords.ts";
@@ -81,7 +82,7 @@ async function loadTemplateSubset({ template: id, keep }: TemplateSubset): Promi
   if (keep === undefined) return read.value;
   const includedIds = new Set(keep);
   const { nodes, journeys, edges } = read.value;
-  return {
+  return clearBrokenLinks({
     ...read.value,
     nodes: new Map([...nodes].filter(([node]) => includedIds.has(node))),
     journeys: new Map([...journeys].filter(([, { source }]) => includedIds.has(source))),
@@ -89,5 +90,5 @@ async function loadTemplateSubset({ template: id, keep }: TemplateSubset): Promi
     annotations: new Map(),
     scenarios: new Map(),
     decisions: new Map(),
-  };
+  });
 }
