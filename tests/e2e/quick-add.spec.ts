@@ -217,3 +217,12 @@ test("a journey block takes several lines, and is rejected if it never reaches a
   await page.keyboard.press("Tab");
   await expect(quickAddField(page)).toHaveValue("journey Checkout: writes 60/s { App -> ");
 });
+
+test("long text scrolls together with its highlights", async ({ page }) => {
+  await openEmptyDesign(page);
+  await quickAddField(page).fill("web -> api\n".repeat(20));
+  await page.keyboard.type("api -> pg");
+  const scrolled = () =>
+    quickAddField(page).evaluate((field) => [field.scrollTop > 0, Number(field.parentElement?.scrollTop) > 300]);
+  await expect.poll(scrolled).toEqual([false, true]);
+});
