@@ -28,3 +28,11 @@ test("adds a typed connection to the selected journey if its route lists the cal
   const after = previewQuickAdd("api -> y: 10%", design, new Set(), undefined, undefined, "j")?.after;
   expect(after && routesOf(after)).toMatchObject({ "J at api": "x, y calls=0.1", "K at api": "x" });
 });
+
+test("sets the route of an existing journey from a block with no rate", () => {
+  const { design } = applyTextSyntax("journey Pay: writes 9 users { app -> api -> x }");
+  const { after = design, plan } =
+    previewQuickAdd("journey pay { app -> api -> y }", design, new Set(), undefined) ?? {};
+  expect([routesOf(after)["Pay at api"], plan?.warnings]).toEqual(["y", []]);
+  expect([...after.journeys.values()]).toMatchObject([{ operation: "write", users: 9 }]);
+});

@@ -7,7 +7,6 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { joiningJourney } from "#src/core/planning/journeys/toggle-connection.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
-import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 
 /** The result that the quick add text would produce. */
@@ -23,11 +22,11 @@ export function previewQuickAdd(
   design: Design,
   selected: ReadonlySet<string>,
   area: PlacementArea | undefined,
-  parse: (text: string) => ParsedText = parseTextSyntax,
+  parse: typeof parseTextSyntax = parseTextSyntax,
   journeyId: string | null = null,
 ): QuickAddPreview | null {
   if (text.trim() === "") return null;
-  const plan = planText(parse(text), { ...area, design, selected });
+  const plan = planText(parse(text, design), { ...area, design, selected });
   const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
   const result = command(design, { records: plan.drawn, kinds: kindDirectory });
   if (!result.ok || plan.isEmpty) return { plan, after: design };

@@ -1,9 +1,8 @@
 import { useEffect, useState } from "react";
 import { detect as isMermaid } from "#src/io/formats/mermaid/detect.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
-import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 
-type TextParser = (text: string) => ParsedText;
+type TextParser = typeof parseTextSyntax;
 
 /** Returns the parser for the quick add text, or null while the Mermaid parser loads. */
 export function useTextParser(text: string): TextParser | null {

@@ -1,4 +1,6 @@
+import type { Design, Journey } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { Cursor } from "./cursor.ts";
 import type { ParsedJourney, ParseWarning } from "./parsed-text.ts";
 import { takeQuoted } from "./quoted-text.ts";
@@ -10,7 +12,7 @@ const header =
   /([^\S\r\n]{0,16})journey(?=[\s:]):?[^\S\r\n]{0,16}((?:"[^"\r\n]{0,400}"){1,200}|“[^”\r\n]{0,400}”)?((?:\/\{\w{1,40}\}|(?![-~]>)[^{};\r\n]){0,400})(?:\r?\n[ \t]{0,16})?\{/iy;
 
 /** Consumes a header such as "journey Checkout: writes 60/s {". Returns null without advancing if there's none. */
-export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): ParsedJourney | null {
+export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[], design?: Design): ParsedJourney | null {
   const found = cursor.matchSticky(header);
   if (found === null) return null;
   const [whole, indent = "", quoted = "", text = ""] = found;
@@ -27,12 +29,13 @@ export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): Par
     percentage,
     ...others
   } = amounts;
-  if (rate === undefined && users === undefined) {
-    const advice = "For a journey, write “journey Checkout: writes 60/s {”.";
+  const [, words = before, verb] = /^(.*):\s*(?:(read|write)s?)?$/i.exec(before) ?? [];
+  const name = `${takeQuoted(new Cursor(quoted)) ?? ""}${words}`.trim();
+  if (rate === undefined && users === undefined && journeysNamed(design, name).length === 0) {
+    const advice = "For a new journey, write “journey Checkout: writes 60/s {”.";
     if (!text.includes("(")) warnings.push({ at, text: `This block has no rate, so it's a group. ${advice}` });
     return null;
   }
-  const [, words = before, verb] = /^(.*):\s*(?:(read|write)s?)?$/i.exec(before) ?? [];
   const trailingVerb = /^(read|write)s?$/i.exec(unknown)?.[1];
   const typed = (verb ?? trailingVerb)?.toLowerCase() ?? (rate?.isTotal ? undefined : rate?.operation);
   const extra = otherRate ?? (rate && (users ?? thinkTimeMs)) ?? Object.keys(others)[0];
@@ -43,12 +46,17 @@ export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[]): Par
   cursor.offset += whole.length;
   return {
     at,
-    name: `${takeQuoted(new Cursor(quoted)) ?? ""}${words}`.trim(),
+    name,
     ...((typed === "read" || typed === "write") && { operation: typed }),
     ...(rate === undefined ? definedFields({ users, thinkTimeMs }) : { ratePerSecond: rate.perSecond }),
     slos: definedFields({ latencyTargets, availability: availability ?? percentage }),
     exactCallers: [],
   };
+}
+
+export function journeysNamed(design: Design | undefined, name: string): readonly Journey[] {
+  const wanted = normalizeForSearch(name);
+  return [...(design?.journeys.values() ?? [])].filter((each) => normalizeForSearch(each.name ?? each.id) === wanted);
 }
 
 /** Returns true if the text ends inside a journey block. */

@@ -1,3 +1,4 @@
+import type { Design } from "#src/core/design/document.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
@@ -17,7 +18,7 @@ export const designDescription =
  * Parses pasted text as text syntax if at least half its lines have an arrow, or if each line names a component.
  * Otherwise, returns null. Code fences and the sentences around the diagram are skipped.
  */
-export function parsePastedText(text: string): ParsedText | null {
+export function parsePastedText(text: string, design?: Design): ParsedText | null {
   if (designDescription.test(text)) return null;
   const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "" && !fence.test(line));
   // Don't count "#" note lines, unless an arrow comes before the "#".
@@ -27,9 +28,9 @@ export function parsePastedText(text: string): ParsedText | null {
   });
   const withArrows = countedLines.filter((line) => arrow.test(line)).length;
   const isDiagram = withArrows > 0 && withArrows * 2 >= countedLines.length;
-  if (!isDiagram && !isList(lines) && !hasJourneyBlock(text)) return null;
+  if (!isDiagram && !isList(lines) && !hasJourneyBlock(text, design)) return null;
   const statements = lines.filter((line) => !isSentence(line));
-  const parsed = parseTextSyntax(statements.join("\n"));
+  const parsed = parseTextSyntax(statements.join("\n"), design);
   const skipped = lines.length - statements.length;
   const warning = { at: { from: 0, to: 0 }, text: `Skipped ${formatQuantity(skipped, "line")} of prose.` };
   return skipped === 0 ? parsed : { ...parsed, warnings: [warning, ...parsed.warnings] };
@@ -43,8 +44,8 @@ export function isSentence(line: string): boolean {
   return isLong || /[?!:]\s*$/.test(line) || (arrows.length === 0 && / \S{1,40}\.\s*$/.test(line));
 }
 
-function hasJourneyBlock(text: string): boolean {
-  return /^journey\b/im.test(text) && parseTextSyntax(text).journeys !== undefined;
+function hasJourneyBlock(text: string, design: Design | undefined): boolean {
+  return /^journey\b/im.test(text) && parseTextSyntax(text, design).journeys !== undefined;
 }
 
 function isList(lines: readonly string[]): boolean {

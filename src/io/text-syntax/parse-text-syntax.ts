@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
@@ -38,13 +39,17 @@ interface Scope {
   readonly isJourney?: true;
 }
 
-/** Parses the text syntax in linear time. Parsing never fails: unrecognized text becomes a component name. */
-export function parseTextSyntax(text: string, cursor = new Cursor(text)): ParsedText {
-  return new TextSyntaxParser(cursor).read();
+/**
+ * Parses the text syntax in linear time. Parsing never fails: unrecognized text becomes a component name.
+ * @param design The design that the text is for. A block for one of its journeys needs no rate.
+ */
+export function parseTextSyntax(text: string, design?: Design, cursor = new Cursor(text)): ParsedText {
+  return new TextSyntaxParser(cursor, design).read();
 }
 
 class TextSyntaxParser {
   readonly #cursor: Cursor;
+  readonly #design: Design | undefined;
   readonly #nodes: ParsedNode[] = [];
   readonly #arrows: ParsedArrow[] = [];
   readonly #journeys: ParsedJourney[] = [];
@@ -68,7 +73,8 @@ class TextSyntaxParser {
   /** The number of components in the bracketed list that was just parsed. */
   #closedListSize = 0;
 
-  constructor(cursor: Cursor) {
+  constructor(cursor: Cursor, design: Design | undefined) {
+    this.#design = design;
     this.#cursor = cursor;
   }
 
@@ -241,7 +247,7 @@ class TextSyntaxParser {
   }
 
   #openJourney(): boolean {
-    const journey = this.#scope.chain.isEmpty ? takeJourneyHeader(this.#cursor, this.#warnings) : null;
+    const journey = this.#scope.chain.isEmpty ? takeJourneyHeader(this.#cursor, this.#warnings, this.#design) : null;
     if (journey === null) return false;
     if (this.#journey !== null) this.#warnings.push({ at: this.#journey.at, text: missingBrace });
     while (this.#journey !== null) {

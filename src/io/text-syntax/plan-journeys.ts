@@ -9,11 +9,11 @@ import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import { definedFields, indexById, sumBy } from "#src/core/util/collections.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Hop } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
 import { leadingOperation, reachedNodes } from "./implied-calls.ts";
 import { listBlockCalls } from "./list-block-calls.ts";
+import { journeysNamed } from "./parse-journey-header.ts";
 import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { withoutUsers } from "./plan-rates.ts";
 import { withSlos } from "./plan-slos.ts";
@@ -49,9 +49,7 @@ export class JourneyPlanner {
     const draft = this.#draft;
     const { at, ratePerSecond, users, thinkTimeMs, sourceIndex } = block;
     const name = block.name.slice(0, limits.labelLength) || "Journey";
-    const existing = [...draft.before.journeys.values()].find(
-      (other) => !this.#blocks.has(other.id) && normalizeForSearch(other.name ?? other.id) === normalizeForSearch(name),
-    );
+    const existing = journeysNamed(draft.before, name).find(({ id }) => !this.#blocks.has(id));
     const source = draft.nodes.get(this.#ids[sourceIndex ?? -1] ?? existing?.source ?? "");
     if (source === undefined || kindDirectory.isContainer(source.kind)) {
       this.#warn({ at, text: `${name} has no source, so it's ignored. Start its block with a component.` });
@@ -62,10 +60,11 @@ export class JourneyPlanner {
     if (block.operation === undefined && existing === undefined)
       this.#warn({ at, text: `${name} is assumed to be ${operation}s. Write “reads” or “writes” before its rate.` });
     if (sourceIndex !== undefined) journey = omit(journey, "route");
-    if (journey.ratePerSecond !== ratePerSecond) journey = omit(journey, "ranges");
+    const hasLoad = (ratePerSecond ?? users) !== undefined;
+    if (hasLoad && journey.ratePerSecond !== ratePerSecond) journey = omit(journey, "ranges");
     const { ratePerSecond: _rate, arrivals: _arrivals, quota: _quota, ...withoutRate } = journey;
     draft.journeys.set(journey.id, {
-      ...(users === undefined ? withoutUsers(journey) : withoutRate),
+      ...(!hasLoad ? journey : users === undefined ? withoutUsers(journey) : withoutRate),
       ...definedFields({ ratePerSecond, users, thinkTimeMs }),
       source: source.id,
       operation,

@@ -63,7 +63,7 @@ describe("parsing takes linear time", () => {
 
   test.each(units)("for %j repeated", (unit) => {
     const cursor = new Cursor(unit.repeat(length / unit.length));
-    const parsed = parseTextSyntax(cursor.text, cursor);
+    const parsed = parseTextSyntax(cursor.text, undefined, cursor);
     // Parsing is linear: it reads each character at most once per character of an operator, plus a few more times.
     expect(cursor.charsExamined).toBeLessThan(40 * length);
     expect(() => planText(parsed, { design: emptyDesign() })).not.toThrow();
@@ -72,7 +72,7 @@ describe("parsing takes linear time", () => {
   test("for random lines", () => {
     const text = fc.sample(randomQuickAddInput, { seed: 1, numRuns: 6000 }).join("\n");
     const cursor = new Cursor(text);
-    parseTextSyntax(text, cursor);
+    parseTextSyntax(text, undefined, cursor);
     expect(text.length).toBeGreaterThan(100_000);
     expect(cursor.charsExamined).toBeLessThan(40 * text.length);
   });

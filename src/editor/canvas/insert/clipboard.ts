@@ -93,12 +93,12 @@ function pasteContent(tools: CanvasTools, text: string, pointer: Position | null
 /** Pastes copied nodes, a whole design, diagram text, or plain text, and scrolls the result into view. */
 function pasteOntoCanvas(tools: CanvasTools, text: string, pointer: Position | null): void {
   const { session } = tools;
+  const { design } = session.store.getState();
   if (!looksLikeDesign(text)) {
     if (isMermaid(text)) void pasteMermaid(tools, text, pointer);
-    else if (!pasteDiagram(tools, parsePastedText(text), text, pointer)) pasteText(tools, text, pointer);
+    else if (!pasteDiagram(tools, parsePastedText(text, design), text, pointer)) pasteText(tools, text, pointer);
     return;
   }
-  const { design } = session.store.getState();
   const wasEmpty = design.nodes.size + design.annotations.size === 0;
   const asNote = { label: "Paste as note", run: () => pasteText(tools, text, pointer) };
   const center = pointer === null ? tools.view.center() : tools.view.toCanvas(pointer);
