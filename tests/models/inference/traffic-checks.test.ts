@@ -56,6 +56,14 @@ describe("a plausible reading", () => {
     ["terminals 100/s -> api -> mysql -> kafka", "mysql-to-kafka", 100],
     [`${both} -> api -> mysql, kafka: every request`, "api-to-kafka", 100],
     [`${both} -> api -> mysql; api ~> worker`, "api-to-worker", 10],
+    ["users 100/s -> lb -> keycloak: POST /token", "load-balancer-to-keycloak", 100],
+    ["users 100/s -> api -> pinecone, openai, mysql: save chat", "api-to-mysql", 100],
+    ["sensors 1000/s -> api x36 -> models: load weights hourly", "api-to-models", 0.01],
+    [
+      "sensors 9/s -> kafka -> worker -> influxdb; users 40/s -> billing api -> influxdb",
+      "billing-api-to-influxdb",
+      40,
+    ],
     ["cron writes 6/min -> loader -> clickhouse", "loader-to-clickhouse", 0.1],
   ])("of %s gives %s %d req/s", (text, connection, rate) => {
     const design = open(text);

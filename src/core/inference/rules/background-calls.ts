@@ -1,7 +1,7 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { forwards, guess, isService, isStore, type SketchEdge } from "../sketch.ts";
+import { forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
 import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
 import type { Visit } from "./node-traffic.ts";
@@ -53,7 +53,9 @@ function guessSchedule({ node, flows, calls, hasReads, hasWrites }: Visit, edge:
   const { label, record, target } = edge;
   if (label.size === 0 || node.role === "broker" || node.hasJourney) return;
   const period = periodOf((record.name ?? "").toLowerCase());
-  if (period === null || (hasWrites && isLabeledBatch(edge))) return;
+  // A periodic write carries all the data since the last one, so it's a batch.
+  const storesData = hasWrites && takesQueries(target) && labeledOperation(edge) !== "read";
+  if (period === null || (storesData && isLabeledBatch(edge))) return;
   // In "update location every 4 s", the period is each client's, and is already part of the rate.
   const takesUpdates = target.role === "broker" || (target.role === "cache" && (!hasReads || calls.length === 1));
   const isEntryCall = forwards(node) && (calls.length === 1 || isService(target) || forwards(target));

@@ -9,7 +9,7 @@ const writing = tokenize(
 /** These are also nouns, or have other uses, so they count only as a label's verb or after "on". */
 const writingVerbs = tokenize(
   `send publish produce emit ingest enqueue append attach commit add edit change remove cancel place reserve book pay debit
-  deduct refund transfer purchase checkout register signup start trigger invalidate purge`,
+  deduct refund transfer purchase checkout register signup start trigger invalidate purge flush`,
 );
 export const everyRequest = tokenize(
   "click clickstream view viewing pageview impression exposure log logging metric telemetry usage trace span",
@@ -93,7 +93,10 @@ export function labeledOperation({
  * doesn't count.
  */
 export function isLabeledBatch({ label, rules }: SketchEdge): boolean {
-  return (hasAny(label, batched) || (label.has("total") && label.has("per"))) && rules.get("calls") !== "label";
+  return (
+    (hasAny(label, batched) || (label.has("total") && label.has("per"))) &&
+    !["label", "schedule"].includes(rules.get("calls") ?? "")
+  );
 }
 
 const toAll = tokenize("parallel scatter fanout fan broadcast quorum dual replicate mirror shadow");

@@ -65,17 +65,28 @@ function entryOperation(source: SketchNode): Operation | null {
       if (!isMainCall(source, edge)) continue;
       const [explicit, { target }] = [explicitOperation(edge), edge];
       if (explicit === null && forwards(target) && target.outgoing.length > 0) reached.add(target);
-      else operations.add(explicit ?? (isSideEffect(edge) || operationInName(target) === "write" ? "write" : null));
+      else operations.add(explicit ?? (changesData(edge) || operationInName(target) === "write" ? "write" : null));
     }
   }
   return operations.size === 1 ? ([...operations][0] ?? null) : null;
+}
+
+/** A service that only queries data that a consumer writes serves reads, whatever its name suggests. */
+function changesData(call: SketchEdge): boolean {
+  const { role, outgoing } = call.target;
+  const isConsumer = ({ source }: SketchEdge): boolean => source.incoming.some((edge) => edge.source.role === "broker");
+  const onlyQueries =
+    role === "server" &&
+    outgoing.length > 0 &&
+    outgoing.every(({ target }) => isStore(target) && target.incoming.some(isConsumer));
+  return isSideEffect(call) && !onlyQueries;
 }
 
 function isForWrites(edge: SketchEdge): boolean {
   if (edge.source.role === "broker") return true;
   // A percentage or a condition says that other requests exist.
   if (Number(edge.values.get("calls")) < 1 || edge.values.has("condition")) return false;
-  return edge.target.role === "broker" || labeledOperation(edge) === "write" || isSideEffect(edge);
+  return edge.target.role === "broker" || labeledOperation(edge) === "write" || changesData(edge);
 }
 
 const feedsConsumer = (edge: SketchEdge): boolean => isChangeStream(edge) && !isStore(edge.target);

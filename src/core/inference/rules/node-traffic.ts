@@ -2,7 +2,15 @@ import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "../rule-ids.ts";
-import { guess, isReplication, isTelemetrySink, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import {
+  forwards,
+  guess,
+  isReplication,
+  isTelemetrySink,
+  type SketchEdge,
+  type SketchNode,
+  takesQueries,
+} from "../sketch.ts";
 import { followsCache } from "./guess-from-labels.ts";
 import { hasUserShare } from "./weighted-calls.ts";
 
@@ -46,11 +54,11 @@ export function isOrdinaryCall(edge: SketchEdge): boolean {
 }
 
 /**
- * Returns true for a telemetry or authentication call. A source's only call is never overhead, even if it goes to a log
- * pipeline.
+ * Returns true for a telemetry or authentication call. The only call of a source or router is never overhead, even if it
+ * goes to a log pipeline.
  */
 export function isOverhead({ source, target }: SketchEdge): boolean {
-  if (source.hasJourney && source.outgoing.length === 1) return false;
+  if ((source.hasJourney || forwards(source)) && source.outgoing.length === 1) return false;
   return isTelemetrySink(target) || target.kind === "authentication-service";
 }
 

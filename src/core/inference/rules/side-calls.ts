@@ -8,12 +8,13 @@ import {
   isService,
   isStore,
   isTelemetrySink,
+  retract,
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
-import { everyRequest } from "./guess-from-labels.ts";
+import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
 import { completeNode } from "./node-settings.ts";
 import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
 
@@ -22,6 +23,12 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
   if (isDashboardQuery(visit, edge)) {
     if (isTelemetrySink(edge.target)) guess(edge, "mode", "synchronous", "dashboard");
     return;
+  }
+  const isLabeledWrite = edge.rules.get("condition") === "label" && edge.values.get("condition") === "write";
+  if (isLabeledWrite && hasOneRequestType(visit, edge)) {
+    retract(edge, "condition");
+    guess(edge, "condition", "always", "uniform");
+    guess(edge, "operation", "write", "label");
   }
   if (isRetry(edge)) guess(edge, "calls", 0.01, "retry");
   else if (isAlert(visit, edge)) guess(edge, "calls", 0.001, "alert");
@@ -35,20 +42,23 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
   }
 }
 
+const isMixGuessed = ({ flows }: Visit): boolean => flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
+
 function guessSideEffect(visit: Visit, edge: SketchEdge): void {
-  const isMixGuessed = visit.flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
   // If the user gave one rate, a percentage refers to that rate, and not to the writes that were guessed from it.
-  if (isMixGuessed && Number(edge.values.get("calls")) < 1) guess(edge, "condition", "always", "percentage");
-  else if (isMixGuessed && hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
+  if (isMixGuessed(visit) && Number(edge.values.get("calls")) < 1) guess(edge, "condition", "always", "percentage");
+  else if (hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
   else restrict(visit, edge, "write", "side-effect");
 }
 
 /** Returns true if a service has no data that some requests write and others read. */
-function hasOneRequestType({ node, calls, hasReads }: Visit, edge: SketchEdge): boolean {
-  if (node.role !== "server" || !hasReads) return false;
-  const others = calls.filter((call) => !isSideEffect(call) && !isOverhead(call));
-  if (edge.target.role !== "broker") return others.length === 0;
-  if (others.some(({ target }) => target.role === "cache")) return false;
+function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
+  if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed(visit)) return false;
+  const others = visit.calls.filter(
+    (call) => labeledOperation(call) !== "write" && !isSideEffect(call) && !isOverhead(call),
+  );
+  if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0;
+  if (others.some(({ target, values }) => target.role === "cache" || values.get("condition") === "read")) return false;
   const written = depthsFrom([edge.target]);
   return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
     (read) => written.has(read) || (isStore(read) && read.kind !== "search-index"),
