@@ -25,6 +25,11 @@ export interface RouteCall {
   readonly of?: string;
   /** Adjacent calls with the same group number run in parallel. */
   readonly parallel?: number;
+  /**
+   * Lets calls through one router reach different targets. A client's or service's call starts on this path, or on
+   * path 1 by default. A router or proxy makes the call only for requests on this path.
+   */
+  readonly path?: number;
 }
 
 export interface RouteEntry {
@@ -45,6 +50,7 @@ const callSchema = recordOf({
   condition: v.exactOptional(choice(["always", "hit", "miss", "read", "write"])),
   of: v.exactOptional(idSchema),
   parallel: v.exactOptional(integerIn({ least: 1 })),
+  path: v.exactOptional(integerIn({ least: 1, most: limits.edges })),
 });
 
 export const routeSchema = listOf(

@@ -1,7 +1,10 @@
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import type { Route, RouteCall } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { forwardsRequests, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { picksPaths } from "#src/core/planning/journeys/route-paths.ts";
 import { addTo, definedFields, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { toLabel } from "./build-nodes.ts";
 import { type ImportedMessage, maxCallsPerRequest } from "./imported-graph.ts";
@@ -40,9 +43,19 @@ export function sequenceRoute(
   const listable = messages.filter(
     ({ edge: { settings = {} } }) => settings["mode"] !== "replication" && settings["condition"] !== "fallback",
   );
+  const paths = numberPaths(design, listable);
   return [...groupBy(listable, ({ source }) => source)].map(([caller, sent]) => {
     const requests = received.get(caller) ?? [];
-    const steps = [...groupBy(mergeRepeats(sent, isExact), ([first]) => first.parallel ?? first).values()];
+    const isRouter = !picksPaths(design, caller);
+    const pathOf = (message: SentMessage): number | undefined => {
+      const path = paths.get(isRouter ? message.parent : message);
+      if (!isRouter || path === undefined) return path === 1 ? undefined : path;
+      const same = sent.filter(({ edge, label }) => edge === message.edge && (isExact || label === message.label));
+      return requests.every((request) => same.some(({ parent }) => paths.get(parent) === paths.get(request)))
+        ? undefined
+        : path;
+    };
+    const steps = [...groupBy(mergeRepeats(sent, isExact, pathOf), ([first]) => first.parallel ?? first).values()];
     const isCache = roleAt(caller) === "cache";
     const isLookup = ({ target, operation }: SentMessage): boolean =>
       roleAt(target) === "cache" && operation === "read";
@@ -54,14 +67,16 @@ export function sequenceRoute(
       step.map((repeats): RouteCall => {
         const [{ edge, label, operation }] = repeats;
         const operations = unique(repeats.map(({ parent }) => parent.operation));
-        const eligible = requests.filter((request) => operations.includes(request.operation));
+        const path = pathOf(repeats[0]);
+        const onPath = requests.filter((request) => !isRouter || path === undefined || paths.get(request) === path);
+        const eligible = onPath.filter((request) => operations.includes(request.operation));
         const outcome = repeats.find(({ condition }) => condition !== undefined)?.condition;
         const couldDefaultToMiss =
           (isCache || (hasLookup && ["store", "replica", "router"].includes(roleAt(edge.target)))) &&
           repeats.some((each) => each.operation === "read");
         const unconditional = couldDefaultToMiss && (statesConditions || !followsLookup) ? "always" : undefined;
         const condition =
-          (followsLookup ? outcome : undefined) ?? (eligible.length < requests.length ? operations[0] : unconditional);
+          (followsLookup ? outcome : undefined) ?? (eligible.length < onPath.length ? operations[0] : unconditional);
         // Without a cache in the diagram, a hit and a miss are ordinary alternatives.
         const runs = sumBy(repeats, (each) => each.runs) * (outcome !== undefined && !followsLookup ? 0.5 : 1);
         // A call that depends on a lookup is counted per lookup. An export already counts it that way.
@@ -76,7 +91,7 @@ export function sequenceRoute(
           ...(label !== "" && repeats.every((each) => each.label === label) && { label: toLabel(label) }),
           ...(count !== 1 && { calls: count }),
           ...(repeats.some((each) => each.operation !== each.parent.operation) && { operation }),
-          ...definedFields({ condition }),
+          ...definedFields({ condition, path }),
           ...(step.length > 1 && { parallel: order + 1 }),
         };
       }),
@@ -85,15 +100,40 @@ export function sequenceRoute(
   });
 }
 
+/** Gives each message to a router or proxy a path. Calls that share a router but end differently get different paths. */
+function numberPaths(design: Design, messages: readonly SentMessage[]): ReadonlyMap<Request, number> {
+  const caused = groupBy(messages, ({ parent }) => parent);
+  const isForwarded = ({ target }: SentMessage): boolean =>
+    routableEdges(design, target).some(({ source }) => forwardsRequests(design, source));
+  const paths = new Map<Request, number>();
+  /** For each path, the connections that each router uses. */
+  const known: Map<string, string>[] = [];
+  for (const first of messages.filter((message) => picksPaths(design, message.source) && isForwarded(message))) {
+    const hops = [...reachableFrom([first], (hop) => caused.get(hop)?.filter(isForwarded))];
+    const choices = hops
+      .filter(({ omitsCalls }) => !omitsCalls)
+      .map((hop) => [hop.target, String(unique(caused.get(hop)?.map(({ edge }) => edge.id) ?? []).sort())] as const);
+    const found = known.findIndex((path) => choices.every(([router, edges]) => (path.get(router) ?? edges) === edges));
+    const index = found === -1 ? known.length : found;
+    known[index] = new Map([...(known[index] ?? []), ...choices]);
+    for (const hop of hops) paths.set(hop, index + 1);
+  }
+  return paths;
+}
+
 /** Matches the calls of a caller's requests, and keeps the order of each request. An export's labels can be defaults. */
-function mergeRepeats(sent: readonly SentMessage[], ignoresLabels: boolean): readonly Repeats[] {
+function mergeRepeats(
+  sent: readonly SentMessage[],
+  ignoresLabels: boolean,
+  pathOf: (message: SentMessage) => number | undefined,
+): readonly Repeats[] {
   const merged: [SentMessage, ...SentMessage[]][] = [];
   const byKey = new Map<string, (typeof merged)[number]>();
   for (const messages of groupBy(sent, ({ parent }) => parent).values()) {
     const counts = new Map<string, number>();
     const added: typeof merged = [];
     for (const message of messages) {
-      const name = `${message.edge.id} ${ignoresLabels ? "" : message.label}`;
+      const name = `${message.edge.id} ${pathOf(message)} ${ignoresLabels ? "" : message.label}`;
       addTo(counts, name, 1);
       const key = `${counts.get(name)} ${name}`;
       const known = byKey.get(key);

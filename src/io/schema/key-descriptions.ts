@@ -142,6 +142,8 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.operation": "Defaults to the operation of the incoming request.",
   "journeys.route.calls.condition": "By default, a data store is read on a miss if the caller also reads a cache.",
   "journeys.route.calls.of": "ID of the cache that the condition refers to.",
+  "journeys.route.calls.path":
+    "Lets calls through one router reach different targets. A call starts on this path, or on path 1. A router or proxy makes the call only for requests on this path.",
   "journeys.route.calls.parallel": "Adjacent calls with the same number run in parallel.",
   "journeys.keywords":
     "Words or component type IDs that suggest where the requests go. Inference routes the journey by them.",

@@ -5,9 +5,11 @@ import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { forwardsRequests, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { addPassage, passageOf, picksPaths } from "#src/core/planning/journeys/route-paths.ts";
 import { callsToward } from "#src/core/planning/journeys/route-through.ts";
-import { appendTo, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { directEdge, type Hop } from "./connect-hops.ts";
 import {
@@ -32,7 +34,7 @@ interface Block {
   readonly warn: (warning: ParseWarning) => void;
 }
 
-/** The calls with which a router passes on a hop that doesn't name it, and the hop's calls per request. */
+/** The calls with which a router passes on another router's hop, and the hop's calls per request. */
 interface Passage {
   readonly calls: readonly PlacedCall[];
   readonly count: number;
@@ -43,26 +45,52 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   const { design, journey, exactCallers } = block;
   const lists = new Map<string, readonly PlacedCall[]>();
   const passages = new Map<string, Passage[]>();
-  for (const [caller, own] of groupBy(skipPoolers(design, hops), ({ source }) => source)) {
+  const paths = new Map<string, readonly PlacedCall[]>();
+  const byCaller = groupBy(skipPoolers(design, hops), ({ source }) => source);
+  for (const caller of byCaller.keys()) lists.set(caller, []);
+  // If a call ends at a router, the router's written calls are its path, which other calls must leave as it is.
+  const entered = reachableFrom(
+    [...byCaller.keys()].filter((id) => picksPaths(design, id)),
+    (id) =>
+      byCaller.get(id)?.map(({ target }) => target) ??
+      (picksPaths(design, id) ? [] : routableEdges(design, id).map(({ edge }) => edge.target)),
+  );
+  for (const [caller, own] of [...byCaller].sort(ascending(([id]) => Number(picksPaths(design, id))))) {
     const steps = mergePrefixes(own);
     const groups = parallelGroups(steps);
     const calls = steps.flatMap((hop, index) => {
-      const parallel = groups[index];
-      return callsOfHop(block, hop, passages).map((call) => (parallel === undefined ? call : { ...call, parallel }));
+      const first = callsOfHop(block, hop);
+      const leg = { journeyId: journey.id, fromId: caller, toId: hop.target };
+      const passage = new Map(
+        [...passageOf(design, leg, first)].map(([id, calls]) => [id, calls.map((call) => ({ ...call, at: hop.at }))]),
+      );
+      const fields = definedFields({ parallel: groups[index] });
+      if (picksPaths(design, caller)) Object.assign(fields, addPassage(design, paths, passage));
+      else
+        for (const [id, calls] of passage)
+          appendTo(passages, id, { calls, count: sumBy(first, ({ calls = 1 }) => calls) });
+      return first.map((call) => ({ ...call, ...fields }));
     });
-    if (calls.length > 0) lists.set(caller, exactCallers.has(caller) ? calls : withTypedShares(design, caller, calls));
+    const written = exactCallers.has(caller) ? calls : withTypedShares(design, caller, calls);
+    if (written.length === 0) lists.delete(caller);
+    else (entered.has(caller) ? paths : lists).set(caller, written);
   }
-  for (const [router, passing] of passages) {
+  for (const [router, passing] of [...paths, ...[...passages].map(([id, each]) => [id, shareAmong(each)] as const)]) {
     const written = lists.get(router) ?? [];
     lists.set(router, [
-      ...written,
-      ...shareAmong(passing).filter(({ edge }) => written.every((call) => call.edge !== edge)),
+      ...written.flatMap((call) => {
+        const same = passing.filter(({ edge }) => edge === call.edge);
+        return same.length === 0 ? call : same.map(({ path }) => ({ ...definedFields({ path }), ...call }));
+      }),
+      ...passing.filter(({ edge }) => written.every((call) => call.edge !== edge)),
     ]);
   }
   for (const [caller, calls] of lists) {
     const at = calls[0]?.at;
     if (exactCallers.has(caller) || at === undefined) continue;
-    const sides = sideEdges(design, caller).filter(({ edge }) => calls.every((call) => call.edge !== edge.id));
+    const sides = sideEdges(design, caller).filter(({ edge }) =>
+      calls.every((call) => call.edge !== edge.id || call.path !== undefined),
+    );
     const kept = (isCheck: boolean) =>
       sides
         .filter(({ isAdmissionCheck }) => isAdmissionCheck === isCheck)
@@ -136,41 +164,31 @@ function parallelGroups(steps: readonly Hop[]): readonly (number | undefined)[] 
   return joinsPrevious.map((joins, index) => (joins ? group : joinsPrevious[index + 1] ? ++group : undefined));
 }
 
-/** Returns the caller's calls for a hop, and records the routers that it passes. */
-function callsOfHop(block: Block, hop: Hop, passages: Map<string, Passage[]>): readonly PlacedCall[] {
+/** Returns the caller's calls for a hop. */
+function callsOfHop(block: Block, hop: Hop): readonly PlacedCall[] {
   const { design, journey, exactCallers, warn } = block;
   const { source, target, at, flow } = hop;
   const isReply = roleOf(design.nodes.get(target)?.kind ?? "") === "source";
   if (isReply || flow.fraction === 0 || flow.settings["calls"] === 0) return [];
   const fields = typedFields(block, hop);
   const direct = directEdge(design, hop, fields.operation ?? journey.operation ?? "read");
-  const toward = (fromId: string) =>
-    callsToward(design, { journeyId: journey.id, fromId, toId: target }).map((call) => ({ ...call, at }));
   const isListable =
     direct?.drawnOnly === true || routableEdges(design, source).some(({ edge }) => edge.id === direct?.id);
-  const first: readonly PlacedCall[] =
-    direct === undefined ? toward(source) : isListable ? [{ edge: direct.id, at }] : [];
+  const first: readonly RouteCall[] =
+    direct === undefined
+      ? callsToward(design, { journeyId: journey.id, fromId: source, toId: target })
+      : isListable
+        ? [{ edge: direct.id }]
+        : [];
   if (first.length === 0)
     warn({ at, text: "This connection is a fallback or replication, so the route doesn't list it." });
-  const routersOf = (caller: string, calls: readonly RouteCall[]) =>
-    routableEdges(design, caller)
-      .filter(
-        ({ edge, target: next }) =>
-          edge.target !== target && forwardsRequests(design, next) && calls.some((call) => call.edge === edge.id),
-      )
-      .map(({ edge }) => edge.target);
-  const routers = new Set(routersOf(source, first));
-  for (const router of routers) {
-    const calls = toward(router);
-    if (calls.length > 0) appendTo(passages, router, { calls, count: fields.calls ?? 1 });
-    for (const next of routersOf(router, calls)) routers.add(next);
-  }
   return first.map(({ calls: share, ...call }) => {
     const edge = exactCallers.has(source) ? undefined : design.edges.get(call.edge);
     const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
     const cache = of !== undefined && fields.condition === undefined && { of };
     return {
       ...call,
+      at,
       ...carried,
       ...cache,
       ...fields,
@@ -181,7 +199,7 @@ function callsOfHop(block: Block, hop: Hop, passages: Map<string, Passage[]>): r
 
 function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
   const { label, isLiteral, at, flow } = hop;
-  const { fraction, inRoute: { cacheName } = {} } = flow;
+  const { fraction, inRoute: { cacheName, path } = {} } = flow;
   const typed = toCallFields(flow.settings);
   const caches =
     cacheName === undefined ? [] : routableEdges(design, hop.source).flatMap(({ cache }) => cache?.node.id ?? []);
@@ -199,7 +217,7 @@ function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
     ...(label !== undefined && !isLiteral && labelFields(design, journey, hop, label)),
     ...typed,
     ...(fraction !== undefined && { calls: roundToDigits(fraction * (typed.calls ?? 1), 12) }),
-    ...(of !== undefined && { of }),
+    ...definedFields({ of, path }),
   };
 }
 

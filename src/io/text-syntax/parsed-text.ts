@@ -69,6 +69,7 @@ export interface CallOptions {
     readonly cacheName?: string;
     /** Picks one of several connections between the same components, starting at 1. */
     readonly edgeNumber?: number;
+    readonly path?: number;
   };
   readonly text: string;
 }

@@ -44,6 +44,7 @@ const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
   suffix(String.raw`routes\sonly`, () => ({ calls: {} })),
   suffix(String.raw`(?:in\s)?parallel`, () => ({ isParallel: true })),
   suffix(String.raw`via\sconnection\s([1-9]\d{0,3})`, ([number]) => ({ edgeNumber: Number(number) })),
+  suffix(String.raw`via\spath\s([1-9]\d{0,2})`, ([number]) => ({ path: Number(number) })),
   suffix(String.raw`on\s(miss|hit)\sof\s([^,:]+)`, ([outcome = "", cacheName = ""]) => ({
     condition: outcome.toLowerCase(),
     cacheName,
@@ -54,12 +55,14 @@ const callOptionSuffixes: readonly Suffix<Settings | Amounts>[] = [
 export function parseCallOptions(text: string): CallOptions | null {
   const { values, rest } = readSuffixes(text, callOptionSuffixes);
   const entries = values.flatMap((value) => Object.entries(value));
-  const { fraction, isNoReply, isParallel, cacheName, edgeNumber, ...settings }: Settings = Object.fromEntries(entries);
+  const { fraction, isNoReply, isParallel, cacheName, edgeNumber, path, ...settings }: Settings =
+    Object.fromEntries(entries);
   if (rest > 0 || entries.length === 0 || new Set(entries.map(([key]) => key)).size < entries.length) return null;
   const inRoute = {
     ...(isParallel === true && { isParallel }),
     ...(typeof cacheName === "string" && { cacheName }),
     ...(typeof edgeNumber === "number" && { edgeNumber }),
+    ...(typeof path === "number" && { path }),
   };
   return {
     settings,

@@ -28,7 +28,7 @@ export function writeJourneyBlocks(
   edges: readonly EdgeText[],
   nameOf: (id: string) => string,
 ): readonly string[] {
-  const writeTarget = ({ edge: id, label, of, ...settings }: RouteCall, isParallel: boolean): string => {
+  const writeTarget = ({ edge: id, label, of, path, ...settings }: RouteCall, isParallel: boolean): string => {
     const { source, target = "" } = design.edges.get(id) ?? {};
     const twins = edges.filter((edge) => edge.source === source && edge.target === target && edge.operator !== "..>");
     const cacheName = of === undefined ? "" : toCacheName(nodeName(design, of));
@@ -36,6 +36,7 @@ export function writeJourneyBlocks(
       ...(label ? [quoteText(label)] : []),
       ...writeCallOptions({ ...settings, cacheName }, false),
       ...(twins.length > 1 ? [`via connection ${twins.findIndex((edge) => edge.id === id) + 1 || 1}`] : []),
+      ...(path === undefined ? [] : [`via path ${path}`]),
       ...(isParallel ? ["in parallel"] : []),
     ];
     return `${nameOf(target)}${words.length === 0 ? "" : `: ${words.join(" ")}`}`;
@@ -102,6 +103,8 @@ function impliesMore(design: Design, journey: Journey, caller: string, calls: re
   return (
     calls.some(gainsValue) ||
     withTypedShares(design, caller, calls) !== calls ||
-    sideEdges(design, caller).some(({ edge }) => calls.every((call) => call.edge !== edge.id))
+    sideEdges(design, caller).some(({ edge }) =>
+      calls.every((call) => call.edge !== edge.id || call.path !== undefined),
+    )
   );
 }

@@ -83,7 +83,9 @@ export function journeysWithoutAlternative(
         return edgesForJourney([edge], journey.id).some(
           (call) =>
             canRoute(call, visit) &&
-            !alternatives.some((other) => isRoutedByJourney(other) || !isRoutedByJourney(call)),
+            !alternatives.some(
+              (other) => other.path === call.path && (isRoutedByJourney(other) || !isRoutedByJourney(call)),
+            ),
         );
       }),
     )

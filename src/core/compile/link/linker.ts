@@ -12,6 +12,7 @@ import { closedPopulationOf } from "../journey-rates.ts";
 import { journeyPeakRate, shortBurstsOf } from "../peak-rates.ts";
 import { payloadsOf } from "../resolve/batches.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
+import { callsOnPath } from "../resolve/call-paths.ts";
 import type { CallLinker, PlanContext } from "../resolve/call-plan.ts";
 import { describeEdgeCalls, nameOf } from "../resolve/display-names.ts";
 import type { Loops } from "../resolve/loops.ts";
@@ -183,7 +184,7 @@ export class Linker {
     const routine = this.routines[index];
     if (routine === undefined) throw new Error(`No routine ${index}`);
     const journeyId = this.journeyIds[request.journey] ?? "";
-    const edges = edgesForJourney(this.resolved.outgoing[node.index] ?? [], journeyId);
+    const edges = callsOnPath(edgesForJourney(this.resolved.outgoing[node.index] ?? [], journeyId), request.path);
     const program = planTransactions(this.resolved, pinEdges(edges, request.pinnedEdge), {
       journeyId,
       operation: request.operation,

@@ -1,6 +1,7 @@
 import { callsOf, childSteps } from "#src/core/engine/flow/program-walk.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
+import { callsOnPath } from "../resolve/call-paths.ts";
 import { applicableEdges, type PlanContext } from "../resolve/call-plan.ts";
 import { emptyProgram, sequenceOf } from "../resolve/program-steps.ts";
 import { operationOver } from "../resolve/read-write-operations.ts";
@@ -47,7 +48,7 @@ function nextTransaction(edges: readonly ResolvedEdge[], request: Request): read
     ({ transaction, isHeld, mode, batch }) => transaction && !isHeld && mode === "synchronous" && batch === 1,
   );
   const pooled = pending.findLast(({ connectionPool, target }) => connectionPool ?? target.expectations.pooling);
-  return pending.filter(({ target }) => target === pooled?.target);
+  return pending.filter(({ target, path }) => target === pooled?.target && path === pooled.path);
 }
 
 function isRouted({ mode, condition }: ResolvedEdge): boolean {
@@ -60,12 +61,14 @@ function isRouted({ mode, condition }: ResolvedEdge): boolean {
  */
 export function routeToServer(
   { outgoing }: ResolvedDesign,
-  { target }: ResolvedEdge,
+  { target, path }: ResolvedEdge,
   request: Request,
   step: (server?: number) => Program,
 ): Program {
   const edges = target.expectations.pooling === undefined ? [] : (outgoing[target.index] ?? []);
-  const servers = applicableEdges(edgesForJourney(edges, request.journeyId), request).filter(isRouted);
+  const servers = applicableEdges(callsOnPath(edgesForJourney(edges, request.journeyId), path), request).filter(
+    isRouted,
+  );
   if (servers.length < 2) return step(servers[0]?.index);
   const byShard = routeToShard(shardsBehind(edges) ?? [], servers, "hash", ({ index }) => step(index));
   if (byShard !== null) return byShard;

@@ -23,7 +23,8 @@ function interchangeableEdges(edges: readonly ResolvedEdge[]): readonly (readonl
     const { calls, condition, weight, circuitBreaker, target, copyGroup } = edge;
     const isShared = weight > 0 && circuitBreaker === null && target.kind.role !== "replica";
     const journeys = typeof calls === "number" ? null : Object.keys(calls);
-    const key = isShared ? JSON.stringify([copyGroup, journeys, condition]) : edge.index;
+    const paths = [...(edge.journeyCalls?.values() ?? [])].flat().flatMap(({ path }) => path ?? []);
+    const key = isShared ? JSON.stringify([copyGroup, journeys, condition, paths]) : edge.index;
     appendTo(groups, key, edge);
   }
   return [...groups.values()];

@@ -2,6 +2,7 @@ import type { VisitContext } from "#src/core/component-api/visit-context.ts";
 import type { MultiKeyLookup, Program, RoutingPolicy } from "#src/core/engine/model/analysis-model.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
 import { createCallGroup } from "../resolve/call-group.ts";
+import { callsOnPath } from "../resolve/call-paths.ts";
 import {
   applicableEdges,
   edgeProgram,
@@ -52,7 +53,7 @@ export function visitContext(
     hasOutgoingCalls: applicable.length > 0,
     serve: (after, instances, work, needed) => serve(node, servers, request, after, instances, work, needed),
     callsInOrder: () => afterAdmissionChecks(edges, plan, planCallsInOrder),
-    routeToOne: (policy) => routeToOne(applicable, policy, plan),
+    routeToOne: (policy) => routeToOne(applicable, policy, plan, request.path),
     callAll: () => afterAdmissionChecks(applicable, plan, callAllTargets),
     callsForOutcome: (hitRatio) =>
       callsForOutcome(node, perCallEdges, { count: request.calls ?? 1, hitRatio }, outcome, plan),
@@ -115,13 +116,18 @@ function serve(
  * precedence. A router checks no cache, so its `hit` and `miss` edges never run. Fallbacks run if the chosen target
  * fails, but not if an auth or rate limit check fails.
  */
-function routeToOne(routable: readonly ResolvedEdge[], policy: RoutingPolicy, plan: PlanContext): Program {
+function routeToOne(
+  routable: readonly ResolvedEdge[],
+  policy: RoutingPolicy,
+  plan: PlanContext,
+  path?: number,
+): Program {
   const group = routableGroupOf(routable);
   const syncEdges = group.edges.filter((edge) => callerWaits(edge));
   const asyncEdges = group.edges.filter((edge) => !callerWaits(edge));
   const call = (edge: ResolvedEdge): Program => edgeProgram(edge, plan, true);
   const targets = routingTargets(group.edges, policy);
-  const declaredCalls = applicableEdges(edgesForJourney(plan.declaredEdges, plan.journeyId), plan);
+  const declaredCalls = applicableEdges(callsOnPath(edgesForJourney(plan.declaredEdges, plan.journeyId), path), plan);
   const declared = routingTargets(routableGroupOf(declaredCalls).edges, policy);
   const toShard =
     plan.shards === null || policy === "by-journey" ? null : routeToShard(plan.shards, targets, policy, call);

@@ -3,6 +3,7 @@ import { serviceTimeMs, sharedBatchMs } from "#src/core/component-api/serving-se
 import { reshape } from "#src/core/engine/latency/time-shapes.ts";
 import type { Routine, TimeDistribution } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "../resolve/batches.ts";
+import { pathOver } from "../resolve/call-paths.ts";
 import { scaleCalls } from "../resolve/call-plan.ts";
 import type { LoopProgress, Loops } from "../resolve/loops.ts";
 import type { KeyRange } from "../resolve/partitions.ts";
@@ -11,7 +12,7 @@ import { isShardReplica } from "../resolve/replica-sets.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 
 /** A request as one node receives it: its journey, operation, and amount of work. */
-export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work" | "records">, LoopProgress {
+export interface VisitRequest extends Pick<Routine, "journey" | "calls" | "work" | "records" | "path">, LoopProgress {
   readonly operation: Operation;
   /** Set for a scatter-gather read, which queries every partition. */
   readonly isScatter?: true;
@@ -34,13 +35,14 @@ export function requestVariantKey({
   isLastRound,
   origin,
   pinnedEdge,
+  path,
 }: VisitRequest): string {
   const size = calls === undefined && work === undefined ? "" : ` ${calls ?? 1}×${work ?? 1}`;
   const range = keys === undefined ? "" : ` ${keys.firstShard}-${keys.endShard}@${keys.unavailableAt}`;
   const batch = records === undefined ? "" : ` batch ${records}`;
   const progress = `${isLastRound === true ? " last" : ""}${origin === undefined ? "" : ` from ${origin}`}`;
   const pinned = pinnedEdge === undefined ? "" : ` over ${pinnedEdge}`;
-  return `${size}${isScatter === true ? " scatter" : ""}${range}${batch}${progress}${pinned}`;
+  return `${size}${isScatter === true ? " scatter" : ""}${range}${batch}${progress}${pinned}${path ? ` path ${path}` : ""}`;
 }
 
 /**
@@ -62,6 +64,7 @@ export function requestOverEdge(
   // In a loop, don't multiply batch sizes. They would grow every round, and each size needs its own compiled request
   // handler.
   const records = loops.contains(edge) ? Math.max(size, incomingRecords) : size * incomingRecords;
+  const path = pathOver(edge, from.path);
   const request: VisitRequest = {
     journey: from.journey,
     operation: operationOver(edge, from.operation),
@@ -69,6 +72,7 @@ export function requestOverEdge(
     ...(edge.pinnedEdge !== undefined && { pinnedEdge: edge.pinnedEdge }),
     // Pass on the key range, so that a write reaches only the replicas of its shard.
     ...(from.keys !== undefined && edge.mode === "replication" && isShardReplica(edge.target) && { keys: from.keys }),
+    ...(path !== undefined && { path }),
     ...(records > 1 && { records }),
     ...loops.after(edge, from),
   };

@@ -80,7 +80,7 @@ export function edgesForJourney(edges: readonly ResolvedEdge[], journeyId: strin
 
 export function journeyCallOf(call: ResolvedEdge): JourneyCall {
   const { calls, operation, condition, of, conditionInferred, order, hasExplicitOrder } = call;
-  const { weight, hasShare, isAdmissionCheck, copyGroup, callIndex } = call;
+  const { weight, hasShare, isAdmissionCheck, copyGroup, callIndex, path } = call;
   return {
     calls,
     operation,
@@ -94,6 +94,7 @@ export function journeyCallOf(call: ResolvedEdge): JourneyCall {
     isAdmissionCheck,
     copyGroup,
     callIndex,
+    path,
   };
 }
 

@@ -1,5 +1,5 @@
 import { joinsPrevious, type RouteCall } from "#src/core/design/route.ts";
-import { ascending, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, groupBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { isAdmissionTarget } from "./admission-checks.ts";
 import { always, CacheAsideLookups, isCacheCondition, type TargetsOf } from "./call-conditions.ts";
 import { callerWaits } from "./caller-waits.ts";
@@ -33,12 +33,22 @@ export function resolveListedCalls(
     if (!joinsPrevious(listed, callIndex)) order = callIndex;
     const edge = edgeById.get(call.edge);
     if (edge === undefined) return [];
-    const { calls = 1, operation = null, condition = "always", of = null } = call;
+    const { calls = 1, operation = null, condition = "always", of = null, path } = call;
     const conditionInferred = call.condition === undefined;
-    return [{ ...edge, callIndex, calls, operation, condition, of, conditionInferred, order, hasExplicitOrder: true }];
+    return [
+      { ...edge, callIndex, path, calls, operation, condition, of, conditionInferred, order, hasExplicitOrder: true },
+    ];
   });
   const checked = source.expectations.admission === "asks" ? withAdmissionChecks(explicit, edges, targetsOf) : explicit;
-  const routed = picksOneTarget(source) ? withTargetShares(design, checked, [...edgeById.values()]) : checked;
+  const routed = picksOneTarget(source)
+    ? [...groupBy(checked, ({ path = 1 }) => path).values()].flatMap((onPath) => {
+        // Another path's target isn't a copy.
+        const isIn = (list: readonly ResolvedEdge[], edge: ResolvedEdge) =>
+          list.some(({ index }) => index === edge.index);
+        const candidates = [...edgeById.values()].filter((edge) => isIn(onPath, edge) || !isIn(checked, edge));
+        return withTargetShares(design, onPath, candidates);
+      })
+    : checked;
   const visit = operations.includes("read") ? "read" : "write";
   const calls = withConditions(visit === "write" ? withImpliedOperations(routed) : routed, visit, targetsOf);
   return [
@@ -57,11 +67,13 @@ function withAdmissionChecks(
   const candidates = awaited.filter(({ target }) => isAdmissionTarget(target, targetsOf));
   const areTargets = candidates.length === awaited.length || sumBy(awaited, (call) => Number(call.calls)) < 1 + 1e-9;
   const checks = new Set(areTargets ? [] : candidates.map(({ index }) => index));
-  if (calls.every(({ index, isAdmissionCheck }) => isAdmissionCheck === checks.has(index))) return calls;
+  const endsPath = ({ path }: ResolvedEdge): boolean =>
+    path !== undefined && awaited.every((other) => other.path !== path || candidates.includes(other));
+  if (calls.every((call) => call.isAdmissionCheck === checks.has(call.index) && !endsPath(call))) return calls;
   const regrouped = withCopyGroups(edges.map((edge) => ({ ...edge, isAdmissionCheck: checks.has(edge.index) })));
   return calls.map((call) => {
     const { copyGroup, isAdmissionCheck } = regrouped.find(({ index }) => index === call.index) ?? call;
-    return { ...call, copyGroup, isAdmissionCheck };
+    return { ...call, copyGroup, isAdmissionCheck: isAdmissionCheck && !endsPath(call) };
   });
 }
 

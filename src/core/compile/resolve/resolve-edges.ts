@@ -52,6 +52,7 @@ export function resolveEdgesOf(
       // A route copies this object for each call, which is faster if the copy adds no keys.
       journeyCalls: undefined,
       callIndex: undefined,
+      path: undefined,
       hasShare: undefined,
       hasExplicitOrder: settings.order !== undefined,
       networkMs: settings.networkMs ?? inferNetworkMs(design, source.node, target.node),

@@ -74,6 +74,8 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   readonly journeyCalls?: ReadonlyMap<string, readonly JourneyCall[]> | undefined;
   /** Set on a call from a route: its index in the caller's list. */
   readonly callIndex?: number | undefined;
+  /** See `RouteCall.path`. Use `callsOnPath` to get the calls for one request. */
+  readonly path?: number | undefined;
   /** Set if `weight` is a share from a route, which overrides the distribution of keys. */
   readonly hasShare?: boolean | undefined;
   /** Set if the target has failed, and the caller isn't a router. It then prefers a copy of the target. */
@@ -103,6 +105,7 @@ export type JourneyCall = Pick<
   | "isAdmissionCheck"
   | "copyGroup"
   | "callIndex"
+  | "path"
 >;
 
 export interface ResolvedDesign {

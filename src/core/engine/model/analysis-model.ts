@@ -272,6 +272,8 @@ export interface Routine {
   readonly work?: number;
   /** Records per call, if the visit processes a batch or is downstream of one. Defaults to 1. */
   readonly records?: number;
+  /** At a router or proxy, the request's path in the journey's route. The solvers ignore it. */
+  readonly path?: number | undefined;
   readonly outcome: "hit" | "miss" | null;
   readonly program: Program;
 }

@@ -14,6 +14,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
 import { handledByOf } from "./handled-by.ts";
 import { passThroughPath } from "./pass-through-path.ts";
+import { addPassage, passageOf, picksPaths } from "./route-paths.ts";
 import { callsToward, routeThrough } from "./route-through.ts";
 
 interface Caller {
@@ -111,14 +112,26 @@ export const addCall: Command<Caller & { readonly targetId: string; readonly ind
   const direct = path?.find((edge) => edge.source === callerId && edge.target === targetId);
   const id = direct?.id ?? nextId(design, `${callerId}-to-${targetId}`);
   let outcome = listAsIs(design, journeyId, isRouted ? sharedIds : []);
-  if (isRouted && outcome.ok) outcome = routeThrough(outcome.value, { ...leg, keepsTargets: sharedIds.length > 0 });
+  let first: Calls = isRouted ? callsToward(design, leg) : [{ edge: id }];
+  if (isRouted && outcome.ok && sharedIds.length > 0 && picksPaths(design, callerId)) {
+    // Only the routers that the journey doesn't use yet can change their targets.
+    const routed = routeThrough(outcome.value, leg);
+    if (!routed.ok) return routed;
+    const passage = passageOf(design, leg, first);
+    const callsAt = (id: string): Calls =>
+      journeyCallsOf(reached.has(id) ? design : routed.value, catalog, journeyId, id);
+    const lists = new Map([...reached, ...passage.keys()].map((id) => [id, callsAt(id)]));
+    const fields = addPassage(design, lists, passage);
+    first = first.map((call) => ({ ...call, ...fields }));
+    for (const [id, calls] of lists)
+      if (outcome.ok && passage.has(id)) outcome = setRouteCalls(outcome.value, { journeyId, callerId: id, calls });
+  } else if (isRouted && outcome.ok)
+    outcome = routeThrough(outcome.value, { ...leg, keepsTargets: sharedIds.length > 0 });
   else if (direct === undefined)
     outcome = addEdge(design, {
       edge: { id, source: callerId, target: targetId, settings: { calls: {} }, guessed: {} },
     });
-  const added = (isRouted ? callsToward(design, leg) : [{ edge: id }]).map((call) =>
-    withOperation(design, call, targetId),
-  );
+  const added = first.map((call) => withOperation(design, call, targetId));
   const isRouter = kindOfNode(design, catalog, callerId)?.role === "router";
   const fresh = added.filter(({ edge }) => !isRouter || calls.every((call) => call.edge !== edge));
   if (fresh.length === 0 && direct !== undefined) return refuse(`${caller} already sends this journey to ${target}.`);

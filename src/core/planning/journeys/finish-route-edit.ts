@@ -10,6 +10,7 @@ import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { handledByOf } from "./handled-by.ts";
+import { withoutUnusedPaths } from "./route-paths.ts";
 
 export function rejectRouteEdit(design: Design, journeyId: string, message: string): CommandResult {
   const path = [...recordPath(design, "journeys", journeyId), "route"];
@@ -19,7 +20,7 @@ export function rejectRouteEdit(design: Design, journeyId: string, message: stri
 /** Reruns inference after an edit of one journey's route, and rejects the edit if it makes the design invalid. */
 export function finishRouteEdit(before: Design, journeyId: string, edited: CommandResult): CommandResult {
   if (!edited.ok) return edited;
-  const after = keepOtherJourneys(before, journeyId, edited.value);
+  const after = keepOtherJourneys(before, journeyId, withoutUnusedPaths(edited.value, journeyId));
   const compiled = compileDesign(after, catalog);
   const loops = compiled.ok ? (compiled.value.unboundedLoops ?? []).flat() : [];
   if (compiled.ok && loops.length === 0) return succeed(after);
