@@ -95,7 +95,7 @@ function jobQueueEvidence(...calls: readonly CallFacts[]): { readonly jobsPerSec
 interface DualWrite {
   readonly first: CallFacts;
   readonly second: CallFacts;
-  readonly visit: NodeFacts["visits"][number];
+  readonly visits: NodeFacts["visits"];
   readonly jobsPerSecond?: number;
 }
 
@@ -108,13 +108,16 @@ function findDualWrite(context: StructureContext, node: NodeFacts): DualWrite | 
     for (const journey of writingJourneysOf(context, call))
       byJourney.set(journey, (byJourney.get(journey) ?? new Map()).set(call.to, call));
   }
-  const [index = -1, written] = [...byJourney].find(([, calls]) => calls.size > 1) ?? [];
+  const written = [...byJourney.values()].find(({ size }) => size > 1);
   const [first, second] = written?.values() ?? [];
-  const visit = node.visits.find(({ journey }) => journey === context.design.journeys[index]);
-  if (first === undefined || second === undefined || visit === undefined) return null;
+  if (first === undefined || second === undefined) return null;
+  const visits = node.visits.filter(({ journey }) =>
+    [first, second].every(({ to }) => byJourney.get(context.design.journeys.indexOf(journey))?.has(to)),
+  );
+  const requestsPerSecond = sumBy(visits, ({ perSecond }) => perSecond);
   // If the two calls total at most one per request, they may be alternatives instead of a dual write.
-  if (first.callsPerSecond + second.callsPerSecond <= 1.001 * visit.perSecond) return null;
-  return { first, second, visit, ...(written?.size === 2 && jobQueueEvidence(first, second)) };
+  if (visits.length === 0 || first.callsPerSecond + second.callsPerSecond <= 1.001 * requestsPerSecond) return null;
+  return { first, second, visits, ...(written?.size === 2 && jobQueueEvidence(first, second)) };
 }
 
 /** Reports all writers of one pair of destinations as one risk. */
@@ -123,9 +126,10 @@ function describeDualWrites(writes: readonly [DualWrite, ...DualWrite[]]): Struc
   const names = `${first.to.name} and ${second.to.name}`;
   const [, ...otherWriters] = writes.map((write) => write.first.from);
   const writers = formatNameList(writes.map((write) => write.first.from.name));
-  const journeys = unique(writes.map(({ visit }) => visit.journey)).map((journey) => {
+  const visits = writes.flatMap((write) => write.visits);
+  const journeys = unique(visits.map(({ journey }) => journey)).map((journey) => {
     const total = (key: "perSecond" | "share"): number =>
-      sumBy(writes, ({ visit }) => (visit.journey === journey ? visit[key] : 0));
+      sumBy(visits, (visit) => (visit.journey === journey ? visit[key] : 0));
     const writesAt = ({ to }: CallFacts): number =>
       to.visits.find((visit) => visit.journey === journey)?.writesPerSecond ?? 0;
     const perSecond = Math.min(total("perSecond"), writesAt(first), writesAt(second));

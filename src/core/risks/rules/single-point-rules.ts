@@ -145,8 +145,12 @@ function formatTitle({ design, nameOf }: StructureContext, id: string, outage: O
   const isOneOfSeveral = design.journeys.length > 1 && outage.journeys.length === 1;
   // A percentage of all requests would understate the outage of a low-traffic journey.
   if (worst !== undefined && (isOneOfSeveral || (design.journeys.length > 1 && fraction < minTitleFraction))) {
-    const name = itemById(design.journeys, worst.id)?.name ?? worst.id;
-    return `${subject} ${worst.errorRate > nearlyAll ? "takes down" : "fails"} ${formatAffectedJourney(name, worst.errorRate)}`;
+    const isDown = worst.errorRate > nearlyAll;
+    const names = outage.journeys
+      .filter((journey) => journey === worst || journey.errorRate > nearlyAll)
+      .map((journey) => itemById(design.journeys, journey.id)?.name ?? journey.id);
+    const listed = names.length > 2 ? `${names.length} journeys` : names.join(" and ");
+    return `${subject} ${isDown ? "takes down" : "fails"} ${formatAffectedJourney(listed, worst.errorRate)}`;
   }
   return `${subject} fails ${fraction > nearlyAll ? "all" : `${formatPercent(fraction, { digits: 2 })} of`} requests`;
 }
