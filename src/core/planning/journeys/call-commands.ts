@@ -1,3 +1,4 @@
+import { keepConditions } from "./keep-conditions.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
@@ -158,24 +159,11 @@ export const removeCall: Command<CallAt> = (design, at) =>
 
 /** `toIndex` is the call's index after the move. */
 export const moveCall: Command<CallAt & { readonly toIndex: number }> = (design, at) =>
-  editCall(design, at, (calls, call) => {
+  editCall(design, at, (calls) => {
     if (calls[at.toIndex] === undefined) return missingCall(design, { ...at, index: at.toIndex });
     if (at.toIndex === at.index) return calls;
-    return releaseEarlyCalls(design, insertCalls(calls.toSpliced(at.index, 1), at.toIndex, [call]));
+    return keepConditions(design, at, (list) => insertCalls(list.toSpliced(at.index, 1), at.toIndex, list.slice(at.index, at.index + 1)));
   });
-
-/** A call that now comes before its cache lookup can't depend on the result, so it always runs. */
-function releaseEarlyCalls(design: Design, calls: Calls): Calls {
-  const targetIds = calls.map(({ edge }) => design.edges.get(edge)?.target ?? "");
-  const roles = targetIds.map((id) => kindOfNode(design, catalog, id)?.role ?? "");
-  return calls.map((call, index) => {
-    const { condition, of, operation } = call;
-    const isMissByDefault = operation !== "write" && ["store", "replica", "router"].includes(roles[index] ?? "");
-    const needsLookup = condition === undefined ? isMissByDefault : condition === "hit" || condition === "miss";
-    const lookup = of === undefined ? roles.indexOf("cache") : targetIds.indexOf(of);
-    return needsLookup && lookup > index ? { ...omit(call, "of"), condition: "always" } : call;
-  });
-}
 
 /** Null clears a field. */
 type CallFields = { readonly [Key in Exclude<keyof RouteCall, "edge" | "parallel">]?: RouteCall[Key] | null };
@@ -196,10 +184,10 @@ export const setCallParallel: Command<CallAt & { readonly isParallel: boolean }>
     if (isParallel && kindOfNode(design, catalog, callerId)?.role === "router")
       return `${nodeName(design, callerId)} is a router, so its settings decide how it calls its targets.`;
     let group = 0;
-    return calls.map((call, other) => {
+    return keepConditions(design, at, (list) => list.map((call, other) => {
       const joins = other === index ? isParallel : joinsPrevious(calls, other);
       return { ...call, parallel: joins ? group : ++group };
-    });
+    }));
   });
 
 /** Makes one caller, or the whole journey, follow the connections' settings again. */

@@ -1,3 +1,5 @@
+import { keepConditions } from "./keep-conditions.ts";
+import { rejectRouteEdit } from "./finish-route-edit.ts";
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
@@ -34,9 +36,12 @@ export const setEdgeParallel: Command<{ readonly id: string; readonly with: stri
   const callerId = design.edges.get(id)?.source ?? "";
   let outcome =
     otherId === null ? makeCallSequential(design, { id }) : makeCallsParallel(design, { id, with: otherId });
-  for (const journey of design.journeys.values())
-    if (outcome.ok && listedCalls(journey, callerId) !== null)
-      outcome = listCalls(outcome.value, { journeyId: journey.id, callerId }, (calls) => regroup(calls, id, otherId));
+  for (const [journeyId, journey] of design.journeys) {
+    if (!outcome.ok || listedCalls(journey, callerId) === null) continue;
+    const calls = keepConditions(design, { journeyId, callerId }, (list) => regroup(list, id, otherId));
+    if (typeof calls === "string") return rejectRouteEdit(design, journeyId, calls);
+    outcome = listCalls(outcome.value, { journeyId, callerId }, () => calls);
+  }
   return outcome;
 };
 
