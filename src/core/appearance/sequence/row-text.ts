@@ -1,9 +1,13 @@
+import { catalog } from "#library/catalog.ts";
 import { conditionLabels, formatBatch } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { kindOfNode } from "#src/core/design/queries.ts";
 import { listedCalls } from "#src/core/design/route.ts";
+import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import type { Step } from "#src/core/metrics/sequence-steps.ts";
+import { directCalls } from "#src/core/results/journey-sequence.ts";
 import { formatNumber, formatPercent, toSingleLine } from "#src/core/util/format.ts";
 import { familyName, summarizeNames } from "#src/core/util/group-similar-rows.ts";
 import type { SequenceChip, SequenceOptions } from "./sequence-layout.ts";
@@ -41,8 +45,10 @@ export function conditionChips(
     .filter(Boolean)
     .join(", ");
   const guess = isEditable ? hops.find((hop) => isGuessedCall(design, journeyId, hop)) : undefined;
-  if (guess !== undefined) return [{ text: text || describeGuess(design, guess), guessedEdge: guess.call.edge }];
-  return text === "" ? [] : [{ text }];
+  const notes = isEditable && isAssumedWrite(design, journeyId, hops) ? [{ text: "assumed write" }] : [];
+  if (guess !== undefined)
+    return [...notes, { text: text || describeGuess(design, guess), guessedEdge: guess.call.edge }];
+  return text === "" ? notes : [...notes, { text }];
 }
 
 function formatCallCount(count: number): string {
@@ -57,5 +63,23 @@ function describeGuess(design: Design, { call }: Step): string {
 
 function isGuessedCall(design: Design, journeyId: string, { call }: Step): boolean {
   if (listedCalls(design.journeys.get(journeyId) ?? {}, call.caller) !== null) return false;
-  return ["calls", "condition", "weight"].some((key) => isGuessed(design.edges.get(call.edge) ?? {}, key));
+  const edge = design.edges.get(call.edge);
+  if (edge?.guessed === undefined) return false;
+  const isDefaultMiss = call.condition === "miss" && edge.settings?.["condition"] === undefined;
+  if (isDefaultMiss && roleOf(design, call.caller) !== "cache" && !isCallerListed(design, call.caller)) return true;
+  return ["calls", "condition", "weight"].some((key) => isGuessed(edge, key));
+}
+
+const roleOf = (design: Design, id: string): string | undefined => kindOfNode(design, catalog, id)?.role;
+
+/** Whether a call between services writes to a database only because the journey is a write. It may be a lookup. */
+function isAssumedWrite(design: Design, journeyId: string, hops: readonly Step[]): boolean {
+  const [first, last, journey = {}] = [hops[0]?.call, hops.at(-1)?.call, design.journeys.get(journeyId)];
+  if (first?.mode !== "sync" || last?.operation !== "write" || listedCalls(journey, last.target) !== null) return false;
+  const listed = listedCalls(journey, first.caller)?.[first.callIndex ?? -1];
+  return (
+    (listed ?? design.edges.get(first.edge)?.settings)?.operation === undefined &&
+    [first.caller, last.target].every((id) => roleOf(design, id) === "server") &&
+    directCalls(last.items).some(({ target, operation }) => operation === "write" && roleOf(design, target) === "store")
+  );
 }
