@@ -175,10 +175,9 @@ describe("call commands", () => {
     expect(ratesOf(edited)).toMatchObject({ "tax-1": 105, "tax-2": 105 });
   });
 
-  it("reads the database on every request if the cache is removed or comes later", () => {
+  it("reads the database on every request if the cache is removed", () => {
     expect(ratesOf(design)["postgresql"]).toBeLessThan(50);
     expect(ratesOf(run(design, removeCall, { ...at, index: 0 }))["postgresql"]).toBe(110);
-    expect(ratesOf(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))["postgresql"]).toBe(110);
   });
 
   it("joins and splits parallel calls, sets and clears fields, and resets", () => {

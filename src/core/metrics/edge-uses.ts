@@ -34,12 +34,16 @@ export function reachedBy(design: Design, journeyId: string, startId?: string): 
 /** Returns the calls over a connection for each journey that reaches its caller. */
 export function edgeUsesOf(current: Design, { id, source }: DesignEdge): readonly EdgeUse[] {
   const design = routingDesignOf(current);
+  // A router can list a connection once per path, but each request takes only one path.
+  const isRouter = ["router", "cache"].includes(catalog.get(design.nodes.get(source)?.kind ?? "")?.role ?? "");
   return [...current.journeys.values()]
     .filter((journey) => reachedBy(design, journey.id).has(source))
     .map((journey) => ({
       journey,
       isListed: listedCalls(journey, source) !== null,
-      calls: journeyCallsOf(design, catalog, journey.id, source).filter(({ edge }) => edge === id),
+      calls: journeyCallsOf(design, catalog, journey.id, source)
+        .filter(({ edge }) => edge === id)
+        .filter(({ path }, _, [first]) => !isRouter || path === first?.path),
     }));
 }
 

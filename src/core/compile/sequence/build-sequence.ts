@@ -58,15 +58,14 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
     const first = arrivals[0]?.routine ?? -1;
     const node = compiled.resolved.nodeById.get(ownerId(nodeOf(first)))?.index;
     if (node === undefined) return [];
-    return planVisit(compiled, { journey, node, operation: model.routines[first]?.operation ?? "read" }).flatMap(
-      (planned) => {
-        const hops = byKey.get(planned.key) ?? [];
-        const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
-        // A producer waits for its consumer only while a bounded queue is full.
-        const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
-        return isUsed || (planned.fields.callIndex !== null && !isBackpressure) ? { planned, hops } : [];
-      },
-    );
+    const { operation = "read", path } = model.routines[first] ?? {};
+    return planVisit(compiled, { journey, node, operation, path }).flatMap((planned) => {
+      const hops = byKey.get(planned.key) ?? [];
+      const isUsed = hops.length > 0 && planned.frames.every(({ share }) => share > 0);
+      // A producer waits for its consumer only while a bounded queue is full.
+      const isBackpressure = planned.edge.source.kind.role === "broker" && planned.fields.mode === "sync";
+      return isUsed || (planned.fields.callIndex !== null && !isBackpressure) ? { planned, hops } : [];
+    });
   }
 
   function itemsOf(visit: Visit, scope: Scope, level = 0): readonly SequenceItem[] {
@@ -105,7 +104,7 @@ export function buildSequence(compiled: CompiledDesign, journey: number, flow: J
     const isAsync = scope.isAsync || hops.some(({ isSent }) => isSent);
     const visits = sumBy(hops, ({ trips }) => trips);
     const visit = visitOf(hops);
-    const signature = `${fields.operation} ${visit.map(({ planned }) => planned.key).join()}`;
+    const signature = `${fields.operation} ${model.routines[hops[0]?.routine ?? -1]?.path} ${visit.map(({ planned }) => planned.key).join()}`;
     // Calls that the response waits for must appear, even if async or skipped work already showed them.
     const occurrence = `${signature} ${isAsync} ${visits > 0}`;
     const omitted = visit.length === 0 ? undefined : reasonToOmit(signature, occurrence, path);

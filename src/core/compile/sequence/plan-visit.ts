@@ -4,6 +4,7 @@ import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { batchSize } from "../resolve/batches.ts";
 import { edgesForJourney } from "../resolve/call-conditions.ts";
+import { callsOnPath } from "../resolve/call-paths.ts";
 import { applicableEdges, meanCalls } from "../resolve/call-plan.ts";
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { mergeCopies } from "../resolve/copies.ts";
@@ -17,13 +18,13 @@ export interface PlannedCall extends Pick<OutlinedCall, "key" | "frames"> {
   readonly fields: Omit<SequenceCall, "visits" | "latency" | "items" | "omitted">;
 }
 
-/** The requests of one journey and operation at one node. */
-type Requests = Pick<Routine, "journey" | "node" | "operation">;
+/** The requests of one journey, operation, and path at one node. */
+type Requests = Pick<Routine, "journey" | "node" | "operation" | "path">;
 
 const handlerGroups = new WeakMap<CompiledDesign, Map<string, Routine[]>>();
 const plans = new WeakMap<readonly Routine[], readonly PlannedCall[]>();
 
-const visitKey = ({ journey, node, operation }: Requests): string => `${journey} ${node} ${operation}`;
+const visitKey = ({ journey, node, operation, path }: Requests): string => `${journey} ${node} ${operation} ${path}`;
 
 export function callKey({ model }: CompiledDesign, call: number, isSent: boolean): string {
   const { edge = -1, callIndex } = model.calls[call] ?? {};
@@ -75,12 +76,12 @@ function withSplits(calls: readonly PlannedCall[]): readonly PlannedCall[] {
 
 function planCalls(
   compiled: CompiledDesign,
-  { journey, node, operation = "read" }: Requests,
+  { journey, node, operation = "read", path }: Requests,
   handlers: readonly Routine[],
 ): readonly PlannedCall[] {
   const { model, resolved } = compiled;
   const journeyId = model.journeyIds[journey] ?? "";
-  const edges = edgesForJourney(resolved.outgoing[node] ?? [], journeyId);
+  const edges = callsOnPath(edgesForJourney(resolved.outgoing[node] ?? [], journeyId), path);
   const callsOf = callCounter(edges, journeyId, operation);
 
   function plan(outlined: OutlinedCall, edge: ResolvedEdge, isSent: boolean): PlannedCall {

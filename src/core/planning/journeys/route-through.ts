@@ -54,7 +54,7 @@ function callsAlong(design: Design, journeyId: string, callerId: string, path: r
   const nearestEdge = path.find(({ source }) => source === callerId);
   const nearest = candidates.find(({ edge }) => edge === nearestEdge);
   if (nearest === undefined) return [];
-  const before = journeyCallsOf(design, catalog, journeyId, callerId);
+  const before = journeyCallsOf(design, catalog, journeyId, callerId).map((call) => omit(call, "path"));
   const used = candidates.flatMap(({ edge }) => before.find((call) => call.edge === edge.id) ?? []);
   const copies = candidates.filter(
     (edge) => edge.copyGroup === nearest.copyGroup || leadToCopies(design, nearest, edge),
