@@ -105,6 +105,12 @@ describe("calls through one router", () => {
     expect(outline(importChart(writeMermaidSequence(design, sequenceOf(design))).design)).toBe(expected);
   });
 
+  it("reach their service's copy in each region", () => {
+    const regions = "app -> dns -> us lb, eu lb; us lb -> us menu, us orders; eu lb -> eu menu, eu orders";
+    const rates = edgeRatesOf(typed(regions, "app -> us menu: x3; app -> us orders"));
+    expect(rates).toMatchObject({ "eu lb>eu menu": 15, "eu lb>eu orders": 5 });
+  });
+
   it("are imported from a Mermaid sequence", () => {
     const chart =
       "sequenceDiagram; actor U; U->>Gateway: one; Gateway->>Hotel: get; U->>Gateway: two; Gateway->>Review: get";

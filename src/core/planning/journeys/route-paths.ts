@@ -6,7 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { forwardsRequests, routableEdges } from "./pass-through-path.ts";
+import { forwardsRequests, passThroughPath, routableEdges } from "./pass-through-path.ts";
 import { callsToward, canForward } from "./route-through.ts";
 
 type Calls = readonly RouteCall[];
@@ -21,11 +21,18 @@ export function passageOf(
   leg: Parameters<typeof callsToward>[1],
   first: Calls,
 ): ReadonlyMap<string, Calls> {
+  // A router in another region leads only to its own copy of the target.
+  const callsFrom = (fromId: string): Calls => {
+    const end = passThroughPath(design, leg.fromId, leg.toId)?.find(
+      ({ target }) => passThroughPath(design, fromId, target) !== null,
+    );
+    return callsToward(design, { ...leg, fromId, toId: end?.target ?? leg.toId });
+  };
   const passage = new Map([[leg.fromId, first]]);
   for (const [callerId, calls] of passage)
     for (const { edge, target } of routableEdges(design, callerId))
       if (edge.target !== leg.toId && forwardsRequests(design, target) && calls.some((call) => call.edge === edge.id))
-        getOrCreate(passage, edge.target, () => callsToward(design, { ...leg, fromId: edge.target }));
+        getOrCreate(passage, edge.target, () => callsFrom(edge.target));
   return new Map([...passage].slice(1).filter(([, calls]) => calls.length > 0));
 }
 
