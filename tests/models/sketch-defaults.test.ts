@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { costHeadline, formatCostExclusions } from "#src/core/metrics/cost-text.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { client, type DesignText, designOf, type NodeText, present, reportAfter, reportOf } from "./design-reports.ts";
 
 function chain(nodes: readonly NodeText[], overrides: Partial<DesignText> = {}): DesignText {
@@ -137,6 +138,17 @@ describe("metrics", () => {
     };
     expect(caveatAt(50)).toBe("");
     expect(caveatAt(500)).toBe("This counts only component failures. At this load, j is overloaded.");
+  });
+
+  it("excludes the same components in the cost tile and in the text", () => {
+    const used = chain([
+      ["api", "service"],
+      ["model", "external-api"],
+    ]);
+    const text: DesignText = { ...used, nodes: [...used.nodes, ["photos", "object-storage"]] };
+    const { report } = reportOf(text);
+    expect(formatCostExclusions(designOf(text), report)).toMatch(/^Excludes model and photos\b/);
+    expect(headlineTiles(designOf(text), report, null).cost.subject).toBe("Excludes 2 components");
   });
 
   it("names unpriced components in the cost headline", () => {

@@ -81,20 +81,22 @@ export function formatCostExclusions(design: Design, report: HeadlineReport): st
   return excluded === null ? "" : `Excludes ${excluded}.`;
 }
 
+/** Returns the IDs of the components with a missing cost, by whether they add anything to the total. */
+export function excludedComponents({ lines }: CostReport): Record<"unpriced" | "incomplete", readonly string[]> {
+  const own = lines.filter(({ of }) => of === "node");
+  const priced = new Set(own.filter(({ monthlyCost }) => (monthlyCost ?? 0) > 0).map(({ id }) => id));
+  const ids = unique(own.filter(({ monthlyCost }) => monthlyCost === null).map(({ id }) => id));
+  return { unpriced: ids.filter((id) => !priced.has(id)), incomplete: ids.filter((id) => priced.has(id)) };
+}
+
 /** Briefly lists the items with no price or no known usage. `describeMissingCosts` gives the details. */
-function excludedCosts(design: Design, { cost: { lines } }: HeadlineReport): string | null {
-  const missing = lines.filter(({ monthlyCost }) => monthlyCost === null);
-  const priced = new Set(
-    lines.filter(({ of, monthlyCost }) => of === "node" && (monthlyCost ?? 0) > 0).map(({ id }) => id),
-  );
-  const components = unique(missing.filter(({ of }) => of === "node").map(({ id }) => id));
+function excludedCosts(design: Design, { cost }: HeadlineReport): string | null {
+  const { unpriced, incomplete } = excludedComponents(cost);
   const namesOf = (ids: readonly string[]) => formatNameList(nodeNames(design, ids));
-  const unpriced = components.filter((id) => !priced.has(id));
-  const incomplete = components.filter((id) => priced.has(id));
   const items = [
     ...(unpriced.length === 0 ? [] : [namesOf(unpriced)]),
     ...(incomplete.length === 0 ? [] : [`some costs of ${namesOf(incomplete)}`]),
-    ...(missing.some(({ of }) => of === "edge") ? ["some data transfer"] : []),
+    ...(cost.lines.some(({ of, monthlyCost }) => of === "edge" && monthlyCost === null) ? ["some data transfer"] : []),
   ];
   return items.length === 0 ? null : items.join("; ");
 }

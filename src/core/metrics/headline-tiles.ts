@@ -17,7 +17,7 @@ import {
 import { formatLimit, formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
 import { formatDowntime } from "./availability-text.ts";
-import { costHeadline, costsByElement, formatBudgetStatus } from "./cost-text.ts";
+import { costHeadline, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
 import { describeEstimate, describeSimulated, formatInterval, isEstimate } from "./describe-refinement.ts";
 import {
   formatCoverage,
@@ -238,9 +238,9 @@ function costTile(design: Design, report: HeadlineReport): MetricTile {
     const detail = `${budget.met ? "Within" : "Over"} ${formatSloValues(budget).target} budget`;
     return { ...tile, status: budget.met ? "met" : "missed", detail };
   }
-  const [unpriced, ...others] = report.nodes.filter(({ monthlyCost }) => monthlyCost === null);
+  const [unpriced, ...others] = excludedComponents(report.cost).unpriced;
   if (unpriced !== undefined) {
-    const excluded = others.length === 0 ? nodeName(design, unpriced.id) : `${others.length + 1} components`;
+    const excluded = others.length === 0 ? nodeName(design, unpriced) : `${others.length + 1} components`;
     return { ...tile, status: "info", subject: `Excludes ${excluded}`, detail: "" };
   }
   const [largest] = costsByElement(design, report);
