@@ -1,3 +1,4 @@
+import { Plus } from "lucide-react";
 import { useState } from "react";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
@@ -16,7 +17,7 @@ export function QuickAddField({ onAdd }: { readonly onAdd: (design: Design) => v
   return (
     <div>
       <div className={styles["line"]}>
-        <span aria-hidden="true">/</span>
+        <Plus size={16} aria-hidden="true" />
         <input
           aria-label="Type components to start a new design"
           placeholder="users 1k/s -> api -> redis"
