@@ -1,6 +1,9 @@
 import { useDeferredValue, useMemo } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
+import { handledByOf } from "#src/core/planning/journeys/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
+import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import styles from "../notices.module.css";
 import { PaneDetails, PaneLink, PaneNote } from "../pane-text.tsx";
@@ -28,24 +31,31 @@ export function TrafficNotices({ level }: Pick<TrafficWarning, "level">) {
   );
 }
 
-function Notice({ message, fix, apply }: TrafficWarning) {
+function Notice({ check, edges, message, fix, apply }: TrafficWarning) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
+  const needsService = useSession(
+    ({ design }) =>
+      check === "dead-end" &&
+      edges.length > 0 &&
+      [...design.journeys.keys()].some((id) => handledByOf(design, id)?.current.length === 0),
+  );
   return (
     <div className={styles["notice"]} data-tone="near">
       <p>
         {message}{" "}
-        {apply === undefined || isReadOnly ? (
+        {(apply === undefined && !needsService) || isReadOnly ? (
           `${fix}.`
         ) : (
           <PaneLink
             onClick={({ currentTarget }) => {
               // The fix removes this button.
               currentTarget.closest<HTMLElement>("[role=tabpanel]")?.focus();
-              session.runOrNotify(fix, apply, null);
+              if (apply === undefined) uiStore(session).set(isHandledByOpenSlice, true);
+              else session.runOrNotify(fix, apply, null);
             }}
           >
-            {fix}
+            {apply === undefined ? "Choose a service in Handled by" : fix}
           </PaneLink>
         )}
       </p>
