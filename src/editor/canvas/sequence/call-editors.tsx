@@ -1,7 +1,8 @@
 import { type FormEvent, type ReactElement, useLayoutEffect, useRef, useState } from "react";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -11,12 +12,16 @@ import { edgesBehind, routableEdges } from "#src/core/planning/journeys/pass-thr
 import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { succeed } from "#src/core/util/result.ts";
+import { quotedIfNeeded } from "#src/editor/quick-add/suggestions.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
-import { CommandPalette } from "#src/editor/widgets/command-palette.tsx";
+import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
+import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { commandFor } from "../insert/target-picker.tsx";
 import { callsOf, forEachOf, indexesOf, type RouteEdit } from "./row-commands.ts";
@@ -184,20 +189,33 @@ export function CallPicker({
       index: previous === undefined ? journeyCallsOf(design, catalog, journeyId, callerId).length : previous + 1,
     };
   });
-  const toCommand = (node: DesignNode) => ({
+  const toCommand = (node: DesignNode, create: RouteEdit = succeed): PaletteCommand => ({
     ...commandFor(node),
     onRun: () => {
       const add = forEachOf(
         addCall,
         positions.map((position) => ({ ...position, targetId: node.id })),
       );
-      if (edit(`Add call from ${caller} to ${nodeName(design, node.id)}`, add, positions[0])) onAdd();
+      const command: RouteEdit = (current, args) => {
+        const created = create(current, args);
+        return created.ok ? add(created.value, args) : created;
+      };
+      if (edit(`Add call from ${caller} to ${node.name ?? node.id}`, command, positions[0])) onAdd();
     },
   });
+  const isCallable = ({ id, kind }: DesignNode): boolean =>
+    !callerIds.includes(id) && !isContainerKind(kind) && catalog.get(kind)?.role !== "source";
+  const offerToCreate = (name: string): readonly PaletteCommand[] => {
+    // The arrow only places the component. `addCall` connects it for this journey alone.
+    const { drawn } = planText(parseTextSyntax(`-> ${quotedIfNeeded(name)}`), { design, selected: new Set(callerIds) });
+    const create: RouteEdit = (current) =>
+      upsertRecords(current, { records: { ...drawn, edges: [] }, kinds: kindDirectory });
+    return drawn.nodes
+      .filter((node) => !design.nodes.has(node.id) && isCallable(node))
+      .map((node) => toCommand(node, create));
+  };
   const connected = new Set(edgesBehind(design, routableEdges(design, firstId)).map(({ edge }) => edge.target));
-  const commands = [...design.nodes.values()]
-    .filter(({ id, kind }) => !callerIds.includes(id) && !isContainerKind(kind) && catalog.get(kind)?.role !== "source")
-    .map(toCommand);
+  const commands = [...design.nodes.values()].filter(isCallable).map((node) => toCommand(node));
   return (
     <CommandPalette
       open
@@ -209,6 +227,7 @@ export function CallPicker({
         const groups = [
           { id: "connected", heading: "Connected", commands: matches.filter(({ id }) => connected.has(id)) },
           { id: "other", heading: "New connection", commands: matches.filter(({ id }) => !connected.has(id)) },
+          { id: "new", heading: "New component", commands: query === "" ? [] : offerToCreate(query) },
         ];
         // Enter must pick a component whose whole name was typed.
         return groups[1]?.commands[0]?.label.toLowerCase() === query.toLowerCase() ? groups.toReversed() : groups;
