@@ -53,6 +53,31 @@ test("makes two calls parallel and undoes it by keyboard", async ({ page }) => {
   await expect(button(page, "Checkout")).toHaveAttribute("aria-expanded", "false");
 });
 
+test("creates a call's target in one undo step, and shrinks to fit it", async ({ page }) => {
+  await openCheckout(page);
+  await page.getByRole("radio", { name: "Sequence" }).click();
+  await call(page, payment).press("a");
+  await page.getByPlaceholder("Order service calls…").fill("Voucher service");
+  await press(page, "Enter");
+  const added = call(page, "Order service to Voucher service");
+  await expect(added).toBeFocused();
+  await expect(added).toBeInViewport({ ratio: 0.99 });
+  await press(page, "Control+z", "Escape");
+  await expect(componentNode(page, "Stripe")).toBeVisible();
+  await expect(componentNode(page, "Voucher service")).toHaveCount(0);
+});
+
+test("offers Handled by if a journey's service is deleted", async ({ page }) => {
+  await openCheckout(page);
+  await componentNode(page, "Order service").click();
+  await press(page, "Delete");
+  const fix = button(page, "Choose a service in Handled by");
+  await fix.click();
+  await page.getByRole("dialog").getByLabel("Checkout is handled by").selectOption({ label: "Menu service" });
+  await press(page, "Escape");
+  await expect(fix).toBeHidden();
+});
+
 test("edits calls with the mouse", async ({ page }) => {
   await openCheckout(page);
   await page.getByRole("radio", { name: "Sequence" }).click();

@@ -8,6 +8,8 @@ import { once } from "#src/core/util/once.ts";
 import { readSvgSize } from "#src/io/image-size.ts";
 import { textArea } from "#src/io/report/page-layout.ts";
 import { sequenceBlocks } from "#src/io/report/sections/sequences.ts";
+import { palettes } from "#src/io/svg/palette.ts";
+import { drawSequence } from "#src/io/svg/sequence/draw-sequence.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 
 const overlap = (a: Box, b: Box): boolean =>
@@ -56,7 +58,17 @@ describe.each([...realisticDesigns, ...generatedDesigns(5)])("sequence diagrams 
     }
   });
 
-  it("fit a page at a legible size, with every call in the full report", () => {
+  it("use the overload color only for overloads", () => {
+    for (const sequence of sequences().filter(({ items }) => items.length > 0))
+      for (const demandUtilization of [0.5, 2]) {
+        const nodes = report().nodes.map((node) => ({ ...node, demandUtilization }));
+        const layout = layoutSequence(open(), sequence, { showMetrics: true, nodes });
+        const { body } = drawSequence(open(), layout, { theme: "light" });
+        expect(body.includes(palettes.light.overText)).toBe(demandUtilization > 1);
+      }
+  });
+
+  it("fit a page at a legible size, with the slowest call in the summary and every call in the full report", () => {
     for (const sequence of sequences()) {
       const imagesOf = (height: number | null) =>
         sequenceBlocks({ design: open(), report: report() }, sequence, height, []).flatMap((block) =>
@@ -68,6 +80,8 @@ describe.each([...realisticDesigns, ...generatedDesigns(5)])("sequence diagrams 
           expect((sequenceFonts.chip.size * textArea.width) / readSvgSize(svg).width).toBeGreaterThanOrEqual(7);
         }
       const { rows } = layoutSequence(open(), sequence, { showMetrics: true, showAsyncCalls: true });
+      const slowest = rows.find(({ latency }) => latency?.isSlowest);
+      if (slowest !== undefined) expect(imagesOf(270)[0]?.svg).toContain(`Step ${slowest.number}:`);
       expect(imagesOf(null).flatMap(({ svg }) => svg.match(/Step [\d.–]+:/g) ?? [])).toEqual(
         rows.map(({ number }) => `Step ${number}:`),
       );

@@ -20,7 +20,8 @@ import {
   type TextBlock,
 } from "./sequence-layout.ts";
 
-const latencyWidth = 156;
+/** On a phone, the column has space only for numbers. */
+const latencyWidth = ({ width }: SequenceOptions): number => (width !== undefined && width < 560 ? 76 : 156);
 const margin = 12;
 const cardGap = { min: 4, usual: 28, max: 110 } as const;
 const minDiagramWidth = 320;
@@ -35,7 +36,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const shown = list.rows.slice(range.start, range.end);
   const hasColumn = options.showMetrics && shown.length > 0 && sequence.meanMs !== null;
   const times = options.showMetrics ? rowLatencies(list.rows, sequence.meanMs) : noLatencies;
-  const columnWidth = hasColumn ? latencyWidth : 0;
+  const columnWidth = hasColumn ? latencyWidth(options) : 0;
   const numberWidth = Math.max(24, ...shown.map(({ number }) => textWidth(number, sequenceFonts.title.size, 600) + 12));
   const numberX = (isEditable ? 22 : margin) + numberWidth / 2;
   const left = numberX + numberWidth / 2 + 4;
@@ -80,8 +81,8 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
     options.footnote,
   ];
   const noteText = notes.filter(Boolean).join(" ");
-  const note =
-    noteText === "" ? null : textBlock(noteText, sequenceFonts.chip, margin + 4, bottom + 8, latencyX - 3 * margin);
+  const noteWidth = Math.min(latencyX, Math.max(minDiagramWidth, available ?? latencyX)) - 3 * margin;
+  const note = noteText === "" ? null : textBlock(noteText, sequenceFonts.chip, margin + 4, bottom + 8, noteWidth);
   const requestIndex = request === undefined ? -1 : list.rows.indexOf(request);
   const spans = [
     ...list.activations.filter(({ start }) => start !== requestIndex),

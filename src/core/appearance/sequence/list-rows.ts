@@ -107,7 +107,9 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
     const hops = isUnfolded || via.isExpanded ? [step] : path;
     const last = hops.at(-1) ?? step;
     const isAsyncRoot = isAfterResponse && parentKey === null;
-    const canFold = depth === options.maxDepth || (isAsyncRoot && options.showAsyncCalls !== true);
+    const isTooDeep =
+      depth >= (options.maxDepth ?? Number.POSITIVE_INFINITY) && !options.visibleKey?.startsWith(`${step.key}/`);
+    const canFold = isTooDeep || (isAsyncRoot && options.showAsyncCalls !== true);
     const callCount = canFold ? allSteps(last.items).length : 0;
     const isFolded = callCount > 0 && !calls.isExpanded && !via.isExpanded;
     const names = path.slice(0, -1).map((hop) => participantName(design, targetsOf(hop)));
@@ -133,8 +135,8 @@ export function listRows(design: Design, sequence: JourneySequence, options: Seq
       ],
       details: [
         ...(names.length === 0 || isUnfolded ? [] : [{ text: `via ${names.join(", ")}`, ...via }]),
+        ...overloadChips(design, hops, options),
         ...[
-          describeOverload(design, hops, options),
           describeSpread(design, hops.findLast(({ spread }) => spread !== undefined) ?? last, options),
           describeOmission(last, steps, numbers),
         ].flatMap((text) => (text ? { text } : [])),
@@ -212,11 +214,16 @@ function labelOf(
   return labels.find(Boolean) ?? callLabel(design, journey, { ...last.call, caller, callIndex: null });
 }
 
-function describeOverload(design: Design, hops: readonly Step[], { showMetrics, nodes = [] }: SequenceOptions): string {
+function overloadChips(
+  design: Design,
+  hops: readonly Step[],
+  { showMetrics, nodes = [] }: SequenceOptions,
+): readonly ChipContent[] {
   const targets = showMetrics ? hops.flatMap(targetsOf) : [];
   const node = nodes.find(({ id, demandUtilization }) => demandUtilization > 1 && targets.includes(ownerId(id)));
-  if (node === undefined) return "";
-  return targets.length === 1 ? "overloaded" : `overloaded: ${participantName(design, [ownerId(node.id)])}`;
+  if (node === undefined) return [];
+  const text = targets.length === 1 ? "overloaded" : `overloaded: ${participantName(design, [ownerId(node.id)])}`;
+  return [{ text, isOverload: true }];
 }
 
 /** A copy with this fraction of the requests is the main one, as with a standby region or a canary. */

@@ -14,6 +14,8 @@ export interface SequenceOptions {
   readonly showAsyncCalls?: boolean;
   /** Folds the calls that are nested deeper. The source's calls have a depth of 1. */
   readonly maxDepth?: number;
+  /** The key of a row that `maxDepth` never hides. */
+  readonly visibleKey?: string | undefined;
   /** Ends the note below the diagram. */
   readonly footnote?: string;
   /** Marks guesses and expandable chips, and leaves space for `addCall`. */
@@ -43,6 +45,7 @@ export interface SequenceChip {
   /** The key to add to or remove from `expanded`. */
   readonly toggle?: string;
   readonly isExpanded?: boolean;
+  readonly isOverload?: boolean;
 }
 
 export interface RowLatency {

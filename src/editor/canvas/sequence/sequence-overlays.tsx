@@ -78,24 +78,24 @@ export function ParticipantButtons({ editor }: { readonly editor: SequenceEditor
   );
 }
 
+const minTargetPx = 24;
+
 interface ChipButtonProps {
   readonly chip: SequenceChip;
+  readonly zoom: number;
   readonly isTabStop: boolean;
   readonly onToggle: (key: string) => void;
 }
 
-export function ChipButton({ chip, isTabStop, onToggle }: ChipButtonProps): ReactElement | null {
+export function ChipButton({ chip, zoom, isTabStop, onToggle }: ChipButtonProps): ReactElement | null {
   const { text, box, toggle, isExpanded = false, guessedEdge } = chip;
   const [isOpen, setOpen] = useState(false);
   // The menu compares the metrics of each alternative.
   const isRedacted = useSession(({ redaction }) => redaction !== null);
+  const height = minTargetPx / zoom;
   const shared = {
     className: styles["chip"],
-    style: boxStyle({
-      ...box,
-      y: box.y + box.height / 2 - Math.max(12, box.height / 2),
-      height: Math.max(24, box.height),
-    }),
+    style: boxStyle({ ...box, y: box.y + (box.height - height) / 2, height }),
     tabIndex: isTabStop ? 0 : -1,
   };
   if (toggle !== undefined)

@@ -23,6 +23,7 @@ import { useSequenceImages } from "./use-sequence-images.ts";
 interface SequenceSheetProps {
   readonly journeyId: string;
   readonly layout: SequenceLayout;
+  readonly zoom: number;
   readonly scroller: HTMLElement | null;
   readonly setScroller: (element: HTMLElement | null) => void;
   readonly expanded: ReadonlySet<string>;
@@ -38,6 +39,7 @@ const menuIds = [
 export function SequenceSheet({
   journeyId,
   layout,
+  zoom,
   scroller,
   setScroller,
   expanded,
@@ -46,15 +48,14 @@ export function SequenceSheet({
   const editor = useSequenceEditor(journeyId, layout);
   const { session, design, selected, popup, select, setPopup } = editor;
   const { rows, width, height, headerHeight, latencyX, addCall } = layout;
-  const numbersWidth = (layout.participants[0]?.box.x ?? 0) - 3.5;
   const isReadOnly = useIsReadOnly();
   const isComputing = useComputing();
   const images = useSequenceImages(design, layout);
-  const [drag, startDrag] = useRowDrag(editor, scroller);
+  const [drag, startDrag] = useRowDrag(editor, scroller, zoom);
   const actions = sequenceActions(editor, isReadOnly);
   useRegisteredActions(actions);
   useSequenceKeys(editor, actions, scroller);
-  useRowFocus(editor, scroller);
+  useRowFocus(editor, scroller, zoom);
   const toggle = (key: string): void =>
     setExpanded(new Set(expanded.has(key) ? [...expanded].filter((each) => each !== key) : [...expanded, key]));
   const unfoldCallsOf = (ids: readonly string[]): void =>
@@ -103,7 +104,11 @@ export function SequenceSheet({
         className={styles["scroller"]}
         style={{ scrollPadding: `${headerHeight + 8}px ${width - latencyX}px 8px 0` }}
       >
-        <div className={styles["sheet"]} style={{ width, height }} aria-busy={images.body === undefined || isComputing}>
+        <div
+          className={styles["sheet"]}
+          style={{ width, height, zoom }}
+          aria-busy={images.body === undefined || isComputing}
+        >
           <div className={styles["header"]} style={{ height: headerHeight }}>
             {images.header && <img alt="" {...images.header} />}
             <ParticipantButtons editor={editor} />
@@ -114,8 +119,8 @@ export function SequenceSheet({
             )}
           </div>
           <div className={styles["body"]}>
-            <div className={styles["numbers"]} style={{ width: numbersWidth, marginRight: -numbersWidth }}>
-              {images.body && <img alt="" {...images.body} style={{ clipPath: numbersClip(layout) }} />}
+            <div className={styles["pinned"]}>
+              {images.body && <img alt="" {...images.body} style={{ clipPath: pinnedClip(layout) }} />}
             </div>
             {images.body && <img alt="" {...images.body} />}
             {images.latency && (
@@ -134,6 +139,7 @@ export function SequenceSheet({
               <ChipButton
                 key={`${row.key} ${chip.toggle ?? chip.text}`}
                 chip={chip}
+                zoom={zoom}
                 isTabStop={row === selected}
                 onToggle={toggle}
               />
@@ -200,11 +206,12 @@ export function SequenceSheet({
   );
 }
 
-/** Leaves out the title and the note, which run across the column of numbers. */
-function numbersClip({ after, note, headerHeight, width, height }: SequenceLayout): string {
-  const band = (y: number, length: number): string => `M0 ${y}h${width}v${length}H0Z`;
-  const gaps = [after?.title, note].flatMap((text) => (text ? band(text.box.y - headerHeight, text.box.height) : []));
-  return `path(evenodd, "${band(0, height)}${gaps.join("")}")`;
+/** Outlines the step numbers, the title of the async work, and the note. */
+function pinnedClip({ participants, after, note, headerHeight, height }: SequenceLayout): string {
+  const texts = [after?.title.box, note?.box].map((box) =>
+    box ? `M0 ${box.y - headerHeight - 1}H${box.x + box.width + 4}v${box.height + 2}H0Z` : "",
+  );
+  return `path("M0 0H${(participants[0]?.box.x ?? 0) - 3.5}V${height}H0Z${texts.join("")}")`;
 }
 
 /** Announces the total after an edit is solved. The load slider announces its own steps. */
@@ -252,7 +259,11 @@ function useSequenceKeys(editor: SequenceEditor, actions: readonly Action[], scr
 }
 
 /** Moves the focus with the selection, and returns it there if an edit or a closing popup drops it. */
-function useRowFocus({ selected, popup, design, layout }: SequenceEditor, scroller: HTMLElement | null): void {
+function useRowFocus(
+  { selected, popup, design, layout }: SequenceEditor,
+  scroller: HTMLElement | null,
+  zoom: number,
+): void {
   const isOpening = useRef(true);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes can remove the focused element.
   useLayoutEffect(() => {
@@ -271,11 +282,12 @@ function useRowFocus({ selected, popup, design, layout }: SequenceEditor, scroll
     const { box, labelBlock, arrow } = selected;
     const nearest = (now: number, min: number, max: number): number => Math.min(Math.max(now, min), max);
     const right = Math.max(arrow.toX, labelBlock.box.x + labelBlock.box.width) + 40 + layout.width - layout.latencyX;
+    const bottom = selected === layout.rows.at(-1) ? layout.height : box.y + box.height + 24;
     scroller.scrollTo(
       selected === layout.rows[0]
         ? 0
         : nearest(scroller.scrollLeft, right - scroller.clientWidth, labelBlock.box.x - 100),
-      nearest(scroller.scrollTop, box.y + box.height + 24 - scroller.clientHeight, box.y - layout.headerHeight - 24),
+      nearest(scroller.scrollTop, zoom * bottom - scroller.clientHeight, zoom * (box.y - layout.headerHeight - 24)),
     );
   }, [scroller, selected?.key, selected?.box.y]);
 }

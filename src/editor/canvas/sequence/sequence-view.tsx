@@ -13,6 +13,9 @@ import { EmptyState } from "#src/editor/widgets/empty-state.tsx";
 import styles from "./sequence.module.css";
 import { SequenceSheet } from "./sequence-sheet.tsx";
 
+/** A wide sequence shrinks to fit, down to this scale. A wider one would be hard to read, so it scrolls. */
+const minZoom = 0.8;
+
 /** Shows the selected journey as an editable sequence diagram, in place of the diagram. */
 export function SequenceView(): ReactElement | null {
   const journeyId = useUi(selectedJourneySlice);
@@ -45,6 +48,8 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
     () => sequence && layoutSequence(design, sequence, { width, showMetrics, nodes, expanded, isEditable: true }),
     [design, sequence, width, showMetrics, nodes, expanded],
   );
+  const fit = layout === null ? 1 : width / layout.width;
+  const zoom = fit < minZoom ? 1 : fit;
   return (
     <section className={styles["view"]} aria-label={`Sequence of ${journeyName(design, journeyId)}`}>
       {layout === null ? (
@@ -52,7 +57,7 @@ function JourneySequenceView({ journeyId }: { readonly journeyId: string }): Rea
           {problem} To see the sequence, undo your last change or fix the error in the diagram.
         </EmptyState>
       ) : (
-        <SequenceSheet {...{ journeyId, layout, scroller, setScroller, expanded, setExpanded }} />
+        <SequenceSheet {...{ journeyId, layout, zoom, scroller, setScroller, expanded, setExpanded }} />
       )}
     </section>
   );

@@ -19,6 +19,7 @@ const scrollMarginPx = 24;
 export function useRowDrag(
   { layout, move }: SequenceEditor,
   scroller: HTMLElement | null,
+  zoom: number,
 ): readonly [RowDrag | null, (event: PointerEvent, row: SequenceRow) => void] {
   const [drag, setDrag] = useState<RowDrag | null>(null);
   function start({ clientY: startY }: PointerEvent, row: SequenceRow): void {
@@ -29,10 +30,14 @@ export function useRowDrag(
       if (scroller === null || stop.signal.aborted || (current === null && Math.abs(pointerY - startY) < thresholdPx))
         return;
       const { top, bottom } = scroller.getBoundingClientRect();
-      const inView = clamp(pointerY, top + layout.headerHeight + scrollMarginPx, bottom - scrollMarginPx);
+      const inView = clamp(pointerY, top + zoom * layout.headerHeight + scrollMarginPx, bottom - scrollMarginPx);
       // Each scroll event calls this again, until the pointer leaves the margin.
       scroller.scrollTop += (pointerY - inView) / 4;
-      const y = clamp(pointerY - top + scroller.scrollTop, layout.headerHeight, layout.height - row.box.height / 2);
+      const y = clamp(
+        (pointerY - top + scroller.scrollTop) / zoom,
+        layout.headerHeight,
+        layout.height - row.box.height / 2,
+      );
       current = { row, y, drop: findDrop(layout.rows, row, y) };
       setDrag(current);
     };

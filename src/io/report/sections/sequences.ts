@@ -51,17 +51,22 @@ export function sequenceBlocks(
   return [heading(3, name, `sequence-of-${sequence.journey}`), ...charts];
 }
 
-/** Omits async work first, then the deepest calls, and then the last rows. */
+/** Omits async work first, then the deepest calls, and then the last or first rows, but never the slowest step. */
 function fold(layOut: LayOut, height: number): SequenceLayout {
   const whole = layOut({});
   if (fits(whole, height)) return whole;
   const footnote = "Some calls are omitted. The full report shows them all.";
+  const visibleKey = whole.rows.find(({ latency }) => latency?.isSlowest)?.key;
   for (const maxDepth of [Number.POSITIVE_INFINITY, 5, 4, 3, 2]) {
-    const end = layOut({ maxDepth }).rows.filter((row) => !row.isAfterResponse).length;
-    const layout = layOut({ maxDepth, footnote, range: { start: 0, end } });
+    const end = layOut({ maxDepth, visibleKey }).rows.filter((row) => !row.isAfterResponse).length;
+    const layout = layOut({ maxDepth, visibleKey, footnote, range: { start: 0, end } });
     if (end > 0 && fits(layout, height)) return layout;
   }
-  return longestFit(layOut, { maxDepth: 2, footnote }, 0, height);
+  const options = { maxDepth: 2, visibleKey, footnote };
+  const end = layOut(options).rows.findIndex(({ key }) => key === visibleKey) + 1;
+  let start = Math.max(0, end - maxRows);
+  while (start < end - 1 && !fits(layOut({ ...options, range: { start, end } }), height)) start++;
+  return longestFit(layOut, options, start, height);
 }
 
 function split(layOut: LayOut): readonly SequenceLayout[] {
