@@ -1,6 +1,6 @@
 import { formatCallDetails } from "#src/core/assumptions/guessed-traffic.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName } from "#src/core/design/names.ts";
 import { applyConnectionEdit, routableUsesOf } from "#src/core/planning/journeys/toggle-connection.ts";
 import { showSequence } from "#src/editor/shared/journeys/sequence-view-state.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
@@ -16,13 +16,13 @@ export function EdgeJourneys({ design, edge }: { readonly design: Design; readon
   const isUnused = uses.every(({ calls }) => calls.length === 0) && edge.settings?.["weight"] !== 0;
   const rows = uses.filter(({ isListed }) => isListed || isUnused);
   if (rows.length === 0) return null;
-  const rest = rows.length < uses.length ? " Other journeys follow the settings below." : "";
+  const rest = rows.length < uses.length ? " Journeys that aren't listed follow the settings below." : "";
   return (
     <InspectorSection title="Journeys">
-      <p className={styles["remark"]} role="status">
+      <p className={styles["quiet"]} role="status">
         {isUnused
           ? "No journey uses this connection."
-          : `The routes of these journeys set the calls of ${nodeName(design, edge.source)}.${rest}`}
+          : `To change how a journey uses this connection, edit its sequence.${rest}`}
       </p>
       {rows.map(({ journey: { id: journeyId }, calls }) => {
         const name = journeyName(design, journeyId);
