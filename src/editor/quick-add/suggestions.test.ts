@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { applyQuickAdd } from "#tests/support/editor/apply-quick-add.ts";
-import { quotedIfNeeded, suggestionsAt } from "./suggestions.ts";
+import { suggestionsAt } from "./suggestions.ts";
 
 function suggested(text: string, before?: string) {
   const { plan, design } = applyQuickAdd(text, before === undefined ? undefined : applyQuickAdd(before).design);

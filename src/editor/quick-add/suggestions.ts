@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/components/node-suggestions.ts";
-import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
 import { writeJourneyHeader } from "#src/io/text-syntax/write-journey-blocks.ts";
@@ -82,12 +82,4 @@ function insertTextFor({ title, selection }: NodeSuggestion): string {
   const { kind } = selection.component;
   if (recognizeName(title).kind === kind && quotedIfNeeded(title) === title) return title;
   return `${quotedIfNeeded(title)} (${(catalog.get(kind)?.title ?? kind).toLowerCase()})`;
-}
-
-/** Quotes a name that contains symbols or quantities so that the parser doesn't treat them as syntax. */
-export function quotedIfNeeded(name: string): string {
-  const { nodes, arrows, notes, warnings } = parseTextSyntax(name);
-  const [only] = nodes;
-  const isPlain = nodes.length === 1 && arrows.length + notes.length + warnings.length === 0 && only?.at.from === 0;
-  return isPlain && only.at.to === name.length && only.typeText === undefined ? name : `"${name.replaceAll('"', "")}"`;
 }

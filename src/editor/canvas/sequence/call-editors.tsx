@@ -13,14 +13,13 @@ import { formatFieldAmount, parseAmount } from "#src/core/util/amounts/parse-amo
 import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
-import { quotedIfNeeded } from "#src/editor/quick-add/suggestions.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { CommandPalette, type PaletteCommand } from "#src/editor/widgets/command-palette.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { rankCommands } from "#src/editor/widgets/rank-commands.ts";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
-import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
+import { parseTextSyntax, quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { planText } from "#src/io/text-syntax/plan-text.ts";
 import { isContainerKind } from "../canvas-store.ts";
 import { commandFor } from "../insert/target-picker.tsx";
