@@ -86,6 +86,13 @@ describe("journey steps", () => {
     expect(describeAlternatives(steps.steps)).toBe("");
   });
 
+  it("count a rare, slow parallel call for the requests that wait for it", () => {
+    const calls = { "client a": {}, "a b": { order: 1 }, "a c": { order: 1, calls: 0.05 }, "a d": { order: 2 } };
+    const steps = stepsOf(reportOf(services({ a: 4, b: 9, c: 149, d: 2 }, calls)));
+    expect(summaryOf(steps)).toEqual(["1 a +5 ms", "2 b +9.5 ms", "3 c +7.5 ms", "4 d +3 ms"]);
+    expect(steps.steps.map(({ startMs }) => Math.round(startMs))).toEqual([0, 5, 5, 22]);
+  });
+
   it("describe a load balancer's targets as alternatives", () => {
     const { steps } = stepsOf(reportOf(sketchFrom("users 10/s -> lb -> api a, api b")));
     expect(describeAlternatives(steps)).toBe("A request goes to one of the components in step 2.");
