@@ -105,10 +105,7 @@ function identifyText(
 /** Plain arrows are both D2 and text syntax, so the extension decides unless a request rate shows that it's a sketch. */
 function detectOtherFormat(text: string, name: string): ReadableFormat | null {
   const format = detectFormat(text, name);
-  if (format?.folder !== "d2" || !isSketch(text)) return format;
-  // A journey block looks like a D2 container with a label.
-  if (hasJourneyBlock(text)) return null;
-  return hasRate(text) ? detectFormat(text) : format;
+  return format?.folder === "d2" && hasRate(text) && isSketch(text) ? detectFormat(text) : format;
 }
 
 function rejectLoadTest(name: string): DesignReadResult {
@@ -167,7 +164,9 @@ export function detectFormat(text: string, fileName = ""): ReadableFormat | null
   if (isDesignText(text)) return null;
   const matches = ({ folder }: ReadableFormat) =>
     detectors[`../formats/${folder}/detect.ts`]?.(text) || (folder === "d2" && /\.d2$/i.test(fileName));
-  return readableFormats.find(matches) ?? null;
+  const format = readableFormats.find(matches) ?? null;
+  // A journey block looks like a D2 container with a label.
+  return format?.folder === "d2" && hasJourneyBlock(text) && isSketch(text) ? null : format;
 }
 
 /** A design's notes can quote any other format. An Excalidraw export isn't a design file, although it embeds one. */

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
+import { detectFormat } from "../files/identify-file.ts";
 import { hasJourneyBlock, isSketch } from "./detect-sketch.ts";
 import { openText } from "./open-text.ts";
 import { parsePastedText } from "./parse-pasted-text.ts";
@@ -152,6 +153,7 @@ test.each([
 });
 
 test("detects a block in a file and on the clipboard", () => {
+  expect(detectFormat(browse)).toBeNull();
   expect([isSketch(browse), hasJourneyBlock(browse), parsePastedText(browse)?.journeys?.length]).toEqual([
     true,
     true,
