@@ -1,4 +1,5 @@
 import type { Design, DesignNode, Settings } from "#src/core/design/document.ts";
+import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { applySpec } from "#src/features/interview/model/evaluation/apply-spec.ts";
 import { loadReferenceDesign } from "#src/features/interview/model/questions/question-designs.ts";
@@ -47,7 +48,7 @@ export async function completeInterview(): Promise<Recording> {
     }
   };
   function recordDesign(design: Design, disclosure?: { readonly label: string; readonly cause: string }): void {
-    const { events } = appendSteps(recording, design);
+    const { events } = appendSteps(recording, clearBrokenLinks(design));
     const step = events.at(-1);
     if (step?.type !== "design") return;
     const labelFields =
