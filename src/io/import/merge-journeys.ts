@@ -56,8 +56,8 @@ export function mergeJourneys(
       : "Replaced by the measured journeys";
     return rows.change({ id: `remove-journey:${id}`, title: name, reason, change: "removed" }, !isEdited) ? [id] : [];
   });
-  const keptIds = others.flatMap(({ id, route }) => (route === undefined || oldIds.includes(id) ? [] : id));
-  const previousRate = sumBy(replaced, ({ id, ratePerSecond = 0 }) => (keptIds.includes(id) ? 0 : ratePerSecond));
+  const ownIds = others.flatMap(({ id, route }) => (route === undefined || oldIds.includes(id) ? [] : id));
+  const previousRate = sumBy(replaced, ({ id, ratePerSecond = 0 }) => (ownIds.includes(id) ? 0 : ratePerSecond));
   const hasRates = typedRates(choices).length > 0 || measured.some(({ ratePerSecond }) => ratePerSecond !== undefined);
   const rateOf = createRateFinder(measured, hasRates ? choices : { ratePerSecond: previousRate });
 
@@ -97,7 +97,7 @@ export function mergeJourneys(
       return removed.ok ? removed.value : remaining;
     },
     // Measured connections have calls only for the measured journeys.
-    keepJourneyCalls(current, { ...design, journeys }, keptIds),
+    keepJourneyCalls(current, { ...design, journeys }, ownIds),
   );
 }
 

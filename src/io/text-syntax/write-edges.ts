@@ -45,7 +45,7 @@ export function writeEdges(design: Design): readonly EdgeText[] {
       ...(operator === "->" && mode !== undefined ? [mode === "replication" ? "as replication" : "synchronous"] : []),
       ...writeCallOptions(userSettings(edge), weighted.has(edge.id)),
       ...(edge.drawnOnly === false ? ["not a reply"] : []),
-      // In a journey block, a loop with no stated end is an error.
+      // In a journey block, a loop with only a guessed end is an error.
       ...(hasRoutes && edge.settings?.["mode"] !== "replication" && isGuessed(edge, "endsLoop") ? ["ends loop"] : []),
       ...(isRoutesOnly(edge) ? ["routes only"] : []),
       ...(targetGroups.has(edge.id) ? [`target group ${targetGroups.get(edge.id)}`] : []),

@@ -5,7 +5,7 @@ import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { listedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
+import { joinsPrevious, listedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
 import { carriedFields, isRoutesOnly, reachedNodes, sideEdges, withTypedShares } from "./implied-calls.ts";
 import { toCacheName } from "./list-block-calls.ts";
 import { quoteText } from "./quoted-text.ts";
@@ -85,7 +85,7 @@ export function writeJourneyHeader(design: Design, journey: Journey): string {
 function splitIntoSteps(calls: readonly RouteCall[]): readonly (readonly RouteCall[])[] {
   const steps: RouteCall[][] = [];
   for (const [index, call] of calls.entries()) {
-    if (call.parallel === undefined || call.parallel !== calls[index - 1]?.parallel) steps.push([]);
+    if (!joinsPrevious(calls, index)) steps.push([]);
     steps.at(-1)?.push(call);
   }
   return steps;
