@@ -6,7 +6,7 @@ import { machineOrServiceSettings } from "#src/core/component-api/machine-settin
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { ownWritesVisible } from "#src/core/component-api/sharding.ts";
 import { diskAndMemorySettings, storageSpecOf } from "#src/core/component-api/storage-settings.ts";
-import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
+import { parallelReliability, serveAndReplicate } from "#src/core/component-api/visit-programs.ts";
 import { byDefinition, estimate, published, toggle } from "#src/core/design/setting-builders.ts";
 
 const settings = v.intersect([
@@ -64,7 +64,7 @@ export default defineKind({
   cost: databaseCost,
   serving: servingOf,
   /** Serves reads. Replicated writes are applied and forwarded to cascading replicas. */
-  visit: (context) => (context.operation === "read" ? serveThenCall(context) : context.serve(context.replicate(false))),
+  visit: (context) => serveAndReplicate(context, false),
 
   data: (settings) => storageSpecOf(settings, settings.instances, null),
   reliability: (settings) =>

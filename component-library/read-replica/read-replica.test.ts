@@ -4,7 +4,7 @@ import replica from "./definition.ts";
 
 test("serves reads, applies writes, and forwards them to its own replicas", () => {
   expect(recordVisit(replica, {})).toBe("serve(calls in order)");
-  expect(recordVisit(replica, {}, { operation: "write" })).toBe("serve(replicate)");
+  expect(recordVisit(replica, {}, { operation: "write" })).toBe("serve(calls in order then replicate)");
 });
 
 test("16,000 reads/s and 3,200 applied writes/s use 60% of one replica", () => {

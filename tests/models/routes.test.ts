@@ -205,7 +205,7 @@ describe("listed calls", () => {
   it("run at every component type", () => {
     const skipping = [...catalog.values()].filter(({ id, isContainer, role }) => {
       if (isContainer || role === "source") return false;
-      return (role === "replica" ? (["read"] as const) : (["read", "write"] as const)).some((operation) => {
+      return (["read", "write"] as const).some((operation) => {
         const text = routed("x", ["a"], operation);
         const edges: EdgeText[] = [
           ["client", "x", { condition: operation, mode: "synchronous" }],
@@ -336,4 +336,18 @@ it("reports no cache condition if the caller only writes to its cache", () => {
     "write",
   );
   expect(reportOf(text).edge("api-db")).toMatchObject({ condition: "always", callsPerSecond: 100 });
+});
+
+it("makes a replica's listed call on each replicated write in both solvers", () => {
+  const route = [{ caller: "replica", calls: [{ edge: "replica-queue" }] }];
+  const text = connected(
+    [
+      ["db", "replica"],
+      ["replica", "queue"],
+    ],
+    "write",
+    { route },
+  );
+  expect(ratesOf(reportOf(text))).toMatchObject({ queue: 100 });
+  expectSolversAgree(text);
 });
