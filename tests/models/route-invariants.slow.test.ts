@@ -1,14 +1,18 @@
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { type PreparedAnalysis, prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { isListable } from "#src/core/compile/resolve/listed-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { seededRandom } from "#src/core/util/random.ts";
+import { callRates } from "../support/call-rates.ts";
 import { withListedCallers, withRandomRoutes } from "../support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "../support/sample-size.ts";
+import { randomDesign } from "./random-designs.ts";
 import { compareRandomDesign } from "./two-solvers/compare-solvers.ts";
 
 const generated = generatedDesigns(bySize({ small: 2, full: 12 }));
@@ -91,3 +95,11 @@ it.each(generatedDesigns(bySize({ small: 2, full: 12 }), 14))(
     expect(metrics.filter(({ isAllowed }) => !isAllowed)).toEqual([]);
   },
 );
+
+it("keeps the rates of random designs if routes list every caller", () => {
+  for (const { file } of fc.sample(randomDesign, { seed: 1, numRuns: bySize({ small: 200, full: 1000 }) })) {
+    const design = readDesignFile(file, kindDirectory);
+    if (!design.ok) throw new Error(JSON.stringify(design.problem));
+    expect(callRates(withListedCallers(design.value)), file).toEqual(callRates(design.value));
+  }
+});

@@ -8,7 +8,7 @@ import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { edgeRatesOf, lowLoadReport } from "#tests/support/io/edge-rates.ts";
 import { routesOf } from "#tests/support/io/text-syntax.ts";
-import { withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
+import { withListedCallers, withRandomRoutes } from "#tests/support/realistic/random-routes.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
@@ -50,4 +50,9 @@ test("random blocks give one positioned error, or routes that survive an export"
     else if (compileDesign(read.value, catalog).ok) expect(routesOf(reopen(read.value))).toEqual(routesOf(read.value));
   });
   fc.assert(property, { seed: 1, numRuns: bySize({ small: 100, full: 1000 }) });
+});
+
+test.each(["api: x0.3", "api 1: weight 3 x0.5, api 2"])("text export keeps a listed router's counts: %s", (targets) => {
+  const design = sketchFrom(`app reads 100/s -> lb -> ${targets}`);
+  expect(edgeRatesOf(reopen(withListedCallers(design)))).toEqual(edgeRatesOf(design));
 });

@@ -90,7 +90,8 @@ function listCalls(caller: Caller): readonly RouteCall[] {
   const wanted = groups.flat();
   let list = groups.flatMap((group) =>
     group.map((edge): RouteCall => {
-      const { operation, condition, target } = edge;
+      const { operation, target } = edge;
+      const condition = node.kind.role === "replica" ? "read" : edge.condition;
       const calls = meanCalls(edge, journeyId);
       const isSelective =
         operations.length > 1 || (target.kind.role === "replica" && (operation ?? condition) === "write");
@@ -166,7 +167,7 @@ function cacheConditionOf(
   return isLookedUp && (isRead(call) || !call.conditionInferred) ? call : null;
 }
 
-/** States the targets' shares if the default split differs from their weights. */
+/** If the default split differs from the connections', states shares, or weights if the targets also have counts. */
 function withShares(
   list: readonly RouteCall[],
   wanted: readonly ResolvedEdge[],
@@ -176,15 +177,19 @@ function withShares(
   const sharesOf = (calls: readonly ResolvedEdge[]): ReadonlyMap<string, number> => {
     const targets = calls.filter(isTarget);
     const total = sumBy(targets, ({ weight }) => weight);
-    return new Map(
-      targets.map((call) => [
-        call.edge.id,
-        meanCalls(call, journeyId) * (total > 0 ? call.weight / total : 1 / targets.length),
-      ]),
-    );
+    return new Map(targets.map(({ edge, weight }) => [edge.id, total > 0 ? weight / total : 1 / targets.length]));
   };
   const [shares, defaults] = [sharesOf(wanted), sharesOf(actual)];
-  if ([...shares].every(([id, share]) => Math.abs(share - (defaults.get(id) ?? 0)) < 1e-12)) return list;
+  const counted = wanted.filter((call) => isTarget(call) && meanCalls(call, journeyId) !== 1);
+  const keepsCounts = counted.every((call) =>
+    actual.some(({ edge, calls }) => edge === call.edge && calls === meanCalls(call, journeyId)),
+  );
+  if (keepsCounts && [...shares].every(([id, share]) => Math.abs(share - (defaults.get(id) ?? 0)) < 1e-12)) return list;
+  if (counted.length > 0)
+    return list.map((call) => {
+      const weight = counted.find(({ edge }) => edge.id === call.edge)?.weight;
+      return weight === undefined ? call : { ...call, weight };
+    });
   const idle = groupCopies(wanted)
     .filter((copies) => copies.every(({ edge }) => shares.get(edge.id) === 0))
     .flat();

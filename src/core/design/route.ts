@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { sameJson } from "#src/core/util/same-json.ts";
 import type { Design, Journey } from "./document.ts";
 import { limits } from "./limits.ts";
-import { choice, idSchema, integerIn, label, listOf, positive, recordOf } from "./schema-builders.ts";
+import { choice, idSchema, integerIn, label, listOf, nonNegative, positive, recordOf } from "./schema-builders.ts";
 
 /** One call in a route. Its fields replace the connection's `calls`, `order`, `operation`, and `condition`. */
 export interface RouteCall {
@@ -14,6 +14,11 @@ export interface RouteCall {
    * value below 1 is the target's share of the requests.
    */
   readonly calls?: number;
+  /**
+   * Replaces the connection's weight. If any of a router's targets has one, the router picks a target by weight, and
+   * `calls` is never a share.
+   */
+  readonly weight?: number;
   /** Defaults to the operation of the incoming request. */
   readonly operation?: "read" | "write";
   /**
@@ -46,6 +51,7 @@ const callSchema = recordOf({
   edge: idSchema,
   label: v.exactOptional(label),
   calls: v.exactOptional(positive),
+  weight: v.exactOptional(nonNegative),
   operation: v.exactOptional(choice(["read", "write"])),
   condition: v.exactOptional(choice(["always", "hit", "miss", "read", "write"])),
   of: v.exactOptional(idSchema),

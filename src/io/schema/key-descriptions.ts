@@ -139,6 +139,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
   "journeys.route.calls.label": "The call's name in the sequence diagram.",
   "journeys.route.calls.calls":
     "Calls per request. Below 1, it's a probability, or a router target's share. Defaults to 1.",
+  "journeys.route.calls.weight": "If set, the router picks among all targets by weight, and `calls` is never a share.",
   "journeys.route.calls.operation": "Defaults to the operation of the incoming request.",
   "journeys.route.calls.condition": "By default, a data store is read on a miss if the caller also reads a cache.",
   "journeys.route.calls.of": "ID of the cache that the condition refers to.",

@@ -201,6 +201,7 @@ function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
   const { label, isLiteral, at, flow } = hop;
   const { fraction, inRoute: { cacheName, path } = {} } = flow;
   const typed = toCallFields(flow.settings);
+  const { weight } = flow.settings;
   const caches =
     cacheName === undefined ? [] : routableEdges(design, hop.source).flatMap(({ cache }) => cache?.node.id ?? []);
   const of =
@@ -216,6 +217,8 @@ function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
     ...(label !== undefined && label !== hop.arrow.label && { label: label.slice(0, limits.labelLength) }),
     ...(label !== undefined && !isLiteral && labelFields(design, journey, hop, label)),
     ...typed,
+    // Next to a weight, a percentage is a count rather than a share.
+    ...(typeof weight === "number" && (fraction ?? typed.calls) !== undefined && { weight }),
     ...(fraction !== undefined && { calls: roundToDigits(fraction * (typed.calls ?? 1), 12) }),
     ...definedFields({ of, path }),
   };

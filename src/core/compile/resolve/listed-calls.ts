@@ -46,7 +46,7 @@ export function resolveListedCalls(
         const isIn = (list: readonly ResolvedEdge[], edge: ResolvedEdge) =>
           list.some(({ index }) => index === edge.index);
         const candidates = [...edgeById.values()].filter((edge) => isIn(onPath, edge) || !isIn(checked, edge));
-        return withTargetShares(design, onPath, candidates);
+        return withTargetShares(design, onPath, candidates, listed);
       })
     : checked;
   const visit = operations.includes("read") ? "read" : "write";

@@ -1,5 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
-import { listedCalls } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { journeyCallOf } from "./call-conditions.ts";
@@ -21,12 +21,18 @@ export function withTargetShares(
   design: Design,
   calls: readonly ResolvedEdge[],
   edges: readonly ResolvedEdge[],
+  list: readonly RouteCall[],
 ): readonly ResolvedEdge[] {
   const targets = calls.filter(isTarget);
   const source = targets[0]?.source;
   if (source === undefined) return calls;
   const copies = unlistedCopies(design, calls, edges);
   const withCopies = (call: ResolvedEdge) => [call, ...copies.filter(({ callIndex }) => callIndex === call.callIndex)];
+  if (targets.some(({ callIndex = -1 }) => list[callIndex]?.weight !== undefined))
+    return calls.flatMap((call) => {
+      const { weight = call.weight } = list[call.callIndex ?? -1] ?? {};
+      return withCopies(weight === call.weight ? call : { ...call, weight, hasShare: true });
+    });
   const explicit = targets.filter((call) => Number(call.calls) < 1);
   const others = groupCopies(targets.filter((call) => !explicit.includes(call)).flatMap(withCopies));
   const isByKey = source.kind.hashedKeys(source.rawSettings) !== null || shardsBehind(edges) !== null;

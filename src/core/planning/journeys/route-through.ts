@@ -60,6 +60,7 @@ function callsAlong(design: Design, journeyId: string, callerId: string, path: r
     (edge) => edge.copyGroup === nearest.copyGroup || leadToCopies(design, nearest, edge),
   );
   const calls: readonly RouteCall[] = used.length > 0 ? used : copies.map(({ edge }) => ({ edge: edge.id }));
+  if (calls.some(({ weight }) => weight !== undefined)) return [...calls];
   const total = sumBy(calls, (call) => call.calls ?? 1);
   const isEvenSplit = nearest.source.kind.role === "router" && calls.every((call) => call.calls === calls[0]?.calls);
   return calls.map((call) =>
