@@ -17,6 +17,7 @@ import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
 import { planRates } from "./plan-rates.ts";
 import { planSlos } from "./plan-slos.ts";
+import { routeChains } from "./route-chains.ts";
 
 export interface PlanContext extends PlacementArea {
   readonly design: Design;
@@ -88,6 +89,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   warnAboutRates(parsed, ids, draft, warn);
   const error = blocks.finish(hops);
   parsed.addSequence?.(draft, ids, warn);
+  routeChains(parsed, ids, draft, warn);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));
   const notes = new NotePlanner(parsed, ids, added, draft);

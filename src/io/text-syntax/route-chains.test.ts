@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { callRates } from "#tests/support/call-rates.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { writeTextSyntax } from "./write-text-syntax.ts";
+
+function arrivals(text: string): Record<string, number> {
+  const design = sketchFrom(text);
+  const rates = callRates(design);
+  return Object.fromEntries([...design.edges.values()].map(({ id, target }) => [target, rates[id] ?? 0]));
+}
+
+const lines = [
+  "couriers 100/s -> lb -> gateway -> scans -> kafka",
+  "recipients reads 500/s -> lb -> gateway -> tracking",
+];
+
+it("sends each client to the service in its own line, in any order and after an export", () => {
+  const text = lines.join("\n");
+  for (const each of [text, lines.toReversed().join("\n"), writeTextSyntax(sketchFrom(text))])
+    expect(arrivals(each)).toMatchObject({ scans: 100, kafka: 100, tracking: 500 });
+});
+
+it("shares a service that no client's line names", () => {
+  const text = "staff reads 100/s -> gateway -> a\nguests reads 500/s -> gateway -> tracking\ngateway -> help";
+  expect(arrivals(text)).toMatchObject({ a: 50, tracking: 250, help: 300 });
+});
+
+it.each([
+  "web 100/s -> lb -> api 1\nmobile 50/s -> lb -> api 2",
+  "web 100/s -> gateway -> menu, orders\nmobile 50/s -> gateway",
+  "web 100/s -> api -> postgres\nmobile 50/s -> api -> redis",
+])("adds no route for %j", (text) => {
+  expect([...sketchFrom(text).journeys.values()].map(({ route }) => route)).toEqual([undefined, undefined]);
+});
