@@ -67,7 +67,7 @@ export function layoutSequence(design: Design, sequence: JourneySequence, option
   const handler = (usual.length === 1 && request?.to) || [sequence.source];
   const addCall = isEditable ? { x: xOf(handler), y: stack.advance(32) + 17, callerId: handler[0] ?? "" } : null;
   const response = request === undefined ? null : placeResponse(xOf(request.to), xOf(request.from), stack.advance(38));
-  const afterGap = response === null && addCall === null ? -6 : 6;
+  const afterGap = stack.rows.size === 0 && addCall === null ? -6 : 6;
   const afterY = shown.some((row) => row.isAfterResponse) ? stack.advance(28 + afterGap) + afterGap : null;
   stack.addRows(Math.max(range.start, syncCount), range.end);
   const bottom = stack.advance(8) + 8;
