@@ -40,7 +40,7 @@ export function routeChains(
     )
     .flat();
   if (shared.length === 0) return;
-  const typed = draft.design;
+  const typed = { ...draft.design, journeys: new Map(draft.journeys) };
   const inferred = inferTraffic(typed);
   for (const [client, own] of groupBy(shared, ({ client }) => client)) {
     const journeysIn = (design: Design): readonly Journey[] =>

@@ -15,7 +15,7 @@ const stepRatio = 2 ** (1 / 3);
  * last, so branch i gets E[Tᵢ · 1{Tᵢ = max T}] / E[max T]. Branches are independent, and each has a positive mean.
  */
 export function criticalPathFractions(branches: readonly ParallelBranch[]): readonly number[] {
-  const parts = branches.map(() => 0);
+  const waits = branches.map(() => 0);
   let [startMs, before] = [0, branches.map(({ probability }) => 1 - probability)];
   for (const endMs of gridOf(branches.map(({ distribution }) => distribution))) {
     const after = branches.map(
@@ -24,12 +24,12 @@ export function criticalPathFractions(branches: readonly ParallelBranch[]): read
     // If the last branch finishes in this interval, each is the last in proportion to its reversed hazard rate.
     const rates = after.map((done, index) => Math.max(0, (2 * done) / (done + (before[index] ?? 0)) - 1) || 0);
     const msPerRate = ((product(after) - product(before)) * (startMs + endMs)) / 2 / (sum(rates) || 1);
-    for (const [index, rate] of rates.entries()) parts[index] = (parts[index] ?? 0) + Math.max(0, rate * msPerRate);
+    for (const [index, rate] of rates.entries()) waits[index] = (waits[index] ?? 0) + Math.max(0, rate * msPerRate);
     [startMs, before] = [endMs, after];
     if (product(after) > 1 - 1e-7) break;
   }
-  const total = sum(parts);
-  return parts.map((part) => (total > 0 ? part / total : 1 / parts.length));
+  const total = sum(waits);
+  return waits.map((ms) => (total > 0 ? ms / total : 1 / waits.length));
 }
 
 /** Returns geometric steps, plus points around each mean, which tell nearly constant latencies apart. */

@@ -66,7 +66,7 @@ function latencyBar({ design }: ReportContext, journey: JourneyReport, colors: M
   const unbounded = breakdown.flatMap(({ node, waitMs }) => (waitMs === null ? nodeName(design, node) : []));
   if (unbounded.length > 0)
     return { label, text: `Unbounded queueing at ${formatNameList(unbounded, 2)}`, segments: [] };
-  // The breakdown counts all parallel work, so it's scaled to the part that requests wait for.
+  // The breakdown counts all parallel work, so it's scaled to the time that requests wait for.
   const latencies = new Map(journey.flow?.steps.map(({ node, latency }) => [node, latency]));
   const countedMs = (node: string, ms: number): number => {
     const { addedMs = 0, ownMs = 0 } = latencies.get(node) ?? {};

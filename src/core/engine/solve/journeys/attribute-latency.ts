@@ -28,7 +28,7 @@ interface Weight {
 type TimedBranch = ParallelBranch & { readonly meanMs: number };
 
 const noWeight: Weight = { runs: 0, counted: 0 };
-/** A parallel branch is hidden if its part of the wait is below this multiple of the largest part. */
+/** A parallel branch is hidden if its fraction of the wait is below this multiple of the largest one. */
 const minBranchRatio = 0.02;
 
 /** Computes each handler's times on first use. */
