@@ -5,7 +5,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { leadToCopies, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
 import { addPassage, passageOf, picksPaths } from "#src/core/planning/journeys/route-paths.ts";
 import { callsToward } from "#src/core/planning/journeys/route-through.ts";
 import { appendTo, ascending, definedFields, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
@@ -46,7 +46,7 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   const lists = new Map<string, readonly PlacedCall[]>();
   const passages = new Map<string, Passage[]>();
   const paths = new Map<string, readonly PlacedCall[]>();
-  const byCaller = groupBy(skipPoolers(design, hops), ({ source }) => source);
+  const byCaller = groupBy(skipRouters(design, hops), ({ source }) => source);
   for (const caller of byCaller.keys()) lists.set(caller, []);
   // If a call ends at a router, the router's written calls are its path, which other calls must leave as it is.
   const entered = reachableFrom(
@@ -104,20 +104,46 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   return lists;
 }
 
-/** Reads "api -> pooler -> db: save" as "api -> db: save", because each query passes the pooler on its own. */
-function skipPoolers(design: Design, hops: readonly Hop[]): readonly Hop[] {
+/**
+ * Reads "api -> pooler -> db: save" as "api -> db: save", because each query passes the pooler on its own. Likewise,
+ * "app -> gateway -> a" and then "app -> gateway -> b" are two calls, unless they state shares.
+ */
+function skipRouters(design: Design, hops: readonly Hop[]): readonly Hop[] {
+  const chained = new Set(hops.filter((hop, index) => continuesChain(hops[index - 1], hop)));
+  const picksService = (hop: Hop): boolean => {
+    const sides = sideEdges(design, hop.source);
+    const edges = routableEdges(design, hop.source).filter((edge) => !sides.includes(edge));
+    const own = edges.find(({ edge }) => edge.target === hop.target);
+    const isShare = hop.flow.fraction !== undefined || "weight" in hop.flow.settings || /%/.test(hop.label ?? "");
+    return (
+      own?.source.kind.role === "router" &&
+      !isShare &&
+      edges.every((edge) => edge === own || !leadToCopies(design, own, edge))
+    );
+  };
+  const skipped = new Set(
+    [...groupBy(hops, ({ source }) => source)].flatMap(([id, own]) => {
+      const isPooler = design.nodes.get(id)?.kind === "connection-pooler";
+      return isPooler || (own.length > 1 && own.every((hop) => chained.has(hop) && picksService(hop))) ? own : [];
+    }),
+  );
   const result: Hop[] = [];
   for (const hop of hops) {
-    const last = result.at(-1);
-    const isBare = last?.arrow.journey?.endsChain === false && last.label === undefined && last.flow.text === "";
-    const isPooled = isBare && last.target === hop.source && design.nodes.get(hop.source)?.kind === "connection-pooler";
-    const isOnly =
-      isPooled && last.arrow.from?.length === 1 && last.arrow.to?.length === 1 && hop.arrow.to?.length === 1;
-    const joined = isOnly ? { ...hop, source: last.source } : null;
-    if (joined !== null && directEdge(design, joined) === undefined) result.splice(-1, 1, joined);
+    const joined = { ...hop, source: result.at(-1)?.source ?? "" };
+    if (chained.has(hop) && skipped.has(hop) && directEdge(design, joined) === undefined) result.splice(-1, 1, joined);
     else result.push(hop);
   }
   return result;
+}
+
+/** Whether a hop is the only one to follow an arrow that has no label or options. */
+function continuesChain(last: Hop | undefined, hop: Hop): boolean {
+  const isBare = last?.arrow.journey?.endsChain === false && last.label === undefined && last.flow.text === "";
+  return (
+    isBare &&
+    last.target === hop.source &&
+    [last.arrow.from, last.arrow.to, hop.arrow.to].every((ends) => ends?.length === 1)
+  );
 }
 
 /** A call in the middle of a chain only leads to the next caller, so it repeats an earlier call to the same target. */

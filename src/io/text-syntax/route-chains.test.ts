@@ -32,3 +32,13 @@ it.each([
 ])("adds no route for %j", (text) => {
   expect([...sketchFrom(text).journeys.values()].map(({ route }) => route)).toEqual([undefined, undefined]);
 });
+
+it.each([
+  ["hotels", "reviews", { gateway: 200, hotels: 100, reviews: 100 }],
+  ["hotels: 70%", "reviews: 30%", { gateway: 100, hotels: 70, reviews: 30 }],
+  ["hotels -> postgres", "hotels -> s3", { gateway: 100, hotels: 100 }],
+  ["api 1", "api 2", { gateway: 100, "api-1": 50 }],
+])("counts the calls of a block with lines through a gateway to %s and %s", (first, second, expected) => {
+  const text = `journey View: reads 100/s {\napp -> lb -> gateway -> ${first}\napp -> lb -> gateway -> ${second}\n}`;
+  expect(arrivals(text)).toMatchObject(expected);
+});
