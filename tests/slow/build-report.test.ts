@@ -134,6 +134,10 @@ describe.each(realisticDesigns.filter(({ id }) => id === "food"))("the report fo
   const rowsBelow = (id: string) =>
     rowsOf(blocks.slice(blocks.findIndex((block) => block.type === "heading" && block.id === id)).slice(0, 2));
 
+  test("warns that two services split one queue's events", () => {
+    expect(reportMarkdown(context)).toMatch(/Traffic warning:.*Order events/);
+  });
+
   test("names the single points of failure beside the verdict, also if they're accepted", () => {
     const { singlePoints } = riskSections(openRisks(report.risks));
     const verdict = blocks.find((block) => block.type === "verdict");

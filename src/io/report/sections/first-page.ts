@@ -1,4 +1,5 @@
 import { describeActionLimit, formatActionCost } from "#src/core/advice/top-actions.ts";
+import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
@@ -28,7 +29,7 @@ export interface FirstPage {
 
 /** Builds page one: the verdict, the four key metrics, the diagram if it's legible there, the journeys, and the actions. */
 export function firstPage(context: ReportContext): FirstPage {
-  const above = [...titleBlocks(context), verdictBanner(context), tiles(context)];
+  const above = [...titleBlocks(context), verdictBanner(context), ...trafficWarningBlocks(context), tiles(context)];
   const [journeys, actions] = [sloSection(context), actionSection(context)];
   const hasJourneys = estimateHeight([...above, ...journeys, ...actions]) <= usableHeight;
   const [below, overflow] = hasJourneys ? [[...journeys, ...actions], []] : [actions, journeys];
@@ -76,6 +77,12 @@ function titleBlocks({ design, report, writtenOn, whatIfEffects }: ReportContext
           " All metrics below are for this scenario.",
         )),
   ];
+}
+
+function trafficWarningBlocks({ design }: ReportContext): Blocks {
+  const [first, ...others] = trafficWarnings(design).filter(({ level }) => level === "warning");
+  const more = others.length === 0 ? "" : ` The editor lists ${others.length} more.`;
+  return first === undefined ? [] : text(strong("Traffic warning:"), ` ${first.message} ${first.fix}.${more}`);
 }
 
 function tiles({ design, report }: ReportContext): Block {
