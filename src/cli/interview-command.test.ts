@@ -7,9 +7,9 @@ import { type EvaluateOptions, evaluateFile } from "./interview-command.ts";
 const folder = mkdtempSync(join(tmpdir(), "plimsoll-judge-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function judge(options: EvaluateOptions): Promise<readonly [exitCode: number, output: string]> {
+async function judge(options: EvaluateOptions, blocks = ""): Promise<readonly [exitCode: number, output: string]> {
   const file = join(folder, "answer.txt");
-  writeFileSync(file, "users -> lb -> api -> redis, cassandra");
+  writeFileSync(file, `users -> lb -> api -> redis, cassandra\n${blocks}`);
   let output = "";
   const exitCode = await evaluateFile(file, { question: "url-shortener", level: "mid", ...options }, (text) => {
     output += text;
@@ -36,4 +36,10 @@ test("interview judge --json adds roles and paths to each condition's released f
       paths: [expect.objectContaining({ journey: "redirect" })],
     }),
   );
+});
+
+test("interview judge names a journey block that it can't use", async () => {
+  const blocks = ["Follow a link", "Audit"].map((name) => `journey ${name}: reads 5/s { users -> api }`);
+  const [, output] = await judge({}, blocks.join("\n"));
+  expect(output.match(/\w+(?= matches no journey)/g)).toEqual(["Audit"]);
 });

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
@@ -67,7 +68,8 @@ async function evaluateDesign(
   print: Print,
 ): Promise<boolean> {
   const spec = await loadSpec(question);
-  const design = adoptJourneys(await readDesign(file), spec);
+  const typed = await readDesign(file);
+  const design = adoptJourneys(typed, spec);
   const analyzed = analyzeRequest({ design, question, spec });
   // This throws with the errors that prevent the analysis, if there are any.
   if (analyzed === null) prepareDesign(file, design, undefined);
@@ -86,7 +88,11 @@ async function evaluateDesign(
     });
     print(JSON.stringify(rows, null, 2));
   } else {
-    const assumed = describeReading(design, reading).map((line) => `${"assumed".padEnd(11)} ${line}`);
+    const routes = [...design.journeys.values()].map(({ route }) => route);
+    const unused = [...typed.journeys.values()]
+      .filter(({ route }) => route !== undefined && !routes.some((other) => sameJson(other, route)))
+      .map(({ id, name = id }) => `${name} matches no journey of the question, so its route is ignored.`);
+    const assumed = [...unused, ...describeReading(design, reading)].map((line) => `${"assumed".padEnd(11)} ${line}`);
     const verdicts = results.map(({ says, result: { holds, found, advice } }) =>
       formatVerdictLine(holds, `${says}. ${found}.${advice === undefined ? "" : ` ${advice}`}`),
     );
