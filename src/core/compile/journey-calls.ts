@@ -91,7 +91,7 @@ function listCalls(caller: Caller): readonly RouteCall[] {
   let list = groups.flatMap((group) =>
     group.map((edge): RouteCall => {
       const { operation, target } = edge;
-      const condition = node.kind.role === "replica" ? "read" : edge.condition;
+      const condition = node.kind.role === "replica" && edge.condition !== "write" ? "read" : edge.condition;
       const calls = meanCalls(edge, journeyId);
       const isSelective =
         operations.length > 1 || (target.kind.role === "replica" && (operation ?? condition) === "write");

@@ -102,10 +102,10 @@ export function applicableEdges(
   return edges.filter((edge) => {
     if (edge.mode === "replication") return false;
     if (meanCalls(edge, context.journeyId) <= 0) return false;
-    // A replica's connections are for the reads that it serves. Only a route adds calls to a replicated write.
+    // A replica's connections are for the reads that it serves, unless a route or an on-write condition says otherwise.
     const isForReads =
       edge.source.kind.role === "replica" && edge.callIndex === undefined && edge.condition !== "fallback";
-    if (isForReads && context.operation === "write") return false;
+    if (isForReads && context.operation === "write") return edge.condition === "write";
     if (edge.condition === "read") return context.operation === "read";
     if (edge.condition === "write") return context.operation === "write";
     if (context.operation === "write" && edge.condition === "hit") {

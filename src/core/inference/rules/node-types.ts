@@ -38,6 +38,7 @@ export function guessTypesByName({ nodes }: Sketch): void {
       )
     )
       setType(node, "service", true);
+    else if (isCacheProxy(node)) setType(node, "shard-router", true);
     else if (isDatabaseReplica(node)) setType(node, "read-replica", true);
     else if (isWholeCluster(node) || isProjection(node)) setType(node, "relational-database", true);
   }
@@ -255,6 +256,10 @@ function isGatewayService({ kind, name, incoming, outgoing }: SketchNode): boole
     outgoing.length > 1 &&
     !outgoing.some(({ target }) => isService(target) || target.kind === unknown || target.role === "router")
   );
+}
+
+function isCacheProxy({ kind, outgoing }: SketchNode): boolean {
+  return kind === "reverse-proxy" && outgoing.length > 0 && outgoing.every(({ target }) => target.kind === "cache");
 }
 
 /** A gateway that calls all of its targets for each request, as in GraphQL federation, works like a service. */
