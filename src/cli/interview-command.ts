@@ -1,5 +1,4 @@
 import { existsSync } from "node:fs";
-import { sameJson } from "#src/core/util/same-json.ts";
 import { analyzeRequest } from "#src/features/interview/model/evaluation/analyze-request.ts";
 import { readingOf } from "#src/features/interview/model/evaluation/analyzed-design.ts";
 import { evaluateConditions } from "#src/features/interview/model/evaluation/conditions.ts";
@@ -90,7 +89,7 @@ async function evaluateDesign(
   } else {
     const routes = [...design.journeys.values()].map(({ route }) => route);
     const unused = [...typed.journeys.values()]
-      .filter(({ route }) => route !== undefined && !routes.some((other) => sameJson(other, route)))
+      .filter(({ route }) => route !== undefined && !routes.includes(route))
       .map(({ id, name = id }) => `${name} matches no journey of the question, so its route is ignored.`);
     const assumed = [...unused, ...describeReading(design, reading)].map((line) => `${"assumed".padEnd(11)} ${line}`);
     const verdicts = results.map(({ says, result: { holds, found, advice } }) =>
