@@ -63,7 +63,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.monitoring-shares-failure": () => "One outage takes down both",
   "structure.no-circuit-breaker": () => "Requests pile up if a dependency hangs",
   "structure.no-rate-limit": (read) =>
-    read("sparePerSecond") ? `One client can saturate it with ${formatRateOf(read("sparePerSecond"))}` : null,
+    read("sparePerSecond") ? `One client can saturate the design with ${formatRateOf(read("sparePerSecond"))}` : null,
   "structure.orchestrator-single": () => "Nothing restarts failed components meanwhile",
   "structure.reconnect-storm": (read) =>
     `${formatRate(read("reconnectsPerSecond"))} reconnect, and it accepts ${formatRate(read("capacityPerSecond"))}`,

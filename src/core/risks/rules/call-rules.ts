@@ -51,7 +51,7 @@ const synchronousChain: StructuralRule = {
             availabilityTogether: combinedAvailability,
             availabilityOfWeakest: weakest.metrics.availability,
           },
-          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. Downtime is ${formatDurationMs(minutesPerYear * 60_000)}/year, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs((1 - target) * minutesPerAverageYear * 60_000)}.`,
+          impact: `Their combined availability is ${formatAvailability(combinedAvailability)}, although the weakest, ${weakest.name}, has ${formatAvailability(weakest.metrics.availability)}. They alone cause ${formatDurationMs(minutesPerYear * 60_000)}/year of downtime, and ${slo === undefined ? `an assumed ${formatPercent(target)} SLO` : "the SLO"} allows ${formatDurationMs((1 - target) * minutesPerAverageYear * 60_000)}.`,
           detection: `The ${journey.name} error rate exceeds that of any single component.`,
           response: "Skip nonessential calls and return a partial response.",
           prevention: "Move nonurgent work to a queue, cache reads, or merge components that always fail together.",

@@ -58,7 +58,7 @@ export const unneededComponentRule: KindRule = {
         monthlyCost,
         shareOfCost: monthlyCost && design.monthlyCost ? monthlyCost / design.monthlyCost : null,
       },
-      impact: `The p${formatNumber(percentile)} latency of ${journey.name} would go from ${formatDurationMs(actualMs)} to ${formatDurationMs(afterMs)} (SLO: ${formatDurationMs(ms)}). ${busiest.node.name} would run at ${formatUtilization(busiest.utilization)} utilization, with 2× headroom. ${node.name} ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)}/month and `}can fail${node.role === "cache" ? " or serve stale data" : ""}.`,
+      impact: `The p${formatNumber(percentile)} latency of ${journey.name} would go from ${formatDurationMs(actualMs)} to ${formatDurationMs(afterMs)} (SLO: ${formatDurationMs(ms)}). ${busiest.node.name} would run at ${formatUtilization(busiest.utilization)} utilization. ${node.name} ${monthlyCost === null || monthlyCost === 0 ? "" : `costs ${formatMoney(monthlyCost)}/month and `}can fail${node.role === "cache" ? " or serve stale data" : ""}.`,
       detection: `In a test without it, ${busiest.node.name} stays below ${formatPercent(utilizationTarget)} utilization.`,
       response: "No immediate action is needed.",
       prevention: `Remove it until ${busiest.node.name} or the SLO requires it, or document its other purpose${node.role === "cache" ? `, such as serving reads while ${busiest.node.name} is down` : ""}.`,
