@@ -60,7 +60,6 @@ export default defineKind({
     "push notification",
     "message sender",
     "firebase",
-    "external",
     // Former preset names stay searchable.
     "text messages of three parts",
   ],

@@ -20,7 +20,7 @@ export default defineKind({
   category: "external",
   role: "external",
   summary: "A third-party service that processes card, wallet, and bank transfer payments.",
-  keywords: ["payment", "payments", "card", "checkout", "wallet", "3-d secure", "psp", "external"],
+  keywords: ["payment", "payments", "card", "checkout", "wallet", "3-d secure", "psp"],
   version: 1,
   settings,
   cost: thirdPartyCost,

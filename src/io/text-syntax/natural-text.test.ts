@@ -189,6 +189,7 @@ describe("text in parentheses", () => {
     ["Booking Service (MySQL)", "Booking Service (MySQL)", "service"],
     ["bookings (postgres)", "Bookings", "relational-database"],
     ["api (worker)", "API", "worker"],
+    ["market data (external)", "Market data", "external-api"],
     ["users (key-value-store)", "Users", "key-value-store"],
     ["metrics (influxdb)", "Metrics", "time-series-database"],
   ])("types %j", (text, name, kind) => {
