@@ -74,7 +74,7 @@ flowchart LR
   await test.step("quick add reads a sequence diagram", async () => {
     const field = page.getByRole("textbox", { name: "Quick add" });
     await field.fill("sequenceDiagram\nGateway->>Booking API: book\nBooking API-->>Gateway: 201");
-    await expect(page.getByText(/^2 new components, 1 connection/)).toBeVisible();
+    await expect(page.getByText(/^Adds journey book, 2 new components, 1 connection/)).toBeVisible();
     await field.press("Enter");
     await field.press("Escape");
     await expect(componentNodes(page)).toHaveCount(2);

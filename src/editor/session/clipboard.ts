@@ -187,7 +187,7 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
           placeMissing(current().design, kinds.isContainer),
         );
       selectNew(design);
-      return new Set(plan.mentions.map(({ node }) => node)).size;
+      return [plan.notice, ...plan.warnings.slice(0, 1).map(({ text }) => text)].join(" ");
     },
     duplicateSelection(move) {
       const { design, selectedNodes } = current();

@@ -248,9 +248,9 @@ export interface Session {
   paste(text: string, target?: InsertionPoint, fallbackAction?: NoticeAction): boolean;
   /**
    * Adds the nodes in parsed text as one undo step and selects them. In an empty design, they're centered in `area`.
-   * Returns the number of nodes that the text mentions, or null if nothing changed.
+   * Returns a message that describes the change, or null if nothing changed.
    */
-  addFromText(parsedText: ParsedText, area?: PlacementArea): number | null;
+  addFromText(parsedText: ParsedText, area?: PlacementArea): string | null;
   /** Duplicates the selection and selects the copies. `move` overrides their default offset and parent group. */
   duplicateSelection(move?: { readonly by: Position; readonly container: string | null }): void;
   /** Deletes the selected items, except locked ones. A deleted frame leaves its contents. */

@@ -1,9 +1,10 @@
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { withoutBrokenCalls } from "#src/core/design/route.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { reusesPath } from "../text-syntax/connect-hops.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
 import { typedRates } from "./add-traffic.ts";
 import { applyCallerSizes } from "./apply-sizes.ts";
@@ -37,7 +38,8 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
     nodes: new Map([...declared.values()].map(({ node }) => [node.id, node])),
   });
   const journeyIds = assignJourneyIds(layer, draft.nodes.keys());
-  const edgeLinks = buildEdges(layer, declared, journeyIds, draft);
+  const isOwn = createOwnerCheck(layer);
+  const edgeLinks = buildEdges(withTotals(layer, choices), declared, journeyIds, draft);
   applyCallerSizes(
     draft,
     new Map([...declared.values()].map(({ node, component }) => [node.id, component.sizes ?? {}])),
@@ -45,12 +47,16 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
   const nodes = new Map(
     [...declared].map(([key, { component, node }]) => [key, { component, node: draft.nodes.get(node.id) ?? node }]),
   );
+  const ownKeys = new Set([...layer.current.edges.values()].filter(isOwn).map((edge) => parseOrigin(edge)?.key));
+  const isReused = (edge: DesignEdge, { connection: { key, totals } }: Link): boolean =>
+    totals !== undefined &&
+    !ownKeys.has(key) &&
+    reusesPath(layer.current, edge, (message) => layer.rows.warn({ message }));
   const edges = [...draft.edges.values()].flatMap((edge) => {
     const link = edgeLinks.get(edge.id);
     const from = link && formatOrigin(link.connection.key, link.connection.at, layer.mainFile);
-    return link && from ? [{ edge: { ...edge, from }, link }] : [];
+    return link && from && !isReused(edge, link) ? [{ edge: { ...edge, from }, link }] : [];
   });
-  const isOwn = createOwnerCheck(layer);
   const { design, links } = mergeEdges(mergeNodes(layer, nodes, isOwn), edges, layer, isOwn);
   const graph = { ...layer.graph, journeys: withRouteIds(layer.graph.journeys ?? [], design, links) };
   const merged = mergeJourneys(design, journeyIds, nodes, choices, { ...layer, graph });
@@ -59,6 +65,15 @@ export function applyLayer(layer: Layer, choices: ImportChoices): AppliedLayer {
     nodes: [...nodes.values()].filter(({ node }) => design.nodes.has(node.id)),
     links,
   };
+}
+
+/** A journey with no route, such as the one for a second typed rate, can get a diagram's counts only from connections. */
+function withTotals(layer: Layer, choices: ImportChoices): Layer {
+  if (typedRates(choices).length < 2 && [...layer.current.journeys.values()].every(({ route }) => route)) return layer;
+  const connections = layer.graph.connections.map((each) =>
+    each.totals ? { ...each, settings: { ...each.settings, ...each.totals } } : each,
+  );
+  return { ...layer, graph: { ...layer.graph, connections } };
 }
 
 function withSequence(

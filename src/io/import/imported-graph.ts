@@ -91,6 +91,8 @@ export interface ImportedConnection extends ImportedItem {
   readonly isMeasured?: boolean;
   /** Per-journey values, such as `calls`, use the keys of the graph's journeys. */
   readonly settings?: Settings;
+  /** Set if it carries a sequence diagram's messages: their count and order, for journeys that have no route. */
+  readonly totals?: Settings;
 }
 
 /**

@@ -1,30 +1,20 @@
 import { expect, test } from "vitest";
-import { kindDirectory } from "#library/catalog.ts";
-import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { importChart, warningsOf } from "#tests/support/io/charts.ts";
+import { importChart, listConnections, pasteMermaid, warningsOf } from "#tests/support/io/charts.ts";
 import { readOrThrow } from "#tests/support/io/drawing-fixtures.ts";
 import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { importGraph } from "#tests/support/io/import-graph.ts";
 import { applyTextSyntax, routesOf } from "#tests/support/io/text-syntax.ts";
 import { formatLabels } from "#tests/support/sequences.ts";
-import { parseMermaid } from "../formats/mermaid/parse-mermaid.ts";
 import { readGraph } from "../formats/mermaid/read-graph.ts";
-import { planText } from "../text-syntax/plan-text.ts";
 import type { ImportChoices } from "./import-preview.ts";
 
 const chartOf = (body: string): string => `sequenceDiagram\nactor U\n${body.replaceAll("; ", "\n")}`;
 const importInto = (body: string, choices: ImportChoices, current?: Design): Design =>
   importGraph(readOrThrow(readGraph, chartOf(body)), choices, current).design;
 
-function paste(body: string, design: Design = emptyDesign()): Design {
-  const records = planText(parseMermaid(chartOf(body)), { design }).drawn;
-  const pasted = upsertRecords(design, { records, kinds: kindDirectory });
-  if (!pasted.ok) throw new Error(pasted.problem.message);
-  return inferTraffic(pasted.value);
-}
+const paste = (body: string, design: Design = emptyDesign()): Design => pasteMermaid(chartOf(body), design).design;
 
 test.each([
   [
@@ -131,4 +121,60 @@ test("makes each call once if a service calls back to its caller", () => {
   expect(edgeRatesOf(design)).toEqual({ "u>api": 8, "api>a": 8, "a>b": 8, "b>api": 8 });
   const optional = importInto("U->>API: go; API->>A: a; A->>B: b; opt 50%; B->>API: check; end", { ratePerSecond: 8 });
   expect(edgeRatesOf(optional)).toEqual({ "u>api": 8, "api>a": 8, "a>b": 8, "b>api": 4 });
+});
+
+const accounts = `U (client) -> lb -> gateway -> account service, news service
+account service -> accounts db, audit service
+journey Save: writes 100/s { U -> account service }`;
+const view =
+  "title View; U->>gateway: GET /me; gateway->>account service: get; account service->>accounts db: SELECT account; opt 20%; account service->>audit service: check; end";
+
+test("leaves other journeys and existing connections as they are", () => {
+  const { design } = applyTextSyntax(accounts);
+  for (const after of [paste(view, design), importInto(view, {}, design)]) {
+    expect(edgeRatesOf(after)).toEqual(edgeRatesOf(design));
+    expect(listConnections(after)).toEqual(listConnections(design));
+    expect(routesOf(after)["View at account service"]).toContain("calls=0.2");
+  }
+});
+
+test.each([
+  "U (client) -> lb -> gateway -> API, news service; gateway -> auth service; API -> postgres",
+  "U (client) -> cdn -> lb -> API -> pgbouncer -> postgres",
+  "U (client) -> lb -> API, API 2 -> postgres",
+  "U (client) -> dns -> lb 1, lb 2 -> API -> postgres",
+])("takes the same path as a journey block in %s", (text) => {
+  const { design } = applyTextSyntax(text.replaceAll("; ", "\n"));
+  const pasted = pasteMermaid(chartOf("title View; U->>API: go; loop 3 times; API->>postgres: select; end"), design);
+  const block = applyTextSyntax("journey View: reads 100/s {\nU -> API\nAPI -> postgres: x3\n}", { design });
+  expect(edgeRatesOf(applyTextSyntax("U 100/s", { design: pasted.design }).design)).toEqual(edgeRatesOf(block.design));
+  expect(pasted.plan.warnings).toEqual([]);
+});
+
+test("doesn't pass its counts on to a later journey", () => {
+  const body = "loop 5 times; U->>API: go; opt 20%; API->>A: a; end; end";
+  for (const design of [paste(body), importInto(body, {})]) {
+    const extra = applyTextSyntax("journey Extra: reads 100/s { U -> API }", { design }).design;
+    expect(edgeRatesOf(extra)).toEqual({ "u>api": 100, "api>a": 100 });
+  }
+});
+
+test("doesn't pass a pasted operation on to a later journey", () => {
+  const design = paste("U->>API: go; API->>Postgres: SELECT account");
+  const extra = applyTextSyntax("journey Save: writes 100/s { U -> API }", { design }).design;
+  expect(edgeRatesOf(extra)).toEqual({ "u>api": 100, "api>postgres": 100 });
+});
+
+test("applies its counts to both typed rates", () => {
+  const design = importInto("U->>API: go; loop 3 times; API->>A: a; end", { readsPerSecond: 8, writesPerSecond: 2 });
+  expect(edgeRatesOf(design)).toEqual({ "u>api": 10, "api>a": 30 });
+});
+
+test("reports the pasted journey, its missing rate, and a setting that it can't apply", () => {
+  const { plan } = pasteMermaid(
+    chartOf(view.replace("->>audit", "-)audit")),
+    applyTextSyntax(accounts.replace("audit service", "audit service: synchronous")).design,
+  );
+  expect(plan.notice).toBe("Added journey View. Set a rate for View under Journeys.");
+  expect(plan.warnings).toMatchObject([{ text: expect.stringContaining("keep their connection's mode") }]);
 });

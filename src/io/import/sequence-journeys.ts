@@ -6,13 +6,19 @@ import { toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
-import { listedCalls } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { keepJourneyCalls } from "#src/core/planning/journeys/keep-journey-calls.ts";
+import { passThroughPath, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
+import { passageOf } from "#src/core/planning/journeys/route-paths.ts";
+import { callsToward } from "#src/core/planning/journeys/route-through.ts";
 import { directCalls, sequenceCalls } from "#src/core/results/journey-sequence.ts";
-import { getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { edgesToReplica } from "../text-syntax/connect-hops.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
+import { withSideCalls } from "../text-syntax/implied-calls.ts";
 import { toLabel } from "./build-nodes.ts";
 import type { ImportedSequence } from "./imported-graph.ts";
 import { type Operation, operationOfText } from "./operation-verbs.ts";
@@ -30,18 +36,26 @@ interface SequenceContext {
   merge?(journey: Journey): Journey;
 }
 
+interface Cause {
+  readonly start: Request;
+  readonly request: Request;
+  /** Converts the diagram's counts, if the request's target shares its traffic with copies. */
+  readonly scale?: number;
+}
+
 const maxJourneys = 10;
 
 /**
  * Adds a journey with no rate for the diagram's first sender, each other client, and each async callback. If the design
- * has the journey from an earlier import, only its route changes.
+ * has the journey from an earlier import, only its route changes. Returns the journeys that it adds or changes.
  */
 export function addSequenceJourneys(
   draft: Draft,
   sequence: ImportedSequence | undefined,
   context: SequenceContext,
-): void {
-  if (sequence === undefined) return;
+): readonly Journey[] {
+  if (sequence === undefined) return [];
+  const changed: Journey[] = [];
   const isExact = sequence.exportedOperation !== undefined;
   const newEdges = (): readonly DesignEdge[] =>
     [...draft.edges.values()].filter(({ id }) => !context.before.edges.has(id));
@@ -51,23 +65,35 @@ export function addSequenceJourneys(
     0,
     Math.min(maxJourneys, limits.journeys - draft.journeys.size),
   );
+  const drawnIds = new Set(flows.flatMap(([, messages]) => messages.map(({ edge }) => edge.id)));
   const senders = new Set(flows.flatMap(([, messages]) => messages.map(({ source }) => source)));
   for (const [index, [start, messages]] of flows.entries()) {
     const { target: source, operation } = start;
     const name = toLabel((index === 0 && sequence.title) || messages[0]?.label || nodeName(design, source));
-    const callers = new Set(messages.map((message) => message.source));
-    // These components make calls only in the diagram's other journeys.
-    const idle = unique(messages.map(({ target }) => target)).filter((id) => senders.has(id) && !callers.has(id));
-    const route = [
-      ...sequenceRoute(design, start, messages, isExact),
-      ...idle.map((caller) => ({ caller, calls: [] })),
-    ];
+    const entries = sequenceRoute(design, start, messages, isExact);
+    // These components make calls only in other journeys. An export shows every call, but a sketch can stop early.
+    const idle = unique(messages.flatMap(({ target, omitsCalls }) => (omitsCalls ? [] : target))).filter(
+      (id) =>
+        (isExact || senders.has(id)) &&
+        routableEdges(design, id).length > 0 &&
+        entries.every(({ caller }) => caller !== id),
+    );
     const existing = [...draft.journeys.values()].find(
       (journey) => journey.source === source && (journey.name === name || journey.id === toIdSlug(name)),
     );
     const base = existing ?? { id: draft.newId(name, "journey"), name, source };
-    const journey: Journey = { ...omit<Journey, "guessed">(base, "guessed"), operation, route };
-    if (sameJson(existing?.route, route) || !checkRoute(design, journey, context)) continue;
+    const unrouted: Journey = { ...omit(omit<Journey, "guessed">(base, "guessed"), "route"), operation };
+    const defaults = { ...design, journeys: new Map([...design.journeys, [base.id, unrouted]]) };
+    const route = [
+      ...entries.map(({ caller, calls }) => {
+        const isAllowed = (call: RouteCall): boolean => calls.includes(call) || !(isExact || drawnIds.has(call.edge));
+        return { caller, calls: withSideCalls(defaults, base.id, { caller, calls }).filter(isAllowed) };
+      }),
+      ...idle.map((caller) => ({ caller, calls: [] })),
+    ];
+    const journey: Journey = { ...unrouted, route };
+    if (sameJson(existing?.route, route) || !checkRoute(design, journey, sequence, context)) continue;
+    changed.push(journey);
     draft.journeys.set(journey.id, context.merge?.(journey) ?? journey);
     if (context.before.journeys.size === (existing === undefined ? 0 : 1)) continue;
     // The design's other journeys must not start to use the new connections, unless they have no others.
@@ -81,6 +107,46 @@ export function addSequenceJourneys(
       if (listed.has(edge.id) && context.before.nodes.has(edge.source))
         draft.edges.set(edge.id, { ...edge, settings: { ...edge.settings, calls: {} } });
   }
+  keepOtherJourneys(draft, context.before, changed);
+  return changed;
+}
+
+/** A route changes what inference guesses for other journeys, so this lists the calls that they would lose or gain. */
+function keepOtherJourneys(draft: Draft, before: Design, changed: readonly Journey[]): void {
+  // An update that changes a file's own connections is meant for all journeys.
+  if ([...before.edges].some(([id, edge]) => !sameJson(draft.edges.get(id), edge))) return;
+  const ids = [...before.journeys.values()]
+    .filter(({ id, source }) => changed.every((journey) => journey.id !== id) && callsFrom(before, source).length > 0)
+    .map(({ id }) => id);
+  if (ids.length === 0) return;
+  const { journeys } = keepJourneyCalls(before, inferTraffic(draft.design), ids);
+  const kept = [...journeys.values()].filter(
+    ({ id, route }) => ids.includes(id) && !sameJson(route, draft.journeys.get(id)?.route),
+  );
+  for (const journey of kept) draft.journeys.set(journey.id, journey);
+  if (kept.length > 0) keepOtherJourneys(draft, before, changed);
+}
+
+/** Returns a message's hops through the routers and proxies that the diagram leaves out. */
+function passThrough(design: Design, message: Omit<SentMessage, "edge">): readonly SentMessage[] {
+  const leg = { journeyId: "", fromId: message.source, toId: message.target };
+  const first = callsToward(design, leg);
+  const passage = passageOf(design, leg, first);
+  const follow = (hop: typeof message, calls: readonly RouteCall[], passed: readonly string[]): SentMessage[] =>
+    calls.flatMap(({ edge: id, calls: share = 1 }) => {
+      const edge = design.edges.get(id);
+      if (edge === undefined || passed.includes(edge.target)) return [];
+      const { source, target } = edge;
+      const sent: SentMessage = { ...hop, source, target, edge, runs: hop.runs * share };
+      const { runs, operation } = sent;
+      const isLookup = operation === "read" && roleOf(design.nodes.get(target)?.kind ?? "") === "cache";
+      const next = { source, target, runs, operation, label: "", isAsync: false, parent: sent };
+      return [
+        sent,
+        ...follow(isLookup ? { ...next, condition: "miss" } : next, passage.get(target) ?? [], [...passed, source]),
+      ];
+    });
+  return follow(message, first, []);
 }
 
 /** Finds each message's connection and operation, and groups the messages by the request that causes them. */
@@ -101,24 +167,27 @@ function splitByStart(
     typedOperation ?? exportedOperation ?? (isWrite && !/^GET\b/.test(messages[0]?.label ?? "") ? "write" : "read");
   const starts = new Map<string, Request>();
   const flows = new Map<Request, SentMessage[]>();
-  const handled = new Map<number | null, { readonly start: Request; readonly request: Request }>();
+  const handled = new Map<number | null, Cause>();
   /** The last request to each component, including a consumer that polls a broker. */
-  const latest = new Map<string, NonNullable<ReturnType<typeof handled.get>>>();
+  const latest = new Map<string, Cause>();
   for (const [index, message] of messages.entries()) {
     const [from = "", to = ""] = [idOf(message.source), idOf(message.target)];
-    const isPoll = !edges.has(`${from} ${to}`) && roleAt(message.target) === "broker";
-    const candidates = edges.get(isPoll ? `${to} ${from}` : `${from} ${to}`) ?? [];
+    const isPoll = !edges.has(`${from} ${to}`) && edges.has(`${to} ${from}`) && roleAt(message.target) === "broker";
+    const candidates = edges.get(isPoll ? `${to} ${from}` : `${from} ${to}`) ?? edgesToReplica(design, from, to);
     const edge =
       candidates.find(({ settings }) => (settings?.["mode"] === "asynchronous") === message.isAsync) ?? candidates[0];
-    if (edge === undefined || !(message.runs > 0)) continue;
-    const { source, target } = edge;
+    if (!(message.runs > 0) || (edge ?? passThroughPath(design, from, to)) === null) continue;
+    const { source = from, target = to } = edge ?? {};
     let cause = (isPoll ? undefined : handled.get(message.parent)) ?? latest.get(source);
     if (cause === undefined) {
       if (starts.size > 0 && !starts.has(source) && roleAt(message.source) !== "source") continue;
       const start = getOrCreate(starts, source, () => ({ target: source, runs: 1, operation: journeyOperation }));
       cause = { start, request: start };
     }
-    if (exportedOperation === undefined && isAsyncCallback(edge, cause.request)) {
+    if (
+      exportedOperation === undefined &&
+      isAsyncCallback(target, message.isAsync || edge?.settings?.["mode"] === "asynchronous", cause.request)
+    ) {
       const start = { target: source, runs: 1, operation: journeyOperation };
       cause = { start, request: start };
       warn(
@@ -130,17 +199,22 @@ function splitByStart(
       ["store", "cache"].includes(roleAt(message.target)) &&
       roleAt(message.source) !== "source";
     const operation = message.operation ?? (hasData ? operationOfText(message.label) : null) ?? cause.request.operation;
-    const sent: SentMessage = { ...message, source, target, edge, operation, parent: cause.request };
-    getOrCreate(flows, cause.start, () => []).push(sent);
-    latest.set(target, { start: cause.start, request: sent });
-    if (!isPoll) handled.set(index, { start: cause.start, request: sent });
+    const runs = message.runs * (cause.scale ?? 1);
+    const sent = { ...message, source, target, operation, runs, parent: cause.request };
+    const hops = edge === undefined ? passThrough(design, sent) : [{ ...sent, edge }];
+    getOrCreate(flows, cause.start, () => []).push(...hops);
+    const arrivals = hops.filter((hop) => hop.target === target);
+    const scale = (sumBy(arrivals, (hop) => hop.runs) || runs) / message.runs;
+    const next = { start: cause.start, request: arrivals[0] ?? sent, scale };
+    latest.set(target, next);
+    if (!isPoll) handled.set(index, next);
   }
   return flows;
 }
 
 /** A route has one list per caller, so the work of a webhook would otherwise count toward the request that caused it. */
-function isAsyncCallback({ target, settings }: DesignEdge, cause: Request | SentMessage): boolean {
-  let isAsync = settings?.["mode"] === "asynchronous";
+function isAsyncCallback(target: string, isSentAsync: boolean, cause: Request | SentMessage): boolean {
+  let isAsync = isSentAsync;
   for (let request = cause; "parent" in request; request = request.parent) {
     isAsync ||= request.isAsync;
     if (request.source === target) return isAsync;
@@ -149,14 +223,20 @@ function isAsyncCallback({ target, settings }: DesignEdge, cause: Request | Sent
 }
 
 /** Returns false if the route can't be analyzed. Also warns if a router makes fewer calls than the diagram shows. */
-function checkRoute(design: Design, journey: Journey, { warn }: SequenceContext): boolean {
+function checkRoute(
+  design: Design,
+  journey: Journey,
+  { messages }: ImportedSequence,
+  { idOf, warn }: SequenceContext,
+): boolean {
   const routing = traceRouting({ ...design, journeys: new Map([...design.journeys, [journey.id, journey]]) }, catalog);
   if (!routing.ok) {
-    warn(`The order of calls wasn't imported. ${routing.problem[0]?.message ?? ""}`);
+    warn(`The order and number of calls weren't imported. ${routing.problem[0]?.message ?? ""}`);
     return false;
   }
   const items = routing.value.journeys.find(({ id }) => id === journey.id)?.flow?.sequence.items ?? [];
   for (const { target, items: made } of sequenceCalls(items)) {
+    if (!messages.some(({ source }) => idOf(source) === target)) continue;
     const listed = listedCalls(journey, target) ?? [];
     const choices = directCalls(made.filter(({ type }) => type === "alternatives"));
     if (

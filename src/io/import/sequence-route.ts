@@ -83,7 +83,10 @@ export function sequenceRoute(
         const isPerLookup =
           !isExact && lookupRuns > 0 && (outcome !== undefined || (couldDefaultToMiss && condition === undefined));
         const base = isPerLookup ? lookupRuns : sumBy(eligible, (each) => each.runs) || runs;
-        const count = roundToDigits(Math.min(maxCallsPerRequest, runs / base), 4);
+        // An export counts batches, but a route counts the writes in them.
+        const batch = isExact ? Number(edge.settings?.["batch"] ?? 1) : 1;
+        const batched = sumBy(repeats, (each) => (each.operation === "write" ? each.runs * (batch - 1) : 0));
+        const count = roundToDigits(Math.min(maxCallsPerRequest, (runs + batched) / base), 4);
         if (repeats.some(isLookup)) lookupRuns = runs;
         followsLookup ||= repeats.some(isLookup);
         return {

@@ -1,9 +1,12 @@
+import { catalog } from "#library/catalog.ts";
+import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
+import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { passThroughPath } from "#src/core/planning/journeys/pass-through-path.ts";
+import { passThroughPath, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
 import { groupBy, indexById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
@@ -57,6 +60,37 @@ export function directEdge(
     edges.find(({ settings }) => wanted !== undefined && settings?.["condition"] === wanted) ??
     edges[0]
   );
+}
+
+/** Returns the connections to a primary whose reads go to the given replica. */
+export function edgesToReplica(design: Design, source: string, replica: string): readonly DesignEdge[] {
+  const resolved = resolveWithoutRoutes(design, catalog)?.resolved;
+  return routableEdges(design, source)
+    .filter((edge) => resolved && readReplicasOver(resolved, edge).some(({ node }) => node.id === replica))
+    .map(({ edge }) => edge);
+}
+
+/** Whether a design can already carry a sequence diagram's call. Warns about the settings that this leaves unapplied. */
+export function reusesPath(
+  design: Design,
+  { source, target, settings = {} }: Pick<DesignEdge, "source" | "target" | "settings">,
+  warn: (message: string) => void,
+): boolean {
+  const direct = [...edgesBetween(design, source, target), ...edgesToReplica(design, source, target)];
+  const path = direct.length > 0 ? direct : passThroughPath(design, source, target);
+  if (path === null) return false;
+  const first = routableEdges(design, source).filter(({ edge }) => path.some(({ id }) => id === edge.id));
+  for (const key of first.length > 0 ? ["mode", "retries", "condition"] : []) {
+    const values = [
+      ...first.flatMap(({ mode, batch }) => (batch > 1 ? [mode, "asynchronous"] : mode)),
+      ...path.map((edge) => edge.settings?.[key]),
+    ];
+    if (key in settings && !values.includes(settings[key]))
+      warn(
+        `Calls from ${nodeName(design, source)} to ${nodeName(design, target)} keep their connection's ${key} setting, which applies to all journeys.`,
+      );
+  }
+  return true;
 }
 
 /** Adds the connections that the blocks need, and applies the settings that belong to a connection, such as timeouts. */

@@ -38,6 +38,24 @@ export function formatUndoLabel(
   return `Add ${formatQuantity(annotations.length, "note")}`;
 }
 
+export function formatNotice({ nodes, edges }: RecordBatch, design: Design, blocks: readonly Journey[]): string {
+  const nodeCount = nodes.filter(({ id }) => !design.nodes.has(id)).length;
+  const edgeCount = edges.filter(({ id }) => !design.edges.has(id)).length;
+  const added = blocks.filter(({ id }) => !design.journeys.has(id));
+  const restated = blocks.filter(({ id }) => design.journeys.has(id));
+  const unrated = added.filter(({ ratePerSecond, users }) => (ratePerSecond ?? users) === undefined);
+  const items = [
+    added.length > 0 && formatJourneys(added),
+    nodeCount > 0 ? formatQuantity(nodeCount, "component") : edgeCount > 0 && formatQuantity(edgeCount, "connection"),
+  ].filter((item) => item !== false);
+  const sentences = [
+    restated.length > 0 && `Changed ${formatJourneys(restated)}.`,
+    items.length > 0 && `Added ${joinWithAnd(items)}.`,
+    unrated.length > 0 && `Set a rate for ${formatNames(unrated.map(({ id, name = id }) => name))} under Journeys.`,
+  ];
+  return sentences.filter(Boolean).join(" ") || "Updated the design.";
+}
+
 /** Returns the existing components that move into a group. */
 function findMovedNodes(nodes: RecordBatch["nodes"], design: Design): RecordBatch["nodes"] {
   return nodes.filter(({ id, parent }) => {

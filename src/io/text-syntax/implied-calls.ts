@@ -1,9 +1,11 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { listedCalls, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
@@ -71,6 +73,20 @@ export function sideEdges(design: Design, callerId: string): readonly ResolvedEd
   return routableEdges(design, callerId).filter(
     (edge) => forwardsRequests(design, edge.source) && (edge.isAdmissionCheck || !callerWaits(edge)),
   );
+}
+
+/** Adds the auth checks and async calls that a router's list leaves out. */
+export function withSideCalls(design: Design, journeyId: string, { caller, calls }: RouteEntry): readonly RouteCall[] {
+  const sides = sideEdges(design, caller).filter(({ edge }) =>
+    calls.every((call) => call.edge !== edge.id || call.path !== undefined),
+  );
+  const kept = (isCheck: boolean): readonly RouteCall[] =>
+    sides
+      .filter(({ isAdmissionCheck }) => isAdmissionCheck === isCheck)
+      .flatMap(({ edge }) =>
+        journeyCallsOf(design, catalog, journeyId, caller).filter((call) => call.edge === edge.id),
+      );
+  return [...kept(true), ...calls, ...kept(false)];
 }
 
 /** Turns the weights typed on connections to different services into shares, because a route splits them equally. */

@@ -88,6 +88,8 @@ export interface ParsedNode extends Amounts {
    * the text, even those with the same name.
    */
   readonly imported?: Pick<DesignNode, "kind" | "product" | "settings" | "reason" | "guessed" | "from">;
+  /** Another name that matches an existing component, such as "Load balancer" for "lb". */
+  readonly alias?: string;
   /** The text in parentheses after the name. */
   readonly typeText?: { readonly at: TextRange; readonly text: string };
   /** The index in `nodes` of the enclosing group. */
@@ -161,7 +163,11 @@ export interface ParsedText {
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
   /** Adds a sequence diagram's journeys, once its connections exist. `ids` has the node ID of each parsed component. */
-  readonly addSequence?: (draft: Draft, ids: readonly string[], warn: (warning: ParseWarning) => void) => void;
+  readonly addSequence?: (
+    draft: Draft,
+    ids: readonly string[],
+    warn: (warning: ParseWarning) => void,
+  ) => readonly Journey[];
   readonly notes: readonly ParsedNote[];
   readonly warnings: readonly ParseWarning[];
 }

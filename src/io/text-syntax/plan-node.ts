@@ -45,7 +45,7 @@ export function planNode(
     component.isForcedNew || resolved.name === ""
       ? null
       : nameIndex.find({
-          names: [component.name, resolved.name],
+          names: [component.alias ?? component.name, resolved.name],
           parentGroup: draft.nodes.get(parentId ?? "") ?? null,
           matchesBaseName: !component.isQuoted && component.typeText === undefined,
           fits: ({ id, kind }) =>

@@ -6,7 +6,8 @@ import { limits } from "#src/core/design/limits.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { formatUndoLabel, summarizePlan } from "./describe-plan.ts";
+import { reusesPath } from "./connect-hops.ts";
+import { formatNotice, formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
 import { moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
@@ -44,6 +45,8 @@ export interface TextPlan {
   readonly undoLabel: string;
   /** A preview such as "3 new components, 3 connections, from Booking API". */
   readonly summary: string;
+  /** The message after a paste, such as "Added journey Checkout and 2 components." */
+  readonly notice: string;
   readonly mentions: readonly Mention[];
   /** If this is set, don't apply the plan. It's also the first warning. */
   readonly error: TextError | null;
@@ -79,7 +82,12 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
     truncations.push({ at: firstSkipped.at, text: `Only the first ${formatCount(maxNodes)} components are added.` });
   }
 
-  const { hops, truncatedAt } = planConnections(parsed, ids, selected, draft, warn);
+  const arrows = parsed.arrows.filter(({ at, from, to }) => {
+    if (parsed.addSequence === undefined) return true;
+    const [source = "", target = ""] = [from, to].map((ends) => ids[ends?.[0]?.nodeIndex ?? -1]);
+    return !reusesPath(design, { source, target, ...to?.[0]?.flow }, (text) => warn({ at, text }));
+  });
+  const { hops, truncatedAt } = planConnections({ ...parsed, arrows }, ids, selected, draft, warn);
   if (truncatedAt !== null) {
     const text = `The limit is ${formatCount(limits.edges)} connections, so the rest are left out, starting with this arrow.`;
     truncations.push({ at: truncatedAt, text });
@@ -88,7 +96,7 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
   const error = blocks.finish(hops);
-  parsed.addSequence?.(draft, ids, warn);
+  const journeys = parsed.addSequence?.(draft, ids, warn) ?? blocks.journeys;
   routeChains(parsed, ids, draft, warn);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));
@@ -110,8 +118,9 @@ export function planText(parsed: ParsedText, context: PlanContext): TextPlan {
   return {
     drawn,
     isEmpty,
-    undoLabel: formatUndoLabel(drawn, design, blocks.journeys),
-    summary: summarizePlan(drawn, design, mentions[0], blocks.journeys),
+    undoLabel: formatUndoLabel(drawn, design, journeys),
+    summary: summarizePlan(drawn, design, mentions[0], journeys),
+    notice: formatNotice(drawn, design, journeys),
     mentions,
     error,
     warnings: [

@@ -1,8 +1,13 @@
+import { kindDirectory } from "#library/catalog.ts";
+import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import type { OpenedDesign } from "#src/io/files/opened-design.ts";
+import { parseMermaid } from "#src/io/formats/mermaid/parse-mermaid.ts";
 import { openFiles } from "#src/io/open-file.ts";
+import { planText, type TextPlan } from "#src/io/text-syntax/plan-text.ts";
 import { arrowSymbolOf } from "./text-syntax.ts";
 
 interface Options {
@@ -23,6 +28,13 @@ export function importChart(text: string, options: Options = {}): OpenedDesign {
   const opened = open(text, options);
   if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
   return opened.value;
+}
+
+export function pasteMermaid(text: string, design: Design): { readonly design: Design; readonly plan: TextPlan } {
+  const plan = planText(parseMermaid(text), { design });
+  const pasted = upsertRecords(design, { records: plan.drawn, kinds: kindDirectory });
+  if (!pasted.ok) throw new Error(pasted.problem.message);
+  return { design: inferTraffic(pasted.value), plan };
 }
 
 /** Returns the line and message of the error that rejects a text. */

@@ -3,7 +3,6 @@ import type { Position } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { isImageFile, previewIfImportable } from "#src/editor/shared/import-request.ts";
 import { readClipboardHtml, toClipboardHtml } from "#src/io/clipboard-html.ts";
@@ -128,8 +127,8 @@ async function pasteMermaid(tools: CanvasTools, text: string, pointer: Position 
  */
 function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: string, pointer: Position | null): boolean {
   const { session } = tools;
-  const count = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
-  if (parsed === null || count === null) return false;
+  const message = parsed === null ? null : session.addFromText(parsed, getPlacementArea(tools.view));
+  if (message === null) return false;
   const { design, selectedNodes, undoLabel } = session.store.getState();
   // Don't scroll if an auto layout is pending, as for a large paste, because the layout moves the viewport itself.
   const addedBounds = needsLayout(design) ? null : boundsOfItems(tools, selectedNodes);
@@ -139,11 +138,7 @@ function pasteDiagram(tools: CanvasTools, parsed: ParsedText | null, text: strin
     if (session.store.getState().undoLabel === undoLabel) session.undo();
     pasteText(tools, text, pointer);
   };
-  const messages = [
-    `Added ${formatQuantity(count, "component")}.`,
-    ...parsed.warnings.slice(0, 1).map((warning) => warning.text),
-  ];
-  session.notify("info", messages.join(" "), { label: "Keep as text", run: keepAsText });
+  session.notify("info", message, { label: "Keep as text", run: keepAsText });
   return true;
 }
 

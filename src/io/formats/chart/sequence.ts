@@ -111,7 +111,7 @@ export class Sequence {
     this.#received.get(participant)?.pop();
   }
 
-  /** Adds the calls to the chart. Connections get their totals, for the journeys that have no route. */
+  /** Adds the calls to the chart. */
   finish(): void {
     while (this.#open.length > 0) this.close();
     if (this.#calls.length === 0) return;
@@ -137,17 +137,26 @@ export class Sequence {
           ...calls.flatMap(({ opens }) => opens.flatMap((branch) => this.#meanings.get(branch)?.retries ?? [])),
         );
         const mode = isReplication ? "replication" : isAsync ? "asynchronous" : "synchronous";
-        const settings: Settings = {
-          ...((isAsync || exportedOperation !== undefined) && { mode }),
+        const totals: Settings = {
           ...(count !== 1 && !forwards && { calls: count }),
           ...(parallelCallers.has(source) && { order }),
+        };
+        const settings: Settings = {
+          ...((isAsync || exportedOperation !== undefined) && { mode }),
           ...(retries > 0 && { retries }),
           ...(calls.every((call) => this.#conditionOf(call) === "fallback") && { condition: "fallback" }),
         };
         const labels = exportedOperation === undefined ? unique(calls.map(({ label }) => label).filter(Boolean)) : [];
         // Two connections between the same components need different labels.
         const label = joinLabels(labels.slice(0, 5)) || (calls.length < ofPair.length ? mode : "");
-        this.#chart.connect({ source, target, at, label, ...(Object.keys(settings).length > 0 && { settings }) });
+        this.#chart.connect({
+          source,
+          target,
+          at,
+          label,
+          totals,
+          ...(Object.keys(settings).length > 0 && { settings }),
+        });
       }
   }
 

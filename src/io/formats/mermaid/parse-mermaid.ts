@@ -1,9 +1,11 @@
 import { emptyDesign } from "#src/core/design/empty-design.ts";
+import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { buildNodes } from "../../import/build-nodes.ts";
 import { ImportRows } from "../../import/import-rows.ts";
 import type { ImportWarning } from "../../import/imported-graph.ts";
+import { operationOfText } from "../../import/operation-verbs.ts";
 import { type Link, orientConnections } from "../../import/orient-connections.ts";
 import { addSequenceJourneys } from "../../import/sequence-journeys.ts";
 import type { ParsedArrow, ParsedNode, ParsedText, ParseWarning } from "../../text-syntax/parsed-text.ts";
@@ -37,6 +39,7 @@ export function parseMermaid(text: string): ParsedText {
     return {
       at,
       name,
+      ...(graph.sequence && { alias: recognizeName(name).name }),
       isQuoted: true,
       isForcedNew: false,
       isGroup: component.isGroup === true,
@@ -57,7 +60,13 @@ export function parseMermaid(text: string): ParsedText {
   });
   const arrows = orientConnections(links, rows).map(({ connection, source, target }): ParsedArrow => {
     const { label, settings, isDashed, isDisplayOnly } = connection;
-    const details = { ...(label && { label }), ...(settings && { flow: { settings, text: "" } }) };
+    // The operation belongs to the route, so later journeys must not infer it from the connection's label.
+    const isLiteral = graph.sequence !== undefined && operationOfText(label ?? "") !== null;
+    const details = {
+      ...(isLiteral && { isLiteral }),
+      ...(label && { label }),
+      ...(settings && { flow: { settings, text: "" } }),
+    };
     return {
       at,
       meaning: isDisplayOnly ? "shows" : isDashed ? "dashed" : "calls",
@@ -72,12 +81,14 @@ export function parseMermaid(text: string): ParsedText {
   return {
     nodes,
     arrows,
-    addSequence: (draft, ids, warn) =>
-      addSequenceJourneys(draft, graph.sequence, {
-        before: draft.before,
-        idOf: (key) => ids[indexes.get(built.get(key)?.node.id ?? "") ?? -1],
-        warn: (message) => warn({ at, text: message }),
-      }),
+    ...(graph.sequence && {
+      addSequence: (draft, ids, warn) =>
+        addSequenceJourneys(draft, graph.sequence, {
+          before: draft.before,
+          idOf: (key) => ids[indexes.get(built.get(key)?.node.id ?? "") ?? -1],
+          warn: (message) => warn({ at, text: message }),
+        }),
+    }),
     notes: (graph.notes ?? []).map((note) => ({ at, text: note.text })),
     warnings: [...(others > 0 ? [skippedPages] : []), ...graph.warnings].map(toWarning),
   };

@@ -191,7 +191,7 @@ describe("sequence diagram", () => {
     ["drops a reply that skips a participant", "A->>B: x\nB->>C: y\nC-->>A: z", ["A → B: x", "B → C: y"]],
     ["keeps a callback after a reply", "A->>B: pay\nB-->>A: ok\nB->>A: paid", ["A → B: pay", "B → A: paid"]],
     ["makes open arrows and deliveries async", "A-)B: job\nB-->>C: deliver", ["A ⇢ B: job", "B ⇢ C: deliver"]],
-    ["multiplies only a loop's first hop", "loop 3 times\nA->>B: x\nB->>C: y\nend", ["A → B: x calls=3", "B → C: y"]],
+    ["leaves a loop's count to the route", "loop 3 times\nA->>B: x\nB->>C: y\nend", ["A → B: x", "B → C: y"]],
     ["doesn't read an interval as a count", "loop every 30 seconds\nA->>B: x\nend", ["A → B: x"]],
     [
       "reads a retry loop as retries",
@@ -200,9 +200,9 @@ describe("sequence diagram", () => {
     ],
     ["counts one alternative", "alt new\nA->>B: x\nelse old\nA->>B: y\nend", ["A → B: x, y"]],
     [
-      "gives parallel calls one order",
+      "leaves the order of calls to the route",
       "A->>B: w\npar\nA->>C: x\nand\nA->>D: y\nend\nA->>E: z",
-      ["A → B: w order=1", "A → C: x order=2", "A → D: y order=2", "A → E: z order=4"],
+      ["A → B: w", "A → C: x", "A → D: y", "A → E: z"],
     ],
     ["never calls an actor", "actor U\nApp UI->>U: prompt\nU->>App UI: code", ["U → App UI: code"]],
   ])("%s", (_name, body, connections) => {

@@ -13,10 +13,7 @@ test.each([
   ["interface HTTP\nHTTP - [API]\n[Web] ..> HTTP", ["Web → API"]],
   ["node Host {\nportin p\n[API]\n}\n[Web] --> p\np --> [API]", ["Web → API"]],
   ["[A] --> [B]\nnote as N\n[X] --> [Y]\nend note\nN .. [A]\n' [A] --> [C]\n/' [A] --> [D]\n'/", ["A → B"]],
-  [
-    "participant A\nA -> B ++ : get\nB --> A : ok\nloop 2 times\nA ->> C : job\nend",
-    ["A → B: get", "A ⇢ C: job calls=2"],
-  ],
+  ["participant A\nA -> B ++ : get\nB --> A : ok\nloop 2 times\nA ->> C : job\nend", ["A → B: get", "A ⇢ C: job"]],
 ])("connects %j", (body, connections) => {
   expect(connectionsOf(diagram(body))).toEqual(connections);
 });
