@@ -122,11 +122,8 @@ describe("calls through one router", () => {
     const design = run(typed(topology, "app -> hotel"), addCall, { ...at, targetId: "review" });
     expect(outline(run(design, addCall, { ...at, targetId: "tax" }))).toBe(via("hotel", "review", "tax"));
     expect(outline(run(design, moveCall, { ...at, index: 1, toIndex: 0 }))).toBe(via("review", "hotel"));
-    for (const edited of [
-      run(design, removeCall, { ...at, index: 0 }),
-      run(design, setHandledBy, { journeyId: "j", handlerId: "review" }),
-    ])
-      expect(routesOf(edited)).toEqual(routesOf(typed(topology, "app -> review")));
+    expect(routesOf(run(design, removeCall, { ...at, index: 0 }))).toEqual(routesOf(typed(topology, "app -> review")));
+    expect(() => run(design, setHandledBy, { journeyId: "j", handlerId: "review" })).toThrow("makes several calls");
     expect(edgeRatesOf(run(design, removeItems, { ids: ["review"] }))["gateway>hotel"]).toBe(10);
   });
 });

@@ -26,6 +26,6 @@ export function singularsOf(word: string): string[] {
 
 /** Returns the likeliest singular of a lowercase word, or the word itself if it doesn't look like a plural. */
 export function singular(word: string): string {
-  const looksSingular = (word.length <= 3 || /[siu]s$/.test(word)) && !misleadingPlural.test(word);
+  const looksSingular = (word.length <= 3 || /[siu]s$|^news$/.test(word)) && !misleadingPlural.test(word);
   return looksSingular ? word : (singularsOf(word)[0] ?? word);
 }

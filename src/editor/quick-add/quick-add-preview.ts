@@ -3,7 +3,7 @@ import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { joiningJourney } from "#src/core/planning/journeys/toggle-connection.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
@@ -30,7 +30,7 @@ export function previewQuickAdd(
   const command = journeyId === null ? upsertRecords : joiningJourney(upsertRecords, journeyId, true);
   const result = command(design, { records: plan.drawn, kinds: kindDirectory });
   if (!result.ok || plan.isEmpty) return { plan, after: design };
-  const after = inferTraffic(result.value);
+  const after = finishEdit(design, result.value);
   const guesses = describeGuesses(design, after);
   const summary = guesses.length === 0 ? plan.summary : `${plan.summary}. Assumes ${guesses.join(", ")}`;
   return { plan: plan.summary === "" ? plan : { ...plan, summary }, after };

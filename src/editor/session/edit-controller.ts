@@ -3,8 +3,8 @@ import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#s
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Command, Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { changesTraits } from "#src/core/inference/traits/traits.ts";
+import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
@@ -119,7 +119,7 @@ export function createEditController(options: EditControllerOptions): EditContro
     if (isEmpty(edit)) return null;
     const rejection = rejectionOf?.(edit) ?? null;
     if (rejection !== null) return { message: rejection };
-    const inferred = affectsTraffic(edit) ? inferTraffic(outcome.value) : outcome.value;
+    const inferred = affectsTraffic(edit) ? finishEdit(before, outcome.value) : outcome.value;
     const difference = inferred === outcome.value ? edit : diffDesigns(before, inferred);
     if (isEmpty(difference)) return null;
     const atMs = clock.nowMs();

@@ -1,10 +1,12 @@
 import { useEffect, useRef } from "react";
-import { useSession } from "#src/editor/ui-store/use-session.ts";
+import type { Session } from "#src/editor/session/session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useToast } from "#src/editor/widgets/toast.tsx";
 
 /** Shows each session notice once, as a toast. */
 export function useNotices(): void {
   const notice = useSession((state) => state.notice);
+  const session = useSessionCommands();
   const showToast = useToast();
   const shown = useRef(notice?.serial ?? 0);
   useEffect(() => {
@@ -15,6 +17,18 @@ export function useNotices(): void {
       message: text,
       tone: tone === "problem" ? "over" : "neutral",
       ...(action && { actionLabel: action.label, onAction: action.run }),
+      ...(action?.run === session.undo && { signal: untilNextStep(session), durationMs: 10_000 }),
     });
-  }, [notice, showToast]);
+  }, [notice, session, showToast]);
+}
+
+/** Aborts at the next edit or undo, after which a toast's Undo would revert something else. */
+function untilNextStep({ store }: Session): AbortSignal {
+  const controller = new AbortController();
+  const unsubscribe = store.subscribe((state, previous) => {
+    if (state.undoLabel === previous.undoLabel && state.redoLabel === previous.redoLabel) return;
+    controller.abort();
+    unsubscribe();
+  });
+  return controller.signal;
 }

@@ -1,4 +1,3 @@
-import { keepConditions } from "./keep-conditions.ts";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { type CommandResult, omit, put, rejectUnknownId } from "#src/core/design/commands/command-result.ts";
@@ -14,8 +13,9 @@ import { unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { finishRouteEdit, rejectRouteEdit } from "./finish-route-edit.ts";
 import { handledByOf } from "./handled-by.ts";
-import { passThroughPath } from "./pass-through-path.ts";
-import { addPassage, passageOf, picksPaths } from "./route-paths.ts";
+import { keepConditions } from "./keep-conditions.ts";
+import { forwardsRequests, passThroughPath } from "./pass-through-path.ts";
+import { addPassage, hopsOf, passageOf, picksPaths } from "./route-paths.ts";
 import { callsToward, routeThrough } from "./route-through.ts";
 
 interface Caller {
@@ -87,6 +87,29 @@ function missingCall(design: Design, { journeyId, callerId, index }: CallAt): st
   return `${nodeName(design, callerId)} has no call ${index + 1} in ${journeyName(design, journeyId)}.`;
 }
 
+/**
+ * Returns the routers behind which a new service belongs, given a call to another service: its last gateways, or else
+ * a client's last routers. A load balancer between two services belongs to its target.
+ */
+function routersFor(design: Design, journeyId: string, neighbor: RouteCall): readonly string[] {
+  const [first, ...rest] = hopsOf(design, journeyId, neighbor);
+  if (first === undefined || !picksPaths(design, first.edge.source)) return [];
+  const hops = rest.filter(({ source }) => forwardsRequests(design, source));
+  const gateways = hops.filter(({ source, target }) => source.kind.id === "api-gateway" && target.kind !== source.kind);
+  const last = first.source.kind.role === "source" ? hops.filter(({ target }) => target.kind.role === "server") : [];
+  return unique((gateways.length > 0 ? gateways : last).map(({ edge }) => edge.source));
+}
+
+/** Adds a connection that only routes use. */
+function connect(design: Design, { callerId }: Caller, source: string, target: string): CommandResult {
+  // A balancer would otherwise take a different service for a copy of its other targets.
+  const isSeparate = source !== callerId && kindOfNode(design, catalog, source)?.balancesTargets === true;
+  const settings = { calls: {}, ...(isSeparate && { targetGroup: target }) };
+  return addEdge(design, {
+    edge: { id: nextId(design, `${source}-to-${target}`), source, target, settings, guessed: {} },
+  });
+}
+
 /** Adds a call over a connection or through routers. If there is neither, adds a connection for this journey only. */
 export const addCall: Command<Caller & { readonly targetId: string; readonly index?: number }> = (design, args) => {
   const { journeyId, callerId, targetId } = args;
@@ -110,6 +133,14 @@ export const addCall: Command<Caller & { readonly targetId: string; readonly ind
   const isRouted = path !== null && !sharedIds.some((id) => reachedBy(design, journeyId, id).has(callerId));
   if (path === null && reachedBy(design, journeyId, targetId).has(callerId))
     return refuse(`The route would never end, because ${target} already leads to ${caller}. Choose another component.`);
+  const neighbor = calls[index - 1] ?? calls[index];
+  if (path === null && kind.role === "server" && neighbor !== undefined) {
+    let connected: CommandResult = succeed(design);
+    for (const id of routersFor(design, journeyId, neighbor))
+      if (connected.ok) connected = connect(connected.value, args, id, targetId);
+    if (connected.ok && passThroughPath(connected.value, callerId, targetId) !== null)
+      return addCall(connected.value, args);
+  }
   const direct = path?.find((edge) => edge.source === callerId && edge.target === targetId);
   const id = direct?.id ?? nextId(design, `${callerId}-to-${targetId}`);
   let outcome = listAsIs(design, journeyId, isRouted ? sharedIds : []);
@@ -128,10 +159,7 @@ export const addCall: Command<Caller & { readonly targetId: string; readonly ind
       if (outcome.ok && passage.has(id)) outcome = setRouteCalls(outcome.value, { journeyId, callerId: id, calls });
   } else if (isRouted && outcome.ok)
     outcome = routeThrough(outcome.value, { ...leg, keepsTargets: sharedIds.length > 0 });
-  else if (direct === undefined)
-    outcome = addEdge(design, {
-      edge: { id, source: callerId, target: targetId, settings: { calls: {} }, guessed: {} },
-    });
+  else if (direct === undefined) outcome = connect(design, args, callerId, targetId);
   const added = first.map((call) => withOperation(design, call, targetId));
   const isRouter = kindOfNode(design, catalog, callerId)?.role === "router";
   const fresh = added.filter(({ edge }) => !isRouter || calls.every((call) => call.edge !== edge));
@@ -162,7 +190,9 @@ export const moveCall: Command<CallAt & { readonly toIndex: number }> = (design,
   editCall(design, at, (calls) => {
     if (calls[at.toIndex] === undefined) return missingCall(design, { ...at, index: at.toIndex });
     if (at.toIndex === at.index) return calls;
-    return keepConditions(design, at, (list) => insertCalls(list.toSpliced(at.index, 1), at.toIndex, list.slice(at.index, at.index + 1)));
+    return keepConditions(design, at, (list) =>
+      insertCalls(list.toSpliced(at.index, 1), at.toIndex, list.slice(at.index, at.index + 1)),
+    );
   });
 
 /** Null clears a field. */
@@ -184,10 +214,12 @@ export const setCallParallel: Command<CallAt & { readonly isParallel: boolean }>
     if (isParallel && kindOfNode(design, catalog, callerId)?.role === "router")
       return `${nodeName(design, callerId)} is a router, so its settings decide how it calls its targets.`;
     let group = 0;
-    return keepConditions(design, at, (list) => list.map((call, other) => {
-      const joins = other === index ? isParallel : joinsPrevious(calls, other);
-      return { ...call, parallel: joins ? group : ++group };
-    }));
+    return keepConditions(design, at, (list) =>
+      list.map((call, other) => {
+        const joins = other === index ? isParallel : joinsPrevious(calls, other);
+        return { ...call, parallel: joins ? group : ++group };
+      }),
+    );
   });
 
 /** Makes one caller, or the whole journey, follow the connections' settings again. */
@@ -212,6 +244,10 @@ export const setHandledBy: Command<{ readonly journeyId: string; readonly handle
   if (fromId === undefined) return rejectUnknownId("journeys", journeyId);
   if (toId !== null && passThroughPath(design, fromId, toId) === null) {
     const message = `${nodeName(design, fromId)} has no path to ${nodeName(design, toId)}. Connect them first.`;
+    return rejectRouteEdit(design, journeyId, message);
+  }
+  if (toId !== null && handledByOf(design, journeyId)?.isPerCall) {
+    const message = `${journeyName(design, journeyId)} makes several calls. Change them in its sequence.`;
     return rejectRouteEdit(design, journeyId, message);
   }
   const routed =

@@ -4,8 +4,9 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
 import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
-import { getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { edgesBehind, forwardsRequests, leadToCopies, routableEdges } from "./pass-through-path.ts";
+import { picksPaths } from "./route-paths.ts";
 import { canForward, forwardingEdges, isAlternative } from "./route-through.ts";
 
 /** A service behind a client's routers and proxies. */
@@ -21,6 +22,8 @@ export interface HandledBy {
   /** Several if they share the requests, and none if the requests end at a router. */
   readonly current: readonly Handler[];
   readonly isGuess: boolean;
+  /** True if the route states several calls from the source, which choosing one service would discard. */
+  readonly isPerCall: boolean;
   /** IDs of the routers, proxies, or client whose choice is a guess. */
   readonly guessedCallerIds: readonly string[];
 }
@@ -65,7 +68,16 @@ function findHandledBy(design: Design, journey: Journey): HandledBy | null {
     const isDefaultSplit = used[0]?.source.kind.role === "router" && leadApart(used);
     return isDefaultSplit || (hasGuess && leadApart(options)) ? [callerId] : [];
   });
-  return { choices, current: handlersAt(taken), isGuess: guessedCallerIds.length > 0, guessedCallerIds };
+  const current = handlersAt(taken);
+  const listed = (listedCalls(journey, journey.source) ?? []).filter((call) =>
+    taken.some(({ edge }) => edge.id === call.edge),
+  );
+  // Shares of different connections that add up to 1 are one call.
+  const isSeveral =
+    unique(listed.map(({ edge }) => edge)).length < listed.length ||
+    sumBy(listed, ({ calls = 1 }) => Math.min(calls, 1)) > 1.001;
+  const isPerCall = isSeveral && current.length > 0 && picksPaths(design, journey.source);
+  return { choices, current, isGuess: guessedCallerIds.length > 0, isPerCall, guessedCallerIds };
 }
 
 /** Returns the services that a client can reach, or none if there is nothing to choose. */

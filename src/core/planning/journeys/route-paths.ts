@@ -1,11 +1,14 @@
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { followsPaths } from "#src/core/compile/resolve/call-paths.ts";
-import { omit } from "#src/core/design/commands/command-result.ts";
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
+import { omit, put } from "#src/core/design/commands/command-result.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { mapListedCalls, type RouteCall } from "#src/core/design/route.ts";
+import { listedCalls, mapListedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { getOrCreate } from "#src/core/util/collections.ts";
+import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { forwardsRequests, passThroughPath, routableEdges } from "./pass-through-path.ts";
 import { callsToward, canForward } from "./route-through.ts";
 
@@ -78,20 +81,85 @@ export function addPassage<Call extends RouteCall>(
   return path === 1 ? {} : { path };
 }
 
+function hasPaths(calls: Calls): boolean {
+  return calls.some(({ path }) => path !== undefined);
+}
+
+function usesPaths(design: Design, journeyId: string): boolean {
+  return design.journeys.get(journeyId)?.route?.some(({ calls }) => hasPaths(calls)) === true;
+}
+
+/** Returns a call's connection, and those over which routers and proxies pass it on. */
+export function hopsOf(design: Design, journeyId: string, call: RouteCall): readonly ResolvedEdge[] {
+  const edgesOf = (id: string, calls: Calls): readonly ResolvedEdge[] =>
+    routableEdges(design, id).filter(({ edge }) => calls.some((each) => each.edge === edge.id));
+  const next = ({ edge: { target: id } }: ResolvedEdge): readonly ResolvedEdge[] =>
+    picksPaths(design, id)
+      ? []
+      : edgesOf(id, onPath(targetsIn(design, id, journeyCallsOf(design, catalog, journeyId, id)), call.path ?? 1));
+  return [...reachableFrom(edgesOf(design.edges.get(call.edge)?.source ?? "", [call]), next)];
+}
+
+/** Returns the calls of a journey's clients and services. */
+function pathStartsOf(design: Design, journeyId: string): Calls {
+  return [...reachedBy(design, journeyId)].flatMap((id) =>
+    picksPaths(design, id) ? journeyCallsOf(design, catalog, journeyId, id) : [],
+  );
+}
+
+function replaceCall(design: Design, journeyId: string, call: RouteCall, replacement: Calls): Design {
+  const [journey, caller] = [design.journeys.get(journeyId), design.edges.get(call.edge)?.source];
+  if (journey === undefined || caller === undefined) return design;
+  const calls = journeyCallsOf(design, catalog, journeyId, caller).flatMap((each) =>
+    sameJson(each, call) ? replacement : each,
+  );
+  return { ...design, journeys: put(design.journeys, withListedCalls(journey, caller, calls)) };
+}
+
+/**
+ * Removes the calls that an edit left without a target behind their router. If the router forwards nothing at all,
+ * they stay for the next connection, and the traffic checks report it.
+ */
+export function withoutDeadEnds(before: Design, after: Design, journeyId: string): Design {
+  if (!usesPaths(before, journeyId)) return after;
+  const routerOf = ({ edge }: RouteCall): string | undefined => after.edges.get(edge)?.target;
+  const arrives = (design: Design, call: RouteCall): boolean =>
+    hopsOf(design, journeyId, call).some(
+      ({ target }) => !forwardsRequests(before, target) && !forwardsRequests(design, target),
+    );
+  const starts = pathStartsOf(after, journeyId);
+  const working = new Set(starts.filter((call) => arrives(after, call)).map(routerOf));
+  const design = starts
+    .filter((call) => working.has(routerOf(call)) && arrives(before, call) && !arrives(after, call))
+    .reduce((current, call) => replaceCall(current, journeyId, call, []), after);
+  return design === after ? after : withoutUnusedPaths(design, journeyId);
+}
+
+/** If an edit reconnects routers that still list several paths, makes one call per path again. */
+export function withReconnectedPaths(before: Design, after: Design, journeyId: string): Design {
+  if (!usesPaths(before, journeyId)) return after;
+  const pathsAt = (id: string): readonly number[] => {
+    const [old, calls] = [before, after].map(({ journeys }) => listedCalls(journeys.get(journeyId) ?? {}, id));
+    const isReconnected = !reachedBy(before, journeyId).has(id) && !picksPaths(after, id) && sameJson(old, calls);
+    return isReconnected ? (calls ?? []).flatMap(({ path }) => path ?? []) : [];
+  };
+  const starts = pathStartsOf(after, journeyId);
+  return starts.reduce((design, call) => {
+    if (hasPaths(starts.filter(({ edge }) => edge === call.edge))) return design;
+    const paths = unique([1, ...hopsOf(after, journeyId, call).flatMap(({ edge }) => pathsAt(edge.target))]);
+    const calls = paths.map((path) => (path === 1 ? call : { ...call, path }));
+    return hasPaths(calls) ? replaceCall(design, journeyId, call, calls) : design;
+  }, after);
+}
+
 /** Removes the routers' targets that no call leads to anymore, and the path numbers if only one path is left. */
 export function withoutUnusedPaths(design: Design, journeyId: string): Design {
-  const hasPaths = (calls: Calls): boolean => calls.some(({ path }) => path !== undefined);
-  if (!design.journeys.get(journeyId)?.route?.some(({ calls }) => hasPaths(calls))) return design;
+  if (!usesPaths(design, journeyId)) return design;
   const callsOf = (id: string): Calls => journeyCallsOf(design, catalog, journeyId, id);
   const arrivals = new Map<string, Set<number>>();
-  const follow = ({ edge }: RouteCall, path: number): void => {
-    const id = design.edges.get(edge)?.target ?? "";
-    if (picksPaths(design, id) || arrivals.get(id)?.has(path)) return;
-    getOrCreate(arrivals, id, () => new Set()).add(path);
-    for (const call of onPath(targetsIn(design, id, callsOf(id)), path)) follow(call, path);
-  };
-  for (const id of reachedBy(design, journeyId))
-    if (picksPaths(design, id)) for (const call of callsOf(id)) follow(call, call.path ?? 1);
+  for (const call of pathStartsOf(design, journeyId))
+    for (const { edge } of hopsOf(design, journeyId, call))
+      if (!picksPaths(design, edge.target)) getOrCreate(arrivals, edge.target, () => new Set()).add(call.path ?? 1);
   const isSplit = [...arrivals].some(([id, paths]) => paths.size > 1 && hasPaths(callsOf(id)));
   return mapListedCalls(design, ({ caller, calls }, { id }) => {
     if (id !== journeyId || !hasPaths(calls)) return calls;

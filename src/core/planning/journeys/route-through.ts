@@ -22,7 +22,7 @@ interface Leg {
 export function canForward(edge: ResolvedEdge): boolean {
   const { source, target, mode } = edge;
   if (source.kind.role !== "cache") return callerWaits(edge);
-  return mode === "synchronous" && target.expectations.admission === undefined;
+  return mode === "synchronous" && (target.expectations.admission ?? "asks") === "asks";
 }
 
 /** Whether a connection leads to application code or a queue, rather than only to files, DNS, or an auth check. */

@@ -16,6 +16,7 @@ import { succeed } from "#src/core/util/result.ts";
 import { listCalls, withOperation } from "./call-commands.ts";
 import { finishRouteEdit } from "./finish-route-edit.ts";
 import { leadToCopies, routableEdges } from "./pass-through-path.ts";
+import { withReconnectedPaths } from "./route-paths.ts";
 import { isAlternative, routeThrough } from "./route-through.ts";
 
 interface JourneyEdge {
@@ -90,7 +91,8 @@ export const applyConnectionEdit: Command<ConnectionEdit> = (design, { action, j
       design.journeys.get(journeyId)?.operation !== "write" && called.some((edge) => edge?.edge.target === cacheId);
     return others.toSpliced(index, 0, ...edges.map((edge) => callOver(design, edge, readsCache(edge.of))));
   });
-  return finishRouteEdit(design, journeyId, listed);
+  if (!listed.ok) return listed;
+  return finishRouteEdit(design, journeyId, succeed(withReconnectedPaths(design, listed.value, journeyId)));
 };
 
 /** Returns a call with its connection's count, operation, and cache condition. */

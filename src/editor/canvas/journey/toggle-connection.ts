@@ -49,9 +49,5 @@ export function toggleConnection(session: Session, edgeId: string): void {
       : [`Remove ${connection} from ${journey}`, `Removed ${connection} from ${journey}.`];
   if (!session.runOrNotify(label, applyConnectionEdit, plan)) return;
   const moved = describeMovedJourneys(design, session.store.getState().design, plan.journeyId);
-  const undo = (): void => {
-    if (session.store.getState().undoLabel === label) session.undo();
-    else session.notify("info", "The design has changed since then. Use Undo in the top bar.");
-  };
-  session.notify("info", `${message} ${moved}`.trim(), { label: "Undo", run: undo });
+  session.notify("info", `${message} ${moved}`.trim(), { label: "Undo", run: session.undo });
 }

@@ -36,7 +36,7 @@ export function HandledByField({ journeyId, isNew = false, isInList = false, hid
   const field = useRef<HTMLDivElement>(null);
   const handledBy = handledByOf(design, journeyId);
   if (handledBy === null) return null;
-  const { choices, current, isGuess } = handledBy;
+  const { choices, current, isGuess, isPerCall } = handledBy;
   const name = journeyName(design, journeyId);
   // A guess is an option of its own, so that picking the same service confirms it.
   const value = isGuess || current.length > 1 ? "" : (current[0]?.id ?? "");
@@ -52,16 +52,20 @@ export function HandledByField({ journeyId, isNew = false, isInList = false, hid
 
   return (
     <div ref={field} className={styles["field"]} data-guess={isGuess || undefined} title={summary}>
-      {isNew ? <p>Which service handles this journey?</p> : null}
-      <span aria-hidden="true">{isInList ? name : "Handled by"}</span>
-      <SelectField
-        label={`${name} is handled by`}
-        hideLabel
-        value={value}
-        options={value === "" ? [{ value, label: summary }, ...options] : options}
-        disabled={isReadOnly}
-        onChange={choose}
-      />
+      {isNew && !isPerCall ? <p>Which service handles this journey?</p> : null}
+      <span aria-hidden={!isPerCall}>{isInList ? name : "Handled by"}</span>
+      {isPerCall ? (
+        <div>{summary}</div>
+      ) : (
+        <SelectField
+          label={`${name} is handled by`}
+          hideLabel
+          value={value}
+          options={value === "" ? [{ value, label: summary }, ...options] : options}
+          disabled={isReadOnly}
+          onChange={choose}
+        />
+      )}
       {isGuess && !isReadOnly && !hideConfirm ? (
         <Button size="small" aria-label={`Confirm the service of ${name}`} onClick={() => choose(null)}>
           Confirm

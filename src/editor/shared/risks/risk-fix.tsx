@@ -15,7 +15,6 @@ import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-sess
 import { Button } from "#src/editor/widgets/button.tsx";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
-import { useToast } from "#src/editor/widgets/toast.tsx";
 import { simulate } from "../simulate.ts";
 import styles from "./risk-card.module.css";
 import { useFixEffect } from "./use-fix-effect.ts";
@@ -34,7 +33,6 @@ interface RiskFixProps {
 export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixProps) {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const showToast = useToast();
   const { effect, failure: problem, isCurrent } = useFixEffect(fix.edit);
   const preview = useMemo(() => {
     const { design } = session.store.getState();
@@ -51,7 +49,7 @@ export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixPr
   const failure = failureOf(risk);
   function apply(): void {
     if (!session.runOrNotify(fix.title, applyFix, { fix, kinds: kindDirectory })) return;
-    showToast({ message: `Applied: ${fix.title}.`, actionLabel: "Undo", onAction: session.undo });
+    session.notify("info", `Applied: ${fix.title}.`, { label: "Undo", run: session.undo });
     onApplied();
   }
   function simulateWithFix(): void {

@@ -1,0 +1,49 @@
+import { catalog } from "#library/catalog.ts";
+import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
+import { omit, put } from "#src/core/design/commands/command-result.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { mapListedCalls } from "#src/core/design/route.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { routableEdges } from "./pass-through-path.ts";
+import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
+
+/** Reruns inference after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
+export function finishEdit(before: Design, edited: Design): Design {
+  const isKept = ({ id, source, target, drawnOnly }: DesignEdge): boolean => {
+    const edge = edited.edges.get(id);
+    return edge?.source === source && edge.target === target && edge.drawnOnly === drawnOnly;
+  };
+  const isCut = ![...before.edges.values()].every(isKept);
+  const inferred = inferTraffic(edited);
+  if (!isCut && edited.edges.size === before.edges.size) return inferred;
+  let design = isCut ? withoutLostConditions(before, inferred) : inferred;
+  for (const id of design.journeys.keys()) {
+    design = withReconnectedPaths(before, design, id);
+    if (isCut) design = withoutDeadEnds(before, design, id);
+  }
+  return design === inferred ? design : inferTraffic(design);
+}
+
+/** Clears the hit and miss conditions whose cache is gone, so that they neither fail nor move to an unrelated cache. */
+function withoutLostConditions(before: Design, after: Design): Design {
+  const isOnCache = (condition: unknown): boolean => condition === "hit" || condition === "miss";
+  const cacheOf = (design: Design, id: string): string | null | undefined =>
+    resolveWithoutRoutes(design, catalog)?.resolved.edges.find(({ edge }) => edge.id === id)?.of;
+  let { edges } = after;
+  for (const edge of after.edges.values()) {
+    const { condition, ...settings } = edge.settings ?? {};
+    if (!isOnCache(condition) || edge.guessed?.["condition"] !== undefined) continue;
+    const [old, current] = [cacheOf(before, edge.id), cacheOf(after, edge.id)];
+    if (old == null || current === undefined) continue;
+    if (current === null || (!("of" in settings) && !after.nodes.has(old) && before.nodes.has(current)))
+      edges = put(edges, Object.keys(settings).length === 0 ? omit(edge, "settings") : { ...edge, settings });
+  }
+  return mapListedCalls(edges === after.edges ? after : { ...after, edges }, ({ caller, calls }) => {
+    const hasCache = (): boolean =>
+      routableEdges(after, caller).some(
+        ({ edge, source, cache }) =>
+          source.kind.role === "cache" || (cache !== null && calls.some((call) => call.edge === edge.id)),
+      );
+    return calls.map((call) => (isOnCache(call.condition) && !hasCache() ? omit(omit(call, "of"), "condition") : call));
+  });
+}
