@@ -198,8 +198,11 @@ test("a risk's fix can be undone, and an accepted risk stays accepted after a re
   const timeoutRisk = risks.getByRole("button", { name: /^\w+ \d calls have no timeout/ });
   await timeoutRisk.click();
   await risks.getByRole("button", { name: "Apply fix" }).click();
+  const messages = page.getByRole("region", { name: "Messages" });
+  await expect(messages).toContainText("Applied:");
   await expect(timeoutRisk).toBeHidden();
   await page.getByRole("button", { name: /^Undo: Add timeouts/ }).click();
+  await expect(messages).not.toContainText("Applied:", { timeout: 2000 });
   await expect(timeoutRisk).toBeVisible();
 
   await badge.click();
