@@ -57,7 +57,12 @@ describe("calls", () => {
     ["", "app -> api -> x; api -> y: in parallel; api -> z: in parallel", "x, y & z"],
     ["", "app -> api -> (x, y): in parallel; api -> x, z: parallel", "x & y, x & z"],
     ["", "app -> api -> redis, memcached, x: on hit of redis", "redis, memcached, x condition=hit of=redis"],
+    ["", "app -> api -> x, y: in parallel as write", "x operation=write & y operation=write"],
+    ["", "app -> api -> x: x2, y: in parallel x3", "x calls=2 & y calls=3"],
+    ["", "app -> api -> x: a, y: b x3 in parallel", "x label=a & y calls=3 label=b"],
+    ["", "app -> api -> x, y: parallel; api -> x: parallel, z: x2 parallel", "x & y, x & z calls=2"],
     ["", "app -> api -> x || y; api -> app", "x"],
+    ["", "app -> api -> cdn -> api", "cdn"],
     ["api -> x", "app -> api -> nothing", ""],
     ["api -> x: on write x3, y: 10%", "app -> api -> x, y: 20%", "x calls=3, y calls=0.2"],
     ["api -> x: x3", "app -> api -> x, nothing else", "x"],
@@ -85,6 +90,7 @@ describe("calls", () => {
     ["app -> lb -> cart service, menu service", "app -> cart service", { "cart service": 100, "menu service": 0 }],
     ["app -> lb -> api 1, api 2", "app -> api 1", { "api 1": 50, "api 2": 50 }],
     ["app -> cdn 90% -> lb -> api; cdn -> minio", "app -> minio", { minio: 10, api: 0 }],
+    ["app -> cdn 90% -> gateway -> cart, menu", "app -> cart, menu", { gateway: 20, cart: 10, menu: 10 }],
     ["api -> pgbouncer -> mysql", "app -> api -> redis 90%, mysql", { pgbouncer: 10, mysql: 10 }],
     ["journey K: reads 5/s { app -> lb -> api -> stripe }", "app -> api", { "load balancer": 105, stripe: 5 }],
     ["journey K: reads 5/s { app -> y -> x -> redis }", "app -> x -> y -> mysql", { mysql: 100, redis: 5 }],
@@ -94,6 +100,36 @@ describe("calls", () => {
     const rates = Object.entries(edgeRatesOf(sketchFrom(`journey J: reads 100/s { ${block} }\n${outside}`)));
     const rateOf = (name: string) => rates.find(([key]) => key.endsWith(`>${name}`))?.[1] ?? 0;
     expect(Object.fromEntries(Object.keys(expected).map((name) => [name, rateOf(name)]))).toEqual(expected);
+  });
+
+  test.each([
+    ["app -> api: a; api -> x; app -> api: b; api -> y", { x: 100, y: 100 }, 1],
+    ["app -> api: a x3 -> x; app -> api: b -> y: x2", { x: 300, y: 200 }, 1],
+    ["app -> gateway: a -> api -> x; app -> gateway: b -> api -> y", { x: 100, y: 100 }, 1],
+    ["app -> api: a -> x; app -> api: b -> y; app -> api: a -> z", { x: 100, y: 100, z: 100 }, 1],
+    ["app -> api: a -> x; app -> api: b -> x", { x: 200 }, 0],
+    ["app -> api: a; api -> x; app -> api: b", { x: 100 }, 1],
+    ["app -> api: a; api -> x; app -> api: a", { x: 200 }, 0],
+    ["app -> api: a; app -> api: b; api -> x", { x: 200 }, 0],
+    ["app -> api: a x3 -> z -> x; app -> api: b -> z -> y", { z: 400, x: 300, y: 100 }, 1],
+    ["app -> api -> x; app -> menu: x2 -> api -> y", { x: 100, y: 200 }, 1],
+    ["app -> api: a -> redis, mysql; app -> api: b -> mongodb", { redis: 100, mysql: 20, mongodb: 100 }, 1],
+    ["app -> api: a x3 -> redis, mysql; app -> api: b -> redis, mongodb", { redis: 400, mysql: 60, mongodb: 20 }, 1],
+    ["app -> api: a -> redis, mysql; app -> api: b as write -> mysql", { redis: 100, mysql: 120 }, 1],
+  ])("makes only the calls written under each request in %j", (block, expected, warningCount) => {
+    const { design, warnings } = applyTextSyntax(`app -> gateway -> api, menu; journey J: reads 100/s { ${block} }`);
+    const rates = Object.entries(edgeRatesOf(design)).map(([key, rate]) => [key.split(">")[1], rate]);
+    expect(Object.fromEntries(rates)).toMatchObject(expected);
+    expect(warnings).toEqual(Array(warningCount).fill(expect.stringContaining("different requests")));
+    expect(routesOf(sketchFrom(writeTextSyntax(design)))).toEqual(routesOf(design));
+  });
+
+  test("exports a page with one call per line, and without its routers", () => {
+    const block = `journey Page: reads 100/s {
+  App -> Order service: "GET /orders" in parallel
+  App -> Menu service: "GET /menu" x3 in parallel
+}`;
+    expect(writeTextSyntax(sketchFrom(`${topology}\n${block}`))).toContain(block);
   });
 
   test("puts timeouts and retries on the connection", () => {

@@ -11,6 +11,8 @@ import { callsToward } from "#src/core/planning/journeys/route-through.ts";
 import { appendTo, ascending, definedFields, getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { addStep, listVisits, mergeVisits, visitCounter } from "./block-visits.ts";
 import { directEdge, type Hop } from "./connect-hops.ts";
 import {
   type CallFields,
@@ -46,7 +48,13 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   const lists = new Map<string, readonly PlacedCall[]>();
   const passages = new Map<string, Passage[]>();
   const paths = new Map<string, readonly PlacedCall[]>();
-  const byCaller = groupBy(skipRouters(design, hops), ({ source }) => source);
+  const direct = skipRouters(design, hops);
+  const visits = listVisits(direct);
+  const trafficOf = visitCounter(journey.operation ?? "read", (hop) => {
+    const calls = callsOfHop({ ...block, warn: () => {} }, hop);
+    return { ...calls[0], calls: sumBy(calls, ({ calls = 1 }) => calls) };
+  });
+  const byCaller = groupBy(direct, ({ source }) => source);
   for (const caller of byCaller.keys()) lists.set(caller, []);
   // If a call ends at a router, the router's written calls are its path, which other calls must leave as it is.
   const entered = reachableFrom(
@@ -55,10 +63,9 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
       byCaller.get(id)?.map(({ target }) => target) ??
       (picksPaths(design, id) ? [] : routableEdges(design, id).map(({ edge }) => edge.target)),
   );
-  for (const [caller, own] of [...byCaller].sort(ascending(([id]) => Number(picksPaths(design, id))))) {
-    const steps = mergePrefixes(own);
+  const callsOfSteps = (caller: string, steps: readonly Hop[]): readonly PlacedCall[] => {
     const groups = parallelGroups(steps);
-    const calls = steps.flatMap((hop, index) => {
+    return steps.flatMap((hop, index) => {
       const first = callsOfHop(block, hop);
       const leg = { journeyId: journey.id, fromId: caller, toId: hop.target };
       const passage = new Map(
@@ -71,6 +78,26 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
           appendTo(passages, id, { calls, count: sumBy(first, ({ calls = 1 }) => calls) });
       return first.map((call) => ({ ...call, ...fields }));
     });
+  };
+  const callsOfService = (caller: string): readonly PlacedCall[] => {
+    const own = (visits.get(caller) ?? []).map((visit) => ({ visit, calls: callsOfSteps(caller, visit.steps) }));
+    const [first, ...others] = own.map(({ calls }) => calls.map(({ at: _, ...call }) => call));
+    if (others.every((calls) => sameJson(calls, first))) return own[0]?.calls ?? [];
+    const merged = mergeVisits(
+      design,
+      caller,
+      own.map(({ visit, calls }) => ({ ...trafficOf(visit), calls })),
+    );
+    if (merged[0] !== undefined)
+      block.warn({
+        at: merged[0].at,
+        text: `${nodeName(design, caller)} makes different calls for different requests, so each call gets a percentage of its requests. Latency percentiles are approximate.`,
+      });
+    return merged;
+  };
+  for (const [caller, own] of [...byCaller].sort(ascending(([id]) => Number(picksPaths(design, id))))) {
+    const isService = roleOf(design.nodes.get(caller)?.kind ?? "") === "server";
+    const calls = isService ? callsOfService(caller) : callsOfSteps(caller, mergePrefixes(own));
     const written = exactCallers.has(caller) ? calls : withTypedShares(design, caller, calls);
     if (written.length === 0) lists.delete(caller);
     else (entered.has(caller) ? paths : lists).set(caller, written);
@@ -146,28 +173,9 @@ function continuesChain(last: Hop | undefined, hop: Hop): boolean {
   );
 }
 
-/** A call in the middle of a chain only leads to the next caller, so it repeats an earlier call to the same target. */
 function mergePrefixes(hops: readonly Hop[]): readonly Hop[] {
-  const endsChain = ({ arrow }: Hop): boolean => arrow.journey?.endsChain === true;
   const steps: Hop[] = [];
-  const ended = new Set<number>();
-  for (const hop of hops) {
-    const index = steps.findLastIndex(({ target, label }) => {
-      const fitsLabel = hop.label === undefined || label === hop.label || (label === undefined && !endsChain(hop));
-      return target === hop.target && fitsLabel;
-    });
-    const earlier = endsChain(hop) && ended.has(index) ? undefined : steps[index];
-    const conflicts = Object.entries(hop.flow.settings).some(
-      ([key, value]) => (earlier?.flow.settings[key] ?? value) !== value,
-    );
-    const isNew = earlier === undefined || conflicts;
-    if (endsChain(hop)) ended.add(isNew ? steps.length : index);
-    if (isNew) steps.push(hop);
-    else {
-      const settings = { ...earlier.flow.settings, ...hop.flow.settings };
-      steps[index] = { ...hop, ...earlier, flow: { ...earlier.flow, ...hop.flow, settings } };
-    }
-  }
+  for (const hop of hops) addStep(steps, hop);
   return steps;
 }
 

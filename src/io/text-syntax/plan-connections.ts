@@ -73,7 +73,9 @@ export function planConnections(
     if (planned.arrow.journey !== undefined) {
       const callee = nodes[planned.callee ?? -1];
       const own = callee && flowOf(callee, draft.nodes.get(planned.target)?.kind ?? "");
-      const flow = { text: "", ...own, ...planned.flow, settings: { ...own?.settings, ...planned.flow?.settings } };
+      const shared = listOptions(planned);
+      const settings = { ...shared?.settings, ...own?.settings, ...planned.flow?.settings };
+      const flow = { text: "", ...shared, ...own, ...planned.flow, settings };
       const added = toHops({ ...planned, flow }, draft, groups);
       hops.push(...added);
       if (added.length > 0) {
@@ -105,6 +107,14 @@ export function planConnections(
   }
   plan.finish();
   return { hops, truncatedAt };
+}
+
+/** Returns the options next to "in parallel", which cover its whole list, unless the calls are labeled one by one. */
+function listOptions({ arrow, label, flow }: PlannedEdge & Pick<Hop, "arrow">): CallOptions | undefined {
+  const marked = arrow.to?.findLast((end) => end.flow?.inRoute?.isParallel);
+  const isSeparate = flow?.inRoute?.isParallel || (label !== arrow.label && marked?.label !== undefined);
+  if (marked?.flow === undefined || isSeparate) return undefined;
+  return { ...marked.flow, inRoute: definedFields({ cacheName: marked.flow.inRoute?.cacheName }) };
 }
 
 /** A worker whose only input is a cache that it "reads from" takes its jobs from there, as Sidekiq does from Redis. */

@@ -6,6 +6,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { joinsPrevious, listedCalls, type RouteCall, withListedCalls } from "#src/core/design/route.ts";
+import { type FoldedRouters, foldRouters } from "./fold-routers.ts";
 import { carriedFields, isRoutesOnly, reachedNodes, sideEdges, withTypedShares } from "./implied-calls.ts";
 import { toCacheName } from "./list-block-calls.ts";
 import { quoteText } from "./quoted-text.ts";
@@ -28,7 +29,11 @@ export function writeJourneyBlocks(
   edges: readonly EdgeText[],
   nameOf: (id: string) => string,
 ): readonly string[] {
-  const writeTarget = ({ edge: id, label, of, path, ...settings }: RouteCall, isParallel: boolean): string => {
+  const writeTarget = (
+    { edge: id, label, of, path, ...settings }: RouteCall,
+    isParallel: boolean,
+    end?: string,
+  ): string => {
     const { source, target = "" } = design.edges.get(id) ?? {};
     const twins = edges.filter((edge) => edge.source === source && edge.target === target && edge.operator !== "..>");
     const cacheName = of === undefined ? "" : toCacheName(nodeName(design, of));
@@ -36,25 +41,27 @@ export function writeJourneyBlocks(
       ...(label ? [quoteText(label)] : []),
       ...writeCallOptions({ ...settings, cacheName }, false),
       ...(twins.length > 1 ? [`via connection ${twins.findIndex((edge) => edge.id === id) + 1 || 1}`] : []),
-      ...(path === undefined ? [] : [`via path ${path}`]),
+      ...(path === undefined || end !== undefined ? [] : [`via path ${path}`]),
       ...(isParallel ? ["in parallel"] : []),
     ];
-    return `${nameOf(target)}${words.length === 0 ? "" : `: ${words.join(" ")}`}`;
+    return `${nameOf(end ?? target)}${words.length === 0 ? "" : `: ${words.join(" ")}`}`;
   };
-  const writeCaller = (journey: Journey, caller: string): readonly string[] => {
+  const writeCaller = (journey: Journey, caller: string, folded: FoldedRouters | null): readonly string[] => {
+    if (folded?.routers.has(caller)) return [];
     const calls = listedCalls(journey, caller)?.filter(({ edge }) => design.edges.has(edge));
     if (calls === undefined) return caller === journey.source ? [nameOf(caller)] : [];
     if (calls.length === 0) return [`${nameOf(caller)} -> nothing`];
-    const lines = splitIntoSteps(calls).map((step) => {
+    const lines = splitIntoLines(calls).map(({ step, isParallel }) => {
       const isAsync = step.every((call) => edges.find(({ id }) => id === call.edge)?.operator === "~>");
-      const targets = step.map((call, index) => writeTarget(call, index > 0 && index === step.length - 1));
+      const targets = step.map((call) => writeTarget(call, isParallel, folded?.ends.get(call)));
       return `${nameOf(caller)} ${isAsync ? "~>" : "->"} ${targets.join(", ")}`;
     });
     return impliesMore(design, journey, caller, calls) ? [...lines, `${nameOf(caller)} -> nothing else`] : lines;
   };
   return journeysInBlocks(design).map((stored) => {
     const journey = withCallsByJourney(design, stored);
-    const lines = [...reachedNodes(design, journey)].flatMap((caller) => writeCaller(journey, caller));
+    const folded = foldRouters(design, journey);
+    const lines = [...reachedNodes(design, journey)].flatMap((caller) => writeCaller(journey, caller, folded));
     return `\n${writeJourneyHeader(design, journey)} {\n${lines.map((line) => `  ${line}\n`).join("")}}`;
   });
 }
@@ -82,13 +89,23 @@ export function writeJourneyHeader(design: Design, journey: Journey): string {
   return [`journey ${title}: ${operation}s ${load}`, ...writeSlos([journey])].join(" ");
 }
 
-function splitIntoSteps(calls: readonly RouteCall[]): readonly (readonly RouteCall[])[] {
+interface Line {
+  readonly step: readonly RouteCall[];
+  readonly isParallel: boolean;
+}
+
+/** Gives each call a line. A parallel group right after another one stays a list, or the two would read as one. */
+function splitIntoLines(calls: readonly RouteCall[]): readonly Line[] {
   const steps: RouteCall[][] = [];
   for (const [index, call] of calls.entries()) {
     if (!joinsPrevious(calls, index)) steps.push([]);
     steps.at(-1)?.push(call);
   }
-  return steps;
+  return steps.flatMap((step, index) => {
+    const isParallel = step.length > 1;
+    const followsGroup = (steps[index - 1]?.length ?? 0) > 1;
+    return followsGroup ? [{ step, isParallel }] : step.map((call) => ({ step: [call], isParallel }));
+  });
 }
 
 /** Returns true if reading these calls back would add calls or values from the caller's connections. */
