@@ -1,5 +1,3 @@
-import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -20,6 +18,7 @@ import {
   labelFields,
   sideEdges,
   toCallFields,
+  withSideCalls,
   withTypedShares,
 } from "./implied-calls.ts";
 import type { ParseWarning, TextRange } from "./parsed-text.ts";
@@ -115,17 +114,10 @@ export function listBlockCalls(block: Block, hops: readonly Hop[]): ReadonlyMap<
   for (const [caller, calls] of lists) {
     const at = calls[0]?.at;
     if (exactCallers.has(caller) || at === undefined) continue;
-    const sides = sideEdges(design, caller).filter(({ edge }) =>
-      calls.every((call) => call.edge !== edge.id || call.path !== undefined),
+    lists.set(
+      caller,
+      withSideCalls(design, journey.id, { caller, calls }).map((call) => ({ at, ...call })),
     );
-    const kept = (isCheck: boolean) =>
-      sides
-        .filter(({ isAdmissionCheck }) => isAdmissionCheck === isCheck)
-        .flatMap(({ edge }) =>
-          journeyCallsOf(design, catalog, journey.id, caller).filter((call) => call.edge === edge.id),
-        )
-        .map((call) => ({ ...call, at }));
-    lists.set(caller, [...kept(true), ...calls, ...kept(false)]);
   }
   for (const caller of exactCallers) getOrCreate(lists, caller, () => []);
   return lists;
