@@ -1,5 +1,3 @@
-import { keepConditions } from "./keep-conditions.ts";
-import { rejectRouteEdit } from "./finish-route-edit.ts";
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
@@ -9,6 +7,8 @@ import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/rou
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { listCalls } from "./call-commands.ts";
+import { rejectRouteEdit } from "./finish-route-edit.ts";
+import { keepConditions } from "./keep-conditions.ts";
 
 /** Numbers a caller's connections as its journeys call them. It's empty unless one numbering is true of all of them. */
 export function sharedCallNumbers(design: Design, callerId: string): ReadonlyMap<string, number> {

@@ -20,9 +20,12 @@ export function keepConditions(
   const dependentsIn = (list: Calls): readonly ResolvedEdge[] => {
     const visits = traceVisits(graph, withListedCalls(journey, callerId, list));
     const { calls: made = [], operations = [] } = visits.get(graph.nodeById.get(callerId)?.index ?? -1) ?? {};
-    const isRead = ({ operation }: ResolvedEdge): boolean => operation === null ? operations.includes("read") : operation === "read";
+    const isRead = ({ operation }: ResolvedEdge): boolean =>
+      operation === null ? operations.includes("read") : operation === "read";
     return made.filter(
-      (call) => (isRead(call) || !call.conditionInferred) && made.some((other) => other.cache?.node.id === call.of && isRead(other)),
+      (call) =>
+        (isRead(call) || !call.conditionInferred) &&
+        made.some((other) => other.cache?.node.id === call.of && isRead(other)),
     );
   };
   const before = dependentsIn(calls);
@@ -31,7 +34,8 @@ export function keepConditions(
   const findLost = (list: Calls): ResolvedEdge | undefined => {
     const after = dependentsIn(list);
     return before.find((call) => {
-      const isSame = (other: ResolvedEdge): boolean => other.index === call.index && other.of === call.of && (isInOrder(other) || !isInOrder(call));
+      const isSame = (other: ResolvedEdge): boolean =>
+        other.index === call.index && other.of === call.of && (isInOrder(other) || !isInOrder(call));
       return after.filter(isSame).length < before.filter(isSame).length;
     });
   };
