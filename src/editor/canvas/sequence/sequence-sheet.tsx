@@ -270,8 +270,10 @@ function useRowFocus(
     const row = selectedRowIn(scroller);
     if (!row || popup !== null) return;
     const focused = document.activeElement ?? document.body;
-    // The arrow keys must still work in the Diagram and Sequence switch.
-    const isFree = isOpening.current && !focused.matches("input:focus-visible, textarea");
+    // The arrow keys must still work in the Diagram and Sequence switch, and in a menu opened while this view loaded.
+    const isFree =
+      isOpening.current &&
+      !focused.closest("input:focus-visible, textarea, [role=menu], [data-state=open][aria-haspopup]");
     isOpening.current = false;
     if (isFree || focused === document.body || row.parentElement?.contains(focused)) row.focus({ preventScroll: true });
   }, [scroller, selected?.key, popup, design]);
