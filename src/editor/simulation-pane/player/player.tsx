@@ -243,7 +243,10 @@ function useEscapeToStop(stop: () => void): void {
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
       if (event.key !== "Escape" || isComposing(event) || document.querySelector(popups) !== null) return;
-      if (!(event.target instanceof Element && event.target.matches(textFields))) stop();
+      if (event.target instanceof Element && event.target.matches(textFields)) return;
+      // Otherwise, the same key press would also deselect the journey.
+      event.preventDefault();
+      stop();
     }
     // Capture the key, because the canvas consumes it if anything is selected.
     window.addEventListener("keydown", onKeyDown, true);
