@@ -43,6 +43,19 @@ export interface ImportedSizes {
   readonly readReplicas?: number;
   readonly standbys?: number;
   readonly shards?: number;
+  /** The requests or jobs that one instance works on at once: its processes times their threads. */
+  readonly workers?: number;
+  /** The number of availability zones that the instances spread across. */
+  readonly zones?: number;
+}
+
+/** A size or limit in the source that the design doesn't get. */
+export interface UnreadLimit {
+  /** Its name in the source, such as "iops". Never its value, which might be a secret. */
+  readonly attribute: string;
+  /** The cause, such as "var.size has no value". By default, Plimsoll has no setting for it. */
+  readonly reason?: string;
+  readonly at?: SourceLocation;
 }
 
 /** A component's behavior in traces. */
@@ -69,6 +82,7 @@ export interface ImportedComponent extends ImportedItem {
   /** Set if outside traffic arrives here. It gives the evidence, such as "proxy publishes port 443". */
   readonly entryPoint?: string;
   readonly sizes?: ImportedSizes;
+  readonly unread?: readonly UnreadLimit[];
   readonly measured?: Measured;
   /** Settings that need no conversion. Those that the component's type doesn't have are ignored. */
   readonly settings?: Settings;

@@ -1,4 +1,4 @@
-import type { ImportedSizes, SourceLocation } from "#src/io/import/imported-graph.ts";
+import type { ImportedSizes, SourceLocation, UnreadLimit } from "#src/io/import/imported-graph.ts";
 
 /** Text that might contain an address. It might also contain a secret, so it must never be copied to the graph. */
 export interface SourceText {
@@ -46,6 +46,7 @@ export interface Workload {
   readonly ports: readonly number[];
   readonly links: Link[];
   readonly sizes: ImportedSizes;
+  readonly unread?: readonly UnreadLimit[];
   /** The evidence that outside traffic can reach the workload, such as "proxy publishes port 443". */
   exposure?: string;
   /** Set if an autoscaler shows that the workload takes messages from a broker. */
