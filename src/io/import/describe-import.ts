@@ -58,6 +58,7 @@ export function describeImport(
     declaredConnectionCount: declared.length,
     guessed: rows.guessed.map(withEdgeId).filter(isOpen).sort(ascending(rankOf)),
     skipped: rows.skipped.map(withEdgeId),
+    skippedLimits: rows.skippedLimits,
     ...(current !== undefined && { changes }),
     warnings: rows.warnings,
     componentCount: nodes.length,

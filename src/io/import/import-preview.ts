@@ -26,8 +26,8 @@ export interface FoundComponent {
   readonly isGuess: boolean;
 }
 
-/** A row that the user can answer. It stays in its list whatever the answer. */
-interface PreviewRow {
+/** A row of a list. If the user can answer it, it stays in its list whatever the answer. */
+export interface PreviewRow {
   /** The key in `ImportChoices.answers`. */
   readonly id: string;
   /** Such as "Calls from api to Stripe" or "migrate". */
@@ -68,6 +68,8 @@ export interface ImportPreview {
   readonly declaredConnectionCount: number;
   readonly guessed: readonly (ToggleRow | ChoiceRow)[];
   readonly skipped: readonly ToggleRow[];
+  /** The sizes and limits in the source that the design doesn't get. */
+  readonly skippedLimits: readonly PreviewRow[];
   /** Set if the import updates an existing design. */
   readonly changes?: readonly ChangeRow[];
   /** Set if components with the same neighbors can share a card. It's off by default. */

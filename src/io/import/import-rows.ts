@@ -1,11 +1,14 @@
+import type { DesignNode } from "#src/core/design/document.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
-import type { ChangeRow, ChoiceRow, ImportChoices, ToggleRow } from "./import-preview.ts";
-import { addWarning, type ImportWarning } from "./imported-graph.ts";
+import type { ChangeRow, ChoiceRow, ImportChoices, PreviewRow, ToggleRow } from "./import-preview.ts";
+import { addWarning, type ImportWarning, type SourceLocation, type UnreadLimit } from "./imported-graph.ts";
 
 /** Collects the preview's rows while a design is built, and returns the user's answer to each. */
 export class ImportRows {
   readonly guessed: (ToggleRow | ChoiceRow)[] = [];
   readonly skipped: ToggleRow[] = [];
+  readonly skippedLimits: PreviewRow[] = [];
   readonly changes: ChangeRow[] = [];
   /** Starts each row's ID, because the graphs of two formats can use the same keys. */
   prefix = "";
@@ -22,6 +25,21 @@ export class ImportRows {
     const answered = this.#answer(row, isOnByDefault);
     this[list].push(answered);
     return answered.isOn;
+  }
+
+  /** Lists a component's sizes and limits that the design doesn't get, in one row per cause. */
+  skipLimits({ id, name = id }: DesignNode, limits: readonly UnreadLimit[], location?: SourceLocation): void {
+    for (const [reason, group] of groupBy(limits, (limit) => limit.reason ?? "No matching setting")) {
+      const at = group[0]?.at ?? location;
+      const title = `${name}: ${unique(group.map(({ attribute }) => attribute)).join(", ")}`;
+      this.skippedLimits.push({
+        id: `limit:${this.skippedLimits.length}`,
+        title,
+        reason,
+        nodeId: id,
+        ...(at && { at }),
+      });
+    }
   }
 
   /** Returns an option that's in no list, and is off until the user accepts it. */

@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportSource } from "./graph-reader.ts";
-import type { ChoiceRow, ImportPreview, ToggleRow } from "./import-preview.ts";
+import type { ChoiceRow, ImportPreview, PreviewRow } from "./import-preview.ts";
 
 /** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */
 export function summarizeImport(
@@ -12,7 +12,7 @@ export function summarizeImport(
   maxRows: number,
 ): string[] {
   const { found, componentCount, declaredConnectionCount, guessed, skipped, changes } = preview;
-  const list = (label: string, rows: readonly (ToggleRow | ChoiceRow)[]): readonly string[] => [
+  const list = (label: string, rows: readonly PreviewRow[]): readonly string[] => [
     ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row)}`),
     ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more`] : []),
   ];
@@ -34,6 +34,7 @@ export function summarizeImport(
       "Skipped",
       skipped.filter(({ isOn }) => !isOn),
     ),
+    ...list("Skipped", preview.skippedLimits),
     ...["added", "changed", "removed"].flatMap((type) =>
       list(capitalize(type), changes?.filter(({ change, isOn }) => isOn && change === type) ?? []),
     ),
@@ -42,7 +43,7 @@ export function summarizeImport(
   ];
 }
 
-function formatRow(row: ToggleRow | ChoiceRow): string {
+function formatRow(row: PreviewRow | ChoiceRow): string {
   const line = row.at === undefined ? "" : `, line ${row.at.line}`;
-  return `${row.title}${row.type === "choice" ? `: ${row.selected}` : ""} (${row.reason}${line})`;
+  return `${row.title}${"selected" in row ? `: ${row.selected}` : ""} (${row.reason}${line})`;
 }
