@@ -88,6 +88,7 @@ function toComponent(member: Member, entryPoint: string | undefined): ImportedCo
       skipped,
       caption: workload.caption ?? (image === undefined ? undefined : parseImageName(image).caption || undefined),
       entryPoint,
+      unread: workload.unread,
     }),
   };
 }
