@@ -3,6 +3,7 @@ import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
 import { indexBy } from "./collections.ts";
+import { findCallSettings } from "./find-call-settings.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
 import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
@@ -11,7 +12,7 @@ import { parseDurationMs } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
 import { reviewCalls } from "./review-calls.ts";
-import { type AddressResolver, joinCommand, type Workload } from "./workload.ts";
+import { type AddressResolver, type Backend, joinCommand, type Workload } from "./workload.ts";
 import { activeCallers, activeTargets, hasTier, isActive, type Member, updateCall } from "./workload-graph.ts";
 
 export interface WorkloadGraph {
@@ -109,53 +110,31 @@ function findTimeoutMs(workload: Workload): number | undefined {
 }
 
 function toConnections(source: Member): ImportedConnection[] {
-  const groups = findTargetGroups(
-    source.workload,
-    [...source.calls.keys()].map(({ workload }) => workload),
-  );
-  return [...source.calls].map(
-    ([target, { at, evidence, guess, skipped, fraction, targetGroup, consumerEvidence }]) => ({
-      key: `${source.workload.key}>${target.workload.key}`,
-      source: source.workload.key,
-      target: target.workload.key,
-      at: consumerEvidence?.at ?? at,
-      ...definedFields({
-        evidence,
-        guess,
-        skipped,
-        consumerEvidence: consumerEvidence?.text,
-        settings:
-          fraction === undefined && !groups.has(target.workload)
-            ? undefined
-            : definedFields({
-                calls: fraction && Number(fraction.toPrecision(4)),
-                targetGroup: targetGroup ?? groups.get(target.workload),
-              }),
-      }),
+  const settings = findCallSettings(source, [...source.workload.links, ...findPoolBackends(source)]);
+  return [...source.calls].map(([target, { at, evidence, guess, skipped, consumerEvidence }]) => ({
+    key: `${source.workload.key}>${target.workload.key}`,
+    source: source.workload.key,
+    target: target.workload.key,
+    at: consumerEvidence?.at ?? at,
+    ...definedFields({
+      evidence,
+      guess,
+      skipped,
+      consumerEvidence: consumerEvidence?.text,
+      settings: settings.get(target),
     }),
-  );
+  }));
 }
 
-/**
- * Returns the target group of each workload that a proxy's routes or configuration declare. A workload that's in
- * several groups stays in the largest.
- */
-function findTargetGroups(proxy: Workload, targets: readonly Workload[]): ReadonlyMap<Workload, string> {
-  if (targets.length < 2) return new Map();
-  const byName = new Map(targets.map((target) => [target.name.toLowerCase(), target]));
-  const members = [
-    ...proxy.links,
-    ...proxy.configs.flatMap(({ text }) =>
-      readPoolServers(text).flatMap(({ host, targetGroup }) => {
-        const target = byName.get(host.toLowerCase());
-        return target === undefined ? [] : [{ target, targetGroup }];
-      }),
-    ),
-  ];
-  const groups = [...indexBy(members, ({ targetGroup }) => (targetGroup === undefined ? [] : [targetGroup]))]
-    .map(([name, group]) => ({ name: name.slice(0, 100), workloads: [...new Set(group.map(({ target }) => target))] }))
-    .sort((first, second) => first.workloads.length - second.workloads.length);
-  return new Map(groups.flatMap(({ name, workloads }) => workloads.map((workload) => [workload, name] as const)));
+/** Returns the targets that a proxy's configuration declares. */
+function findPoolBackends({ workload: { configs }, calls }: Member): readonly Backend[] {
+  const byName = new Map([...calls.keys()].map(({ workload }) => [workload.name.toLowerCase(), workload]));
+  return (calls.size === 0 ? [] : configs).flatMap(({ text }) =>
+    readPoolServers(text).flatMap(({ host, ...server }) => {
+      const target = byName.get(host.toLowerCase());
+      return target === undefined ? [] : [{ target, ...server }];
+    }),
+  );
 }
 
 /** Lists the servers of each NGINX `upstream`, and of each HAProxy `backend` or `listen` section. */

@@ -1,8 +1,15 @@
-import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import { indexBy } from "./collections.ts";
 import { findAddresses, isIdentityName, splitConfig } from "./find-addresses.ts";
 import type { ReadBudget } from "./read-budget.ts";
-import { type Address, type AddressResolver, joinCommand, type Variable, type Workload } from "./workload.ts";
+import {
+  type Address,
+  type AddressResolver,
+  type Backend,
+  joinCommand,
+  type Variable,
+  type Workload,
+} from "./workload.ts";
 import { addCall, type Call, hasTier, isApplication, isBackingService, type Member } from "./workload-graph.ts";
 
 /** An address that leads to no workload in the files. */
@@ -33,19 +40,24 @@ export function findCalls(
     // Searching text costs more than storing it.
     const spend = (text: string, calls: number): void =>
       budget.spend(valuesPerCall * calls, 5 * text.length, workload.at);
+    const backends = new Map<Workload, Backend>();
     const targetsOf = (address: Address): Member[] => {
-      const targets = resolve(address, workload).flatMap((target) => members.get(target) ?? []);
+      const targets = resolve(address, workload).flatMap((item) => {
+        const backend = "target" in item ? item : { target: item, weight: item.sizes.instances ?? 1 };
+        backends.set(backend.target, backend);
+        return members.get(backend.target) ?? [];
+      });
       spend("", targets.length);
       return targets;
     };
     const connect = (targets: readonly Member[], call: Call): void => {
       if (targets.includes(caller)) return;
-      const countOf = (target: Member): number => target.workload.sizes.instances ?? 1;
-      const total = sumBy(targets, (target) => countOf(target));
-      const isSplit = targets.length > 1 && targets.every(isApplication) && caller.tier !== "router";
-      const targetGroup = targets[0]?.workload.name.slice(0, 100) ?? "";
-      for (const target of targets)
-        addCall(caller, target, isSplit ? { ...call, targetGroup, fraction: countOf(target) / total } : call);
+      const isSplit = targets.length > 1 && targets.every(isApplication);
+      const route = targets[0]?.workload.name ?? "";
+      for (const member of targets) {
+        const { targetGroup = route, ...backend } = backends.get(member.workload) ?? { target: member.workload };
+        addCall(caller, member, { ...call, backend: isSplit ? { ...backend, targetGroup, route } : backend });
+      }
     };
 
     spend("", workload.links.length);

@@ -1,6 +1,6 @@
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { Classification, Tier } from "./classify-workload.ts";
-import type { SourceText, Workload } from "./workload.ts";
+import type { Backend, SourceText, Workload } from "./workload.ts";
 
 /** A classified workload with its calls, by target. */
 export interface Member extends Classification {
@@ -20,10 +20,10 @@ export interface Call {
   readonly isDependency?: boolean;
   /** The names of the variables that contain the target's address. */
   readonly variables?: readonly string[];
-  /** The fraction of the requests, if one address leads to several workloads. */
+  /** The fraction of the requests, if the target is one member of a cluster. */
   readonly fraction?: number;
-  /** Shared by those workloads, which are copies. */
-  readonly targetGroup?: string;
+  /** Set if an address leads to the target. */
+  readonly backend?: Backend;
   readonly consumerEvidence?: SourceText;
 }
 
@@ -46,7 +46,12 @@ export function addCall(source: Member, target: Member, call: Call): void {
   const variables = [...(existing?.variables ?? []), ...(call.variables ?? [])].slice(0, 20);
   const isBetter = existing === undefined || (existing.guess !== undefined && call.guess === undefined);
   const isDependency = call.isDependency === true && existing?.isDependency !== false;
-  source.calls.set(target, { ...(isBetter ? call : existing), variables, isDependency });
+  source.calls.set(target, {
+    ...(call.backend && { backend: call.backend }),
+    ...(isBetter ? call : existing),
+    variables,
+    isDependency,
+  });
   target.callers.add(source);
 }
 

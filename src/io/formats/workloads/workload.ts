@@ -1,3 +1,4 @@
+import type { Settings } from "#src/core/design/document.ts";
 import type { ImportedSizes, SourceLocation, UnreadLimit } from "#src/io/import/imported-graph.ts";
 
 /** Text that might contain an address. It might also contain a secret, so it must never be copied to the graph. */
@@ -15,12 +16,22 @@ export interface Variable extends SourceText {
   readonly isSecret?: boolean;
 }
 
-/** A connection that the source declares. A route carries traffic, but a dependency might only set the start order. */
-export interface Link {
-  readonly type: "route" | "dependency";
+/** One destination of a route. */
+export interface Backend {
   readonly target: Workload;
-  /** Routes with the same group lead to copies of one service. */
+  /** Backends with the same group are copies of one service. */
   readonly targetGroup?: string;
+  /** Backends with the same route divide its requests. Defaults to the target group. */
+  readonly route?: string;
+  /** Relative to the route's other backends. Defaults to 1. */
+  readonly weight?: number;
+  /** Connection settings, such as `timeoutMs` and `retries`. Invalid values are left out. */
+  readonly settings?: Settings;
+}
+
+/** A connection that the source declares. A route carries traffic, but a dependency might only set the start order. */
+export interface Link extends Backend {
+  readonly type: "route" | "dependency";
   readonly evidence: string;
   readonly at: SourceLocation;
 }
@@ -66,7 +77,7 @@ export interface Address {
 }
 
 /** Returns the workloads that receive the traffic that `caller` sends to an address. */
-export type AddressResolver = (address: Address, caller: Workload) => readonly Workload[];
+export type AddressResolver = (address: Address, caller: Workload) => readonly (Workload | Backend)[];
 
 export function emptySettings(): Pick<Workload, "command" | "variables" | "configs" | "ports" | "links" | "sizes"> {
   return { command: [], variables: [], configs: [], ports: [], links: [], sizes: {} };
