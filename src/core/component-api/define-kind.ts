@@ -161,7 +161,11 @@ export function defineKind<Schema extends v.GenericSchema<unknown, object>>(
       definition.serving &&
         ((settings) => {
           const [serving, quota] = [definition.serving?.(settings) ?? null, deployments.get(settings)?.cpuQuota];
-          return serving && quota ? withCpuQuota(serving, quota) : serving;
+          if (!serving || !quota) return serving;
+          // Workers that could use more than the machine's vCPUs are slowed further by a CPU limit.
+          const limit = serving.cpuQuota?.cpus ?? quota.cpus;
+          const limited = { cpus: limit, slowdown: (quota.slowdown * quota.cpus) / limit };
+          return withCpuQuota(serving, limit < quota.cpus ? limited : quota);
         }),
     ),
     visit: (raw, context) => definition.visit?.({ settings: parse(raw), ...context }) ?? null,
