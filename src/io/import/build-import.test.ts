@@ -1,10 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { productsOfKind } from "#src/core/appearance/products-of.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
+import { applySizes } from "./apply-sizes.ts";
 import { buildImport } from "./build-import.ts";
 import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
 
@@ -179,6 +182,49 @@ describe("sizes", () => {
     "one container of %s is one instance, although its preset has more",
     (image) => expect(settingsOf({ hints: [image], sizes: { instances: 1 } })["instances"]).toBe(1),
   );
+
+  test("one container of any self-hosted product has no redundancy", () => {
+    for (const kind of catalog.values())
+      for (const hint of ["", ...productsOfKind(kind)]) {
+        const bare = { id: "a", kind: kind.id, product: hint, from: "compose.yaml#a" };
+        const { node, unread } = applySizes(bare, { key: "a", name: "a", sizes: { instances: 1 } });
+        const { instances = 1, members = 1, standbys = 0 } = { ...presetForNode(bare), ...node.settings };
+        const isManaged = presetForNode(bare)?.["promisedAvailability"] !== undefined;
+        if (!isManaged) expect([instances, members, standbys, unread], `${kind.id} ${hint}`).toEqual([1, 1, 0, []]);
+      }
+  });
+
+  test.each(["zookeeper:3.9", "bitnami/etcd:3", "hashicorp/consul:1", "hashicorp/vault:1"])(
+    "each container of %s is one member",
+    (image) => {
+      for (const instances of [1, 3])
+        expect(settingsOf({ hints: [image], sizes: { instances } })).toMatchObject({
+          instances: 1,
+          members: instances,
+        });
+    },
+  );
+
+  test("workers limit the capacity until the CPU limit does", () => {
+    const capacity = (sizes: ImportedSizes) =>
+      catalog.get("service")?.serving(settingsOf({ hints: ["Django"], sizes }))?.capacityPerSecond;
+    expect([2, 8].map((workers) => capacity({ workers }))).toEqual([100, 400]);
+    expect([0.5, 2, 16].map((cpuLimit) => capacity({ workers: 8, cpuLimit }))).toEqual([25, 100, 400]);
+    const generic = settingsOf({ kind: "service", sizes: { workers: 2, zones: 3 } });
+    expect(generic).toEqual({ concurrency: 2, holdsWorkerWhileWaiting: true, zones: 3 });
+  });
+
+  test.each<[Partial<ImportedComponent>, string]>([
+    [{ sizes: { instanceClass: "huge-9" } }, "a: machine. Unknown instance type"],
+    [{ sizes: { autoscaling: { min: 1, max: 3, targetUtilization: 2 } } }, "a: target utilization. Out of range"],
+    [{ kind: "cache", sizes: { autoscaling: { min: 1, max: 3 } } }, "a: autoscaling. No matching setting"],
+    [{ sizes: { shards: 3 } }, "a: count. The Service type has no shards"],
+    [{ sizes: { zones: 1e6 } }, "a: zones. Expected"],
+    [{ settings: { partitions: 3, queueLimit: 5 }, unread: [{ attribute: "iops" }] }, "a: iops, partitions. No"],
+  ])("lists %j as skipped", (component, text) => {
+    const { skippedLimits } = importGraph(graphOf({ a: { kind: "service", ...component } })).preview;
+    expect(skippedLimits.map(({ title, reason }) => `${title}. ${reason}`)).toEqual([expect.stringContaining(text)]);
+  });
 
   test("a probe applies to the router in front, and a timeout to the call", () => {
     const sizes = { healthCheck: { intervalMs: 5000, failureThreshold: 2 }, timeoutMs: 300 };

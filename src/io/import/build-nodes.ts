@@ -127,5 +127,7 @@ function toNode(component: ImportedComponent, id: string, parent: string | undef
   if (isGroup === true) return node;
   // A generic box has no settings, so a component with a size is at least a service.
   const isSized = kind === "undecided" && component.sizes !== undefined;
-  return applySizes(isSized ? { ...node, kind: "service" } : node, component);
+  const sized = applySizes(isSized ? { ...node, kind: "service" } : node, component);
+  layer.rows.skipLimits(node, [...(component.unread ?? []), ...sized.unread], at);
+  return sized.node;
 }

@@ -84,7 +84,7 @@ export interface ImportedComponent extends ImportedItem {
   readonly sizes?: ImportedSizes;
   readonly unread?: readonly UnreadLimit[];
   readonly measured?: Measured;
-  /** Settings that need no conversion. Those that the component's type doesn't have are ignored. */
+  /** Settings that need no conversion. Those that the component's type doesn't have are listed as skipped. */
   readonly settings?: Settings;
   /** The position in the source diagram, in absolute coordinates. */
   readonly box?: Box;
