@@ -38,8 +38,10 @@ export const DesignError: new (...faults: never[]) => Promised.DesignError = Ref
 
 export const readDesign: typeof Promised.readDesign = (content, { files: others = {}, update, ...options } = {}) => {
   checkOptions(options);
-  const files = [["-", content] as const, ...Object.entries(others)].map(([path, data]) => ({
+  const isFromFolder = content === "" && Object.keys(others).length > 0;
+  const files = [...(isFromFolder ? [] : [["-", content] as const]), ...Object.entries(others)].map(([path, data]) => ({
     path,
+    isFromFolder,
     bytes: typeof data === "string" ? new TextEncoder().encode(data) : data,
   }));
   const opened = openFiles(files, toOpenOptions(options, { current: update && validateInput(update, {}) }));

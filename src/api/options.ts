@@ -51,6 +51,7 @@ export const outagesWithAnswer = 20;
 export function checkOptions(options: object): void {
   for (const [name, { expected, isValid }] of Object.entries(numberRules)) {
     const value: unknown = Reflect.get(options, name);
+    if (name === "page" && typeof value === "string") continue;
     if (value !== undefined && !(Number.isFinite(value) && isValid(Number(value))))
       throwInvalidValue(name, `is ${String(value)}`, expected);
   }
@@ -82,7 +83,7 @@ export function toOpenOptions(
     writesPerSecond: writes,
     samplingRate,
     profiles,
-    ...(page !== undefined && { page: page - 1 }),
+    ...(page !== undefined && (/^[1-9]\d*$/.test(`${page}`) ? { page: Number(page) - 1 } : { pageName: `${page}` })),
     ...(readNearby && { readNearby }),
     ...(current && { current }),
   };

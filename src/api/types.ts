@@ -58,11 +58,11 @@ export interface ImportOptions {
   readonly writes?: number;
   /** The fraction of requests that the traces contain. Defaults to 1. */
   readonly samplingRate?: number;
-  /** The page, diagram, or view, starting at 1. Defaults to the one that shows the architecture. */
-  readonly page?: number;
+  /** The page, diagram, view, or environment, by name or from 1. Defaults to the architecture, or to production. */
+  readonly page?: number | string;
   /** The Compose profiles to enable. */
   readonly profiles?: readonly string[];
-  /** More files by relative path, such as ".env", an override, or traces. */
+  /** More files by relative path, such as ".env", an override, or traces. With "" as the content, they're a folder. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
   /** A design to apply the import to. The result keeps its edits and positions. */
   readonly update?: Design;

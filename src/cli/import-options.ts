@@ -8,7 +8,7 @@ export interface ImportFlags {
   readonly reads?: number;
   readonly writes?: number;
   readonly samplingRate?: number;
-  readonly page?: number;
+  readonly page?: number | string;
   readonly profile?: readonly string[];
   readonly with?: readonly string[];
   readonly update?: string;
@@ -25,9 +25,10 @@ const createOptions = (): readonly Option[] => [
   new Option("--sampling-rate <fraction>", "fraction of requests that the traces contain (default: 1)").argParser(
     createNumberParser(numberRules.samplingRate),
   ),
-  new Option("--page <number>", "page, diagram, or view to import (default: the one with the architecture)").argParser(
-    createNumberParser(numberRules.page),
-  ),
+  new Option(
+    "--page <page>",
+    "number or name of the page or environment (default: the architecture, or production)",
+  ).argParser((text) => (Number.isNaN(Number(text)) ? text : createNumberParser(numberRules.page)(text))),
   new Option("--profile <name>", "Compose profile to enable (repeatable)").argParser(collect),
   new Option("--with <file>", "another file to merge, such as an override or traces (repeatable)").argParser(collect),
   new Option("--update <design>", "apply the import to this design, and keep its edits and positions"),

@@ -78,7 +78,7 @@ export async function readDesign(file: string, flags: ReadFlags = {}): Promise<D
     const hasTraffic = [...design.journeys.values()].some(({ ratePerSecond, users }) => ratePerSecond ?? users);
     const hint = hasTraffic ? [] : ["  No traffic is set. To compute metrics, add a rate, such as --rate 1000"];
     printToStderr(
-      `${file}: ${[...summarizeImport(imported.source, imported.preview, design, maxSummaryRows), ...hint].join("\n")}`,
+      `${file}: ${[...summarizeImport(imported.source, imported.preview, design, maxSummaryRows, "--page"), ...hint].join("\n")}`,
     );
   } else if ((flags.rate ?? flags.reads ?? flags.writes ?? flags.samplingRate) !== undefined) {
     printToStderr(`${file}: The rate options apply only to imported files, so this design keeps its own traffic`);

@@ -1,8 +1,10 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { InputFile } from "#src/io/files/identify-file.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
-import { folderLimits, ignoredFolder, maxFileBytes } from "#src/io/import/size-limits.ts";
+import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
+import { folderLimits, ignoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
+import { isWithin } from "./file-access.ts";
 
 /** Limits on the files that the user didn't name. */
 const limits = { depth: 5, entries: 20_000, referencedBytes: 5_000_000 };
@@ -34,12 +36,16 @@ export function findInputFiles(
 ): FoundInput {
   const root = resolve(isFolder(paths[0]) ? paths[0] : dirname(paths[0]));
   const toInputPath = (path: string): string => relative(root, resolve(path)).replaceAll(sep, "/");
+  // A Compose file that's named on its own can refer to files in other folders.
+  const isConfined = isFolder(paths[0]) || kustomizationNames.includes(basename(paths[0]));
+  const isInside = (path: string): boolean =>
+    [root, ...paths.filter(isFolder)].some((folder) => isWithin(folder, path));
   const budget = { entries: limits.entries, ...folderLimits };
   let isTruncated = false;
   const readRegular = (path: string, maxBytes: number): Uint8Array | undefined => {
     try {
       const stats = isAllowed(path) ? statSync(path) : null;
-      if (!stats?.isFile()) return undefined;
+      if (!stats?.isFile() || (isConfined && !isInside(path))) return undefined;
       if (budget.files === 0 || stats.size > Math.min(maxBytes, budget.bytes)) {
         isTruncated = true;
         return undefined;
@@ -65,7 +71,8 @@ export function findInputFiles(
         if (entry.isDirectory() && depth < limits.depth && !ignoredFolder.test(entry.name))
           folders.push({ folder: path, depth: depth + 1 });
         const bytes = entry.isFile() && isCandidate(entry.name) ? readRegular(path, maxFileBytes) : undefined;
-        if (bytes !== undefined) files.push({ path: toInputPath(path), bytes, isFromFolder: true });
+        if (bytes !== undefined)
+          files.push({ path: toInputPath(path), bytes, isFromFolder: true, folderName: basename(root) });
       }
     }
     return files;
@@ -83,6 +90,7 @@ export function findInputFiles(
 }
 
 function isCandidate(name: string): boolean {
+  if (otherSourceFile.test(name)) return true;
   const lowercase = name.toLowerCase();
   // Terraform source isn't readable, but it gets an error that says what to run.
   return [...readableFileTypes, ".tf"].some((type) => lowercase.endsWith(type)) && !plainMedia.test(name);

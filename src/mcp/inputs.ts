@@ -17,7 +17,10 @@ export const inputs = {
   },
   rate: { type: "number", description: "Peak requests per second for an imported file" },
   samplingRate: { type: "number", description: "Fraction of requests that imported traces contain (default: 1)" },
-  page: { type: "integer", description: "Page, diagram, or view to import, starting at 1" },
+  page: {
+    anyOf: [{ type: "integer" }, { type: "string" }],
+    description: "Page or environment to import, by name or from 1",
+  },
   profiles: { type: "array", items: { type: "string" }, description: "Compose profiles to enable" },
   with: {
     type: "array",

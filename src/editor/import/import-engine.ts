@@ -12,6 +12,7 @@ export interface ChosenFile {
   readonly path: string;
   readonly file: File;
   readonly isFromFolder?: boolean;
+  readonly folderName?: string;
 }
 
 /** Describes the files of another tool. Their text can contain secrets, so it stays in the worker. */

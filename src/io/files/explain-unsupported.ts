@@ -7,9 +7,14 @@ interface NearMiss {
   readonly patterns: readonly [RegExp, ...RegExp[]];
   readonly description: string;
   readonly expected: string;
+  /** True if a reader could mistake the file for its own format. */
+  readonly isLookalike?: true;
 }
 
-/** Files that one command turns into a supported format. */
+const cloudFormationAdvice = 'the diagram from "npx @mhlabs/cfn-diagram draw.io -t TEMPLATE"';
+const azureAdvice = "a diagram of the deployment, such as a draw.io file with Azure icons, or traces of its services";
+
+/** Formats that Plimsoll recognizes and can't read. */
 const nearMisses: readonly NearMiss[] = [
   {
     patterns: [/\{\{-?\s*(?:\.Values|\.Release|\.Chart|include |template |if |range |with |define )/],
@@ -17,14 +22,45 @@ const nearMisses: readonly NearMiss[] = [
     expected: 'the output of "helm template CHART"',
   },
   {
-    patterns: [/^apiVersion: *["']?v[12]\b/m, /^(?:appVersion|dependencies|description):/m, /^version:/m],
+    patterns: [/^apiVersion: *["']?v[12]\b/m, /^name:/m, /^version:/m],
     description: "a Helm chart, which isn't rendered yet",
     expected: 'the output of "helm template CHART"',
   },
   {
-    patterns: [/^kind: *Kustomization\b|^resources: *\n *- \S+\.ya?ml/m],
-    description: "a Kustomize overlay, which isn't rendered yet",
-    expected: 'the output of "kubectl kustomize FOLDER"',
+    patterns: [/^service:/m, /^provider:/m, /^(?:functions|frameworkVersion|resources|plugins):/m],
+    description: "a Serverless Framework file, which Plimsoll can't read",
+    expected: `${cloudFormationAdvice}, for the template that "serverless package" writes`,
+    isLookalike: true,
+  },
+  {
+    patterns: [
+      /^(?:\s|(?:\/\/|#).*\n|\/\*(?:[^*]|\*(?!\/))*\*\/){0,999}(?:strict +)?(?:di)?graph(?: +\w+| *"[^"\n]*")?\s*\{/i,
+    ],
+    description: "a Graphviz DOT graph, which Plimsoll can't read",
+    expected: 'the diagram from "graphviz2drawio FILE"',
+    isLookalike: true,
+  },
+  {
+    patterns: [/"(?:localEndpoint|remoteEndpoint|binaryAnnotations)"\s*:/, /"traceId"\s*:/],
+    description: "a Zipkin trace, which Plimsoll can't read",
+    expected: "OTLP JSON, which an OpenTelemetry Collector with the zipkin receiver and the file exporter writes",
+  },
+  {
+    patterns: [/^\s*\{/, /"\$schema"\s*:\s*"[^"\n]{0,200}deploymentTemplate\.json/i],
+    description: "an Azure Resource Manager (ARM) template, which Plimsoll can't read",
+    expected: azureAdvice,
+    isLookalike: true,
+  },
+  {
+    patterns: [/^(?:resource \w+ '[\w./]+@[\w-]+'|module \w+ '[^'\n]+') (?:existing )?=/m],
+    description: "a Bicep file, which Plimsoll can't read",
+    expected: azureAdvice,
+    isLookalike: true,
+  },
+  {
+    patterns: [/\b(?:Transform|Type)"?: *["']?AWS::Serverless\b/],
+    description: "an AWS SAM (CloudFormation) template, which Plimsoll can't read",
+    expected: cloudFormationAdvice,
   },
   {
     patterns: [/^[ \t]*(?:(?:resource|data) +"[\w-]+" +"|(?:module|provider|variable) +"[\w-]+" *\{|terraform *\{)/m],
@@ -34,7 +70,7 @@ const nearMisses: readonly NearMiss[] = [
   {
     patterns: [/AWSTemplateFormatVersion|\bType"?: *["']?AWS::\w+::/],
     description: "a CloudFormation template, which Plimsoll can't read",
-    expected: "a diagram of the stack, such as a draw.io file with AWS icons, or traces of its services",
+    expected: cloudFormationAdvice,
   },
   {
     patterns: [designDescription],
@@ -43,9 +79,12 @@ const nearMisses: readonly NearMiss[] = [
   },
 ];
 
-export function findNearMiss(text: string): NearMiss | undefined {
-  return nearMisses.find(({ patterns }) => patterns.every((pattern) => pattern.test(text)));
-}
+const matches = ({ patterns }: NearMiss, text: string): boolean => patterns.every((pattern) => pattern.test(text));
+
+export const findNearMiss = (text: string): NearMiss | undefined => nearMisses.find((miss) => matches(miss, text));
+
+export const isLookalike = (text: string): boolean =>
+  nearMisses.some((miss) => miss.isLookalike && matches(miss, text));
 
 /** Explains in one sentence why a text file can't be imported, and what to use instead. */
 export function explainUnsupported(name: string, text: string, isFromFolder: boolean): Problem {

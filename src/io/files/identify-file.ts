@@ -7,6 +7,7 @@ import { fail } from "#src/core/util/result.ts";
 import { decodeFileText } from "../decode-file-text.ts";
 import { readFromSvg } from "../embedded-design.ts";
 import { type ReadableFormat, readableFormats } from "../formats/formats.ts";
+import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
 import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
 import type { SourceFile } from "../import/graph-reader.ts";
@@ -15,7 +16,7 @@ import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
-import { explainUnsupported, findNearMiss } from "./explain-unsupported.ts";
+import { explainUnsupported, findNearMiss, isLookalike } from "./explain-unsupported.ts";
 
 export interface InputFile {
   /** Uses "/" and is relative to the folder that the files share. Designs store it, so it must not be absolute. */
@@ -23,6 +24,8 @@ export interface InputFile {
   readonly bytes: Uint8Array;
   /** True if the user chose only the file's folder, so the file is read only if it's the folder's best source. */
   readonly isFromFolder?: boolean;
+  /** The name of that folder, which names the design. */
+  readonly folderName?: string;
 }
 
 /** A file with its format, before any reader has parsed it. */
@@ -86,7 +89,7 @@ function identifyText(
   const sample = /^\s{0,999}[{[<]/.test(text) ? text : text.slice(0, maxSampleLength);
   const isImageOfDesign = /^\s*</.test(text) && readFromSvg(text) !== null;
   const isTextSyntax = /\.line\.txt$/i.test(name) && !/^\s*(?:<[?!]|<svg|<mx|\{\s*")/.test(text);
-  const format = isImageOfDesign || isTextSyntax ? null : detectOtherFormat(sample, name);
+  const format = isImageOfDesign || isTextSyntax ? null : detectOtherFormat(sample, name, file.isFromFolder === true);
   const isOwnFormat = format === null && (isImageOfDesign || isTextSyntax || resemblesDesign(text));
   const isUnknown = format === null && !isOwnFormat;
   const isResult = isUnknown && file.isFromFolder !== true && isLoadTest(text);
@@ -99,11 +102,13 @@ function identifyText(
     (hasSketch() ? openDetectedText(name, text) : null) ??
     (isTextSyntax ? openText(name, raw) : svgReader.readText?.(name, raw, kinds)) ??
     (isDesign ? readDesignFile(raw, kinds) : openUnknown(file, raw, sample, kinds));
-  return { ...file, source: { path: file.path, text }, format, notes, isDesign, isLoadTest: isResult, open };
+  return { ...file, source: { ...file, text }, format, notes, isDesign, isLoadTest: isResult, open };
 }
 
 /** Plain arrows are both D2 and text syntax, so the extension decides unless a request rate shows that it's a sketch. */
-function detectOtherFormat(text: string, name: string): ReadableFormat | null {
+function detectOtherFormat(text: string, name: string, isFromFolder: boolean): ReadableFormat | null {
+  if (isKustomization({ path: name, text, isFromFolder }))
+    return readableFormats.find(({ folder }) => folder === "kubernetes") ?? null;
   const format = detectFormat(text, name);
   return format?.folder === "d2" && hasRate(text) && isSketch(text) ? detectFormat(text) : format;
 }
@@ -142,7 +147,7 @@ function openUnknown(
   if (read?.ok) return read;
   const [problem] = read?.problem ?? [];
   const unsupported = explainUnsupported(baseName(file.path), text, file.isFromFolder === true);
-  if (problem?.code !== "syntax" || !/^\s*\{(?!\{)/.test(text)) return fail([unsupported]);
+  if (problem?.code !== "syntax" || isLookalike(text) || !/^\s*\{(?!\{)/.test(text)) return fail([unsupported]);
   // The parser's message and path can quote the text, which may be a secret.
   return fail([{ ...problem, path: "$", message: "The JSON is incomplete or invalid here." }]);
 }
@@ -161,7 +166,7 @@ const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/dete
  * @param fileName identifies a D2 file that has only plain arrows, which the text syntax has too
  */
 export function detectFormat(text: string, fileName = ""): ReadableFormat | null {
-  if (isDesignText(text)) return null;
+  if (isDesignText(text) || (isLookalike(text) && !/\.d2$/i.test(fileName))) return null;
   const matches = ({ folder }: ReadableFormat) =>
     detectors[`../formats/${folder}/detect.ts`]?.(text) || (folder === "d2" && /\.d2$/i.test(fileName));
   const format = readableFormats.find(matches) ?? null;

@@ -4,6 +4,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { appendTo, ascending, definedFields } from "#src/core/util/collections.ts";
+import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
 import type {
@@ -15,8 +16,10 @@ import type {
   SourceFile,
 } from "../import/graph-reader.ts";
 import type { ImportedGraph } from "../import/imported-graph.ts";
-import { baseName } from "../import/paths.ts";
+import { describeMissingPage, findPage } from "../import/pages.ts";
+import { baseName, folderOf } from "../import/paths.ts";
 import { withoutCredentials } from "../import/remove-credentials.ts";
+import { findNearMiss } from "./explain-unsupported.ts";
 import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
 
 export type ReadOutcome =
@@ -81,20 +84,20 @@ function toOutcome({ path, source, notes, isLoadTest }: IdentifiedFile, result: 
 function readGraphs(
   byFormat: ReadonlyMap<ReadableFormat, readonly IdentifiedFile[]>,
   all: readonly IdentifiedFile[],
-  { readersOf, readNearby, page, profiles = [] }: ReadContext,
+  { readersOf, readNearby, page, pageName, profiles = [] }: ReadContext,
 ): ReadOutcome {
   const provided = new Map(all.map(({ path, source }) => [path, source ?? undefined]));
   const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
-  const findFile = (path: string): SourceFile | undefined => {
+  const findFile = (path: string, isHidden = false): SourceFile | undefined => {
     if (!provided.has(path)) {
       const bytes = readNearby?.(path);
       provided.set(path, (bytes && identifyFile({ path, bytes }).source) ?? undefined);
     }
     const file = provided.get(path);
-    if (file !== undefined) used.add(file);
+    if (file !== undefined && !isHidden) used.add(file);
     return file;
   };
-  const options = { profiles, ...definedFields({ page }) };
+  const options = { profiles, ...definedFields({ page, pageName }) };
   const graphs: ImportedGraph[] = [];
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);
@@ -106,11 +109,15 @@ function readGraphs(
       ? [".yaml", ".yml"].map((end) => first.path.replace(/\.ya?ml$/, `.override${end}`))
       : [];
     others.push(...overrides.flatMap((path) => findFile(path) ?? []).slice(0, 1));
-    const result = readSafely(readersOf(format).readGraph, { ...options, files: [first, ...others], findFile });
+    const result = (graphs.length === 0 ? readNamedPage : readSafely)(readersOf(format).readGraph, {
+      ...options,
+      files: [first, ...others],
+      findFile,
+    });
     if (!result.ok) {
       const { message, at } = result.problem;
       const expected = `a valid ${format.title} file`;
-      const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at && { line: at.line }) };
+      const problem: Problem = { code: "syntax", path: "$", message, expected, ...(at?.file && { line: at.line }) };
       return { type: "error", path: at?.file ?? first.path, problems: [problem] };
     }
     const notes = identified.flatMap((file) => file.notes).map(({ message }) => ({ message }));
@@ -120,7 +127,51 @@ function readGraphs(
   const [graph, ...overlays] = graphs;
   if (main === undefined || graph === undefined) throw new Error("A file with a format has no text");
   const formats = [...byFormat.keys()].map(({ folder, title }) => ({ folder, title }));
-  return { type: "graph", source: { graph, overlays, formats, files: [main, ...others] } };
+  const source: ImportSource = { graph, overlays, formats, files: [main, ...others] };
+  return { type: "graph", source: main.isFromFolder ? withFolderDetails(source, all) : source };
+}
+
+/** Names the design after the folder, unless the source names it, and reports the first unused file of each format. */
+function withFolderDetails(source: ImportSource, all: readonly IdentifiedFile[]): ImportSource {
+  const warnings = new Map<string, { message: string }>();
+  const unused: SourceFile[] = [];
+  for (const file of all) {
+    if (file.source === null || source.files.includes(file.source)) continue;
+    const nearMiss = nearMissOf(file);
+    const [format, advice] = nearMiss
+      ? [nearMiss.description, nearMiss.expected]
+      : [file.format?.title, "it or its folder separately"];
+    if (format === undefined) continue;
+    unused.push(file.source);
+    const [key, message] = [
+      nearMiss?.expected ?? format,
+      `Skipped ${file.path} (${format}). To use it, import ${advice}.`,
+    ];
+    if (!warnings.has(key)) warnings.set(key, { message });
+  }
+  const { graph } = source;
+  const title = graph.title ?? all.find(({ folderName }) => folderName)?.folderName;
+  return {
+    ...source,
+    unused,
+    graph: { ...graph, ...definedFields({ title }), warnings: [...graph.warnings, ...warnings.values()] },
+  };
+}
+
+/** Documentation only quotes other formats, and many tools besides Helm use its template syntax. */
+function nearMissOf({ path, source, format }: IdentifiedFile): ReturnType<typeof findNearMiss> {
+  if (source === null || format !== null || /\.(?:mdx?|txt)$/i.test(path)) return undefined;
+  const text = source.text.slice(0, 100_000);
+  return findNearMiss(/^apiVersion:/m.test(text) ? text : text.replaceAll("{{", ""));
+}
+
+function readNamedPage(readGraph: GraphReader | undefined, input: ReadInput): GraphResult {
+  const result = readSafely(readGraph, input);
+  if (!result.ok || input.pageName === undefined) return result;
+  const { names = [], selected } = result.value.pages ?? {};
+  const page = findPage(names, input.pageName);
+  if (page < 0) return fail({ message: describeMissingPage(names, input.pageName) });
+  return page === selected ? result : readSafely(readGraph, { ...input, page });
 }
 
 /** Extreme nesting can overflow a parser's stack. The exception's message is dropped, because it can quote a secret. */
@@ -159,12 +210,16 @@ function selectFiles(files: readonly IdentifiedFile[]): readonly IdentifiedFile[
 
 /** @param files sorted with the least nested first */
 function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFile[] {
-  const sources = files.filter(({ format }) => format !== null).sort(ascending(rankOf));
+  // A chart's values and its templates without variables are only fragments.
+  const charts = files.filter(({ path }) => baseName(path) === "Chart.yaml").map(({ path }) => folderOf(path));
+  const isInChart = (path: string): boolean =>
+    charts.includes(path.replace(/(?:^|\/)(?:templates\/|crds\/|values).*/, ""));
+  const sources = files.filter(({ format, path }) => format !== null && !isInChart(path)).sort(ascending(rankOf));
   const [best] = sources;
   if (best === undefined) {
     const designs = files.filter(({ isDesign }) => isDesign);
     // One error is enough, and the most helpful one is about a file that's nearly readable, such as a Helm chart.
-    const nearMiss = files.find(({ path }) => /(?:\.tf|(?:Chart|kustomization)\.ya?ml)$/.test(path));
+    const nearMiss = files.find(nearMissOf);
     return designs.length > 0 ? designs : [nearMiss ?? files.find((file) => file.open().ok) ?? files[0] ?? []].flat();
   }
   const alike = sources.filter(({ format }) => format === best.format);

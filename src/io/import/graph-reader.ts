@@ -5,11 +5,15 @@ import type { ImportedGraph, ImportWarning } from "./imported-graph.ts";
 export interface SourceFile {
   readonly path: string;
   readonly text: string;
+  /** True if the user chose only the file's folder. */
+  readonly isFromFolder?: boolean;
 }
 
 export interface ReadOptions {
   /** The index of the page, diagram, or view. Defaults to the one that shows the architecture best. */
   readonly page?: number;
+  /** Selects the page by name instead. `readFiles` does that for a reader that ignores it. */
+  readonly pageName?: string;
   /** The Compose profiles to enable. */
   readonly profiles?: readonly string[];
 }
@@ -17,8 +21,11 @@ export interface ReadOptions {
 export interface ReadInput extends ReadOptions {
   /** The files that have this reader's format, in the order that they were given. */
   readonly files: readonly [SourceFile, ...SourceFile[]];
-  /** Returns another provided file, such as ".env" or an included file, or undefined if there is none. */
-  readonly findFile: (path: string) => SourceFile | undefined;
+  /**
+   * Returns another provided file, such as ".env" or an included file, or undefined if there is none.
+   * @param isHidden leaves the file out of the source view
+   */
+  readonly findFile: (path: string, isHidden?: boolean) => SourceFile | undefined;
 }
 
 /** The graph, or one sentence with the cause and its line. */
@@ -33,6 +40,8 @@ export interface ImportSource {
   /** The graphs of other formats, such as traces, whose components match those of `graph` by name. */
   readonly overlays?: readonly ImportedGraph[];
   readonly formats: readonly { readonly folder: string; readonly title: string }[];
+  /** Set for a folder: its files that describe a system and weren't read. */
+  readonly unused?: readonly SourceFile[];
   /** The files that were read, starting with the main one. */
   readonly files: readonly [SourceFile, ...SourceFile[]];
 }

@@ -11,7 +11,7 @@ const isSecretName = (name: string): boolean => secretName.test(name) && !refere
 
 /** Keys below which any value can be a secret. */
 const variablesKey =
-  /^(?:environment|env|args|command|entrypoint|test|data|stringData|binaryData|content|annotations|value|x-.*|[A-Z][A-Z\d_]+)$/;
+  /^(?:environment|env|args|command|entrypoint|test|data|stringData|binaryData|literals|sourceValue|content|annotations|value|x-.*|[A-Z][A-Z\d_]+)$/;
 /** A flag, a port, a variable reference, or a URL that has only a host. */
 const plainValue = /^["']?(?:true|false|\d{1,5}|\$\{?\w+\}?|[a-z][\w+.:-]*:\/\/[\w.-]+(?::\d+)?\/?)["']?$/i;
 const hostName = /(?:host(?:name)?s?|addr(?:ess)?(?:es)?|servers?|brokers?|endpoints?|urls?)$/i;

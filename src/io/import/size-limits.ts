@@ -13,5 +13,8 @@ export function checkFileSize(bytes: number, maxBytes = maxFileBytes): Problem |
 /** The most that an import reads from folders. */
 export const folderLimits: Readonly<Record<"files" | "bytes", number>> = { files: 2000, bytes: 100_000_000 };
 
+/** Files to look for in a folder besides the readable types. Most only get advice on converting them. */
+export const otherSourceFile = /\.(?:dot|gv|bicep|template)$|^Kustomization$/;
+
 /** Dependencies, build output, and tool state don't describe the system. */
 export const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;

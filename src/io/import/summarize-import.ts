@@ -10,6 +10,7 @@ export function summarizeImport(
   preview: ImportPreview,
   { edges }: Design,
   maxRows: number,
+  pageOption = '"page"',
 ): string[] {
   const { found, componentCount, declaredConnectionCount, guessed, skipped, changes } = preview;
   const list = (label: string, rows: readonly PreviewRow[]): readonly string[] => [
@@ -24,11 +25,13 @@ export function summarizeImport(
   const totals = `${components} and ${count(edges.size, "connection", declaredConnectionCount)}`;
   const { names = [], selected = 0 } = graph.pages ?? {};
   const pages = names
-    .slice(0, 20)
-    .map((name, index) => `${index + 1} ${name}${index === selected ? " (imported)" : ""}`);
+    .map((name, index) => `${index + 1} ${name}${index === selected ? " (imported)" : ""}`)
+    .filter((_, index) => index < 20 || index === selected);
   return [
     changes === undefined ? `Imported ${totals} from ${titles}` : `Updated from ${titles}. The design has ${totals}`,
-    ...(pages.length > 1 ? [`  Pages: ${pages.join(", ")}`] : []),
+    ...(pages.length > 1
+      ? [`  Pages: ${pages.join(", ")}`, `  To import another page, set ${pageOption} to its number or name`]
+      : []),
     ...list("Guessed", guessed),
     ...list(
       "Skipped",

@@ -1,10 +1,8 @@
-import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import type { ImportWarning } from "#src/io/import/imported-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
-import { parseYaml } from "../workloads/parse-yaml.ts";
-import { ReadBudget } from "../workloads/read-budget.ts";
-import { itemsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
+import type { ReadBudget } from "../workloads/read-budget.ts";
+import { nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 
 export interface Resource {
   readonly kind: string;
@@ -23,20 +21,6 @@ export interface Manifests {
   readonly find: (kind: string, namespace: string, name: string | undefined) => Resource | undefined;
 }
 
-/** These kinds say nothing about the architecture, and their definitions are most of a large file. */
-const irrelevantKinds = /^kind: *(?:CustomResourceDefinition|(?:Cluster)?Role|PrometheusRule)$/m;
-
-/** Replaces the irrelevant documents with empty lines, so that they need no parsing and the line numbers stay. */
-function blankIrrelevant({ path, text }: SourceFile): SourceFile {
-  const documents = text.split(/^(?=---(?: |$))/m);
-  return {
-    path,
-    text: documents
-      .map((document) => (irrelevantKinds.test(document) ? document.replace(/.+/g, "") : document))
-      .join(""),
-  };
-}
-
 /** Merges lists by the name of their items, as a strategic merge patch does, and replaces other lists. */
 function createPatchRules(budget: ReadBudget): MergeRules {
   const rules: MergeRules = {
@@ -52,15 +36,7 @@ function createPatchRules(budget: ReadBudget): MergeRules {
   return rules;
 }
 
-function unwrapLists(node: YamlNode): readonly YamlNode[] {
-  const isList = /List$/.test(textAt(node, "kind") ?? "") || textAt(node, "kind") === "Template";
-  const items = node.items ?? (isList ? [...itemsAt(node, "items"), ...itemsAt(node, "objects")] : undefined);
-  return items?.flatMap(unwrapLists) ?? [node];
-}
-
-export function readManifests(files: readonly SourceFile[]): Manifests {
-  const budget = new ReadBudget();
-  const nodes = files.flatMap((file) => parseYaml(blankIrrelevant(file), budget)).flatMap(unwrapLists);
+export function readManifests(nodes: readonly YamlNode[], budget: ReadBudget): Manifests {
   // Helm omits the namespace from some resources of a release. They belong with the others if there's only one.
   const named = new Set(
     nodes
@@ -86,7 +62,7 @@ export function readManifests(files: readonly SourceFile[]): Manifests {
         : kind;
     const id = `${uniqueKind} ${namespace} ${name}`;
     const earlier = resources.get(id)?.node;
-    if (earlier !== undefined && nodeAt(node, "spec", "template") !== undefined)
+    if (earlier !== undefined && (nodeAt(node, "spec") ?? nodeAt(node, "data")) !== undefined)
       warnings.push({
         message: `${kind} ${name} is defined more than once, so the definitions were merged.`,
         at: node.at,

@@ -1,5 +1,6 @@
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import { readEnvironment } from "../kustomize/read-environment.ts";
 import { buildGraph } from "../workloads/build-graph.ts";
 import { indexBy } from "../workloads/collections.ts";
 import { findAddresses } from "../workloads/find-addresses.ts";
@@ -13,11 +14,14 @@ import { type Deployed, readWorkloads } from "./read-workloads.ts";
 
 export const readGraph: GraphReader = (input) => catchReadError(() => readCluster(input));
 
-function readCluster({ files }: ReadInput): ImportedGraph {
-  const manifests = readManifests(files);
+function readCluster(input: ReadInput): ImportedGraph {
+  const { nodes, budget, warnings, pages } = readEnvironment(input);
+  const manifests = readManifests(nodes, budget);
   const deployed = readWorkloads(manifests);
   if (deployed.length === 0) {
-    const at = manifests.all[0]?.node.at ?? { file: files[0].path, line: 1 };
+    const [cause] = warnings;
+    if (cause?.at) throw new ReadError(cause.message, cause.at);
+    const at = manifests.all[0]?.node.at ?? { file: input.files[0].path, line: 1 };
     throw new ReadError("The manifests have no workload, such as a Deployment or a StatefulSet.", at);
   }
   const dns = createClusterDns(deployed, manifests);
@@ -37,10 +41,11 @@ function readCluster({ files }: ReadInput): ImportedGraph {
   );
   const [namespace] = groups.length === 0 ? namespaces.values() : [];
   return {
-    ...(namespace !== undefined && namespace !== "default" && { title: namespace }),
+    ...(namespace !== undefined && namespace !== "default" && !input.files[0].isFromFolder && { title: namespace }),
     components: [...groups, ...components],
     connections,
-    warnings: [...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
+    ...(pages && { pages }),
+    warnings: [...warnings, ...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
   };
 }
 

@@ -1,0 +1,41 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import { ascending } from "#src/core/util/collections.ts";
+import type { ReadInput } from "#src/io/import/graph-reader.ts";
+import type { ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import { describeMissingPage, findPage, rankEnvironment } from "#src/io/import/pages.ts";
+import type { ReadBudget } from "../workloads/read-budget.ts";
+import { ReadError } from "../workloads/read-error.ts";
+import type { YamlNode } from "../workloads/yaml-node.ts";
+import { buildOverlay } from "./build-overlay.ts";
+import { findEnvironments } from "./find-environments.ts";
+import { isKustomization } from "./kustomization-file.ts";
+import { ManifestFiles } from "./manifest-files.ts";
+
+interface EnvironmentManifests extends Pick<ImportedGraph, "warnings" | "pages"> {
+  readonly nodes: readonly YamlNode[];
+  readonly budget: ReadBudget;
+}
+
+/** Returns the manifests of the selected environment. The default is production, or else the largest one. */
+export function readEnvironment(input: ReadInput): EnvironmentManifests {
+  const { environments, unlisted } = findEnvironments(input);
+  const names = environments.map(({ name }) => name);
+  const [best] = environments
+    .toSorted(ascending(({ workloadCount }) => -workloadCount))
+    .sort(ascending(({ name }) => rankEnvironment(name)));
+  const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
+  const selected = names.length === 1 ? 0 : (page ?? environments.findIndex((other) => other === best));
+  const environment = environments[selected];
+  if (environment === undefined)
+    throw new ReadError(describeMissingPage(names, input.pageName ?? selected + 1), { file: "", line: 1 });
+  const files = new ManifestFiles(input.findFile);
+  const warnings: ImportWarning[] = [];
+  const nodes = environment.files.flatMap((file) =>
+    isKustomization(file) ? buildOverlay(file, files, warnings) : files.parse(file),
+  );
+  if (unlisted.length > 0)
+    warnings.push({
+      message: `Skipped ${formatNameList(unlisted.map(({ path }) => path))}, which no kustomization lists.`,
+    });
+  return { nodes, budget: files.budget, warnings, ...(names.join() !== "." && { pages: { names, selected } }) };
+}
