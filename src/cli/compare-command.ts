@@ -3,9 +3,11 @@ import { today } from "#src/api/options.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { buildComparison, isRegression } from "#src/io/report/build-comparison.ts";
+import { isFolder } from "#src/mcp/find-input-files.ts";
 import { exitCodes } from "./cli-errors.ts";
+import { compareEnvironments } from "./compare-environments.ts";
 import type { ImportFlags } from "./import-options.ts";
-import { withDesign } from "./read-design.ts";
+import { openInput, withDesign } from "./read-design.ts";
 import { type DocumentOptions, writeDocument } from "./write-document.ts";
 
 interface CompareOptions extends DocumentOptions, ImportFlags {
@@ -15,9 +17,20 @@ interface CompareOptions extends DocumentOptions, ImportFlags {
 
 /** Writes a comparison of two designs. Returns exit code 1 if `check` is set and the change is a regression. */
 export async function compare(oldFile: string, newFile: string, options: CompareOptions): Promise<number> {
-  const analyzeFile = (file: string) =>
-    withDesign(file, options, (design) => ({ design, catalog, report: analysisOf(design) }));
-  const [before, after] = [await analyzeFile(oldFile), await analyzeFile(newFile)];
-  await writeDocument(options.out, buildComparison(before, { ...after, logos: allLogos }, today()), options);
-  return options.check === true && isRegression(before, after) ? exitCodes.targetMissed : exitCodes.done;
+  const analyzeFile = (file: string, flags: ImportFlags) =>
+    withDesign(file, flags, (design, source) => ({ file, source, design, catalog, report: analysisOf(design) }));
+  const areFolders = isFolder(oldFile) && isFolder(newFile);
+  const before = await analyzeFile(oldFile, options);
+  // A page's number and the default page can differ between the versions, so the name selects the second one.
+  const { names = [], selected = 0 } = before.source?.graph.pages ?? {};
+  const page = areFolders ? names[selected] : undefined;
+  const isPaired = page !== undefined && (names.length > 1 || (await openInput(newFile, { page })).opened.ok);
+  const after = await analyzeFile(newFile, isPaired ? { ...options, page } : options);
+  // A folder names its design, and that name isn't a change.
+  if (before.source && after.source && [oldFile, newFile].some(isFolder))
+    before.design = { ...before.design, name: after.design.name };
+  const scope = areFolders ? await compareEnvironments([before, after], options) : undefined;
+  await writeDocument(options.out, buildComparison(before, { ...after, logos: allLogos }, today(), scope), options);
+  const fails = isRegression(before, after) || scope?.hasRegression;
+  return options.check === true && fails ? exitCodes.targetMissed : exitCodes.done;
 }

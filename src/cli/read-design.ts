@@ -11,8 +11,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
-import { toOpenedDesign } from "#src/io/files/opened-design.ts";
+import type { Result } from "#src/core/util/result.ts";
+import { type OpenedDesign, type OpenFailure, toOpenedDesign } from "#src/io/files/opened-design.ts";
 import { readFilesOnDemand } from "#src/io/files/read-files-on-demand.ts";
+import type { ImportSource } from "#src/io/import/graph-reader.ts";
 import { checkFileSize, maxFileBytes } from "#src/io/import/size-limits.ts";
 import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { findInputFiles } from "#src/mcp/find-input-files.ts";
@@ -50,21 +52,33 @@ interface ReadFlags extends ImportFlags {
 
 const maxSummaryRows = 5;
 
+/** Opens a file or folder without printing its summary. */
+export async function openInput(
+  file: string,
+  flags: ImportFlags,
+): Promise<{ found: ReturnType<typeof findInputFiles>; opened: Result<OpenedDesign, OpenFailure> }> {
+  const { with: others = [], profile: profiles = [], update } = flags;
+  const found = findInputFiles([file, ...others], (path) => readBytes(path));
+  const current = update === undefined ? undefined : await readDesign(update);
+  const options = toOpenOptions({ ...flags, profiles }, { readNearby: found.readNearby, current });
+  return { found, opened: toOpenedDesign(await readFilesOnDemand(found.files, options), options) };
+}
+
 /**
  * Reads a design, or imports a file or folder in another tool's format. Prints warnings and a summary of the import to
  * standard error.
  */
 export async function readDesign(file: string, flags: ReadFlags = {}): Promise<Design> {
-  const { with: others = [], profile: profiles = [], update } = flags;
-  const found = findInputFiles([file, ...others], (path) => readBytes(path));
+  return (await readWithSource(file, flags)).design;
+}
+
+async function readWithSource(file: string, flags: ReadFlags) {
+  const { found, opened } = await openInput(file, flags);
   if (found.notice !== null) printToStderr(`${file}: ${found.notice}`);
   const [first] = found.files;
   const isNamed = first !== undefined && first.isFromFolder !== true;
   const displayPath = (path: string): string =>
     path === "" || (isNamed && path === first.path) ? file : join(isNamed ? dirname(file) : file, path);
-  const current = update === undefined ? undefined : await readDesign(update);
-  const options = toOpenOptions({ ...flags, profiles }, { readNearby: found.readNearby, current });
-  const opened = toOpenedDesign(await readFilesOnDemand(found.files, options), options);
   if (!opened.ok) {
     const { file: path, problems } = opened.problem;
     const notice = describeErrorLimit(problems.length);
@@ -91,7 +105,7 @@ export async function readDesign(file: string, flags: ReadFlags = {}): Promise<D
     );
   }
   if (imported === undefined && first !== undefined) checkRoutes(file, design, first.bytes);
-  return design;
+  return { design, source: imported?.source };
 }
 
 /** Reports the route errors that only compiling finds, such as an infinite loop, at their positions in a JSON file. */
@@ -120,10 +134,11 @@ export function prepareDesign(file: string, design: Design, scenarioId: string |
 export async function withDesign<Output>(
   file: string,
   flags: ReadFlags,
-  work: (design: Design) => Output | Promise<Output>,
+  work: (design: Design, source?: ImportSource) => Output | Promise<Output>,
 ): Promise<Output> {
   try {
-    return await work(await readDesign(file, flags));
+    const { design, source } = await readWithSource(file, flags);
+    return await work(design, source);
   } catch (error) {
     throw error instanceof DesignError
       ? new InvalidInputError(error.faults.map((problem) => formatErrorLine(file, problem)))

@@ -96,7 +96,7 @@ function isCandidate(name: string): boolean {
   return [...readableFileTypes, ".tf"].some((type) => lowercase.endsWith(type)) && !plainMedia.test(name);
 }
 
-function isFolder(path: string): boolean {
+export function isFolder(path: string): boolean {
   try {
     return path !== "-" && statSync(path).isDirectory();
   } catch {

@@ -167,12 +167,13 @@ function addImagesToCanvas(
 
 /** Text syntax has no marker, so it's the last resort for pasted text. Returns false if the text isn't a diagram. */
 async function importTextSyntax(text: string, host: ImportHost): Promise<boolean> {
-  const [{ parsePastedText }, { detectFormat }, { designFromText }] = await Promise.all([
+  const [{ parsePastedText }, { detectFormat, needsConversion }, { designFromText }] = await Promise.all([
     import("#src/io/text-syntax/parse-pasted-text.ts"),
     import("#src/io/files/identify-file.ts"),
     import("#src/editor/home/design-from-text.ts"),
   ]);
-  if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || parsePastedText(text) === null) return false;
+  if (/^\s*[{[<]/.test(text) || detectFormat(text) !== null || needsConversion(text) || parsePastedText(text) === null)
+    return false;
   const read = designFromText(text);
   if (read.ok) host.onAdd(read.value);
   else showDialog(host, "Can't import the pasted text", <ProblemList problems={read.problem} />);

@@ -15,7 +15,12 @@ export async function previewIfImportable(text: string): Promise<boolean> {
   // Without the detectors, the text can still be pasted as a note.
   const detectors = await import("#src/io/files/identify-file.ts").catch(() => null);
   const format = detectors?.detectFormat(text.replace(/\r\n?/g, "\n")) ?? null;
-  if (format === null ? !(await isPastedLoadTest(text)) : format.folder === "mermaid") return false;
+  if (
+    format === null
+      ? !(detectors?.needsConversion(text) || (await isPastedLoadTest(text)))
+      : format.folder === "mermaid"
+  )
+    return false;
   dispatchEvent(new CustomEvent(importTextEvent, { detail: text }));
   return true;
 }

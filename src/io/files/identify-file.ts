@@ -16,6 +16,7 @@ import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
+import { designDescription } from "../text-syntax/parse-pasted-text.ts";
 import { explainUnsupported, findNearMiss, isLookalike } from "./explain-unsupported.ts";
 
 export interface InputFile {
@@ -112,6 +113,14 @@ function detectOtherFormat(text: string, name: string, isFromFolder: boolean): R
   const format = detectFormat(text, name);
   return format?.folder === "d2" && hasRate(text) && isSketch(text) ? detectFormat(text) : format;
 }
+
+/** Returns true if pasted text has no `detectFormat` result, and an import can still say what to do with it. */
+export const needsConversion = (text: string): boolean =>
+  isKustomization({ path: "", text }) ||
+  (findNearMiss(text) !== undefined &&
+    /[{:]\s*[\n"]|^\w+: .*\n\w+:|\}\s*$/.test(text) &&
+    !designDescription.test(text) &&
+    !resemblesDesign(text));
 
 function rejectLoadTest(name: string): DesignReadResult {
   return reject(

@@ -55,7 +55,7 @@ export function toOpenedDesign(
   if (!built.ok) return fail({ file: mainFile, problems: [built.problem] });
   const { design, preview } = built.value;
   const notes = preview.warnings.map(({ message, at }) => ({
-    file: at?.file ?? mainFile,
+    file: at?.file ?? (source.files[0].isFromFolder ? "" : mainFile),
     path: "$",
     message,
     ...(at && { line: at.line }),

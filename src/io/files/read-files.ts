@@ -7,6 +7,7 @@ import { appendTo, ascending, definedFields } from "#src/core/util/collections.t
 import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
+import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
 import type {
   GraphReader,
   GraphResult,
@@ -16,7 +17,7 @@ import type {
   SourceFile,
 } from "../import/graph-reader.ts";
 import type { ImportedGraph } from "../import/imported-graph.ts";
-import { describeMissingPage, findPage } from "../import/pages.ts";
+import { describeMissingPage, findPage, rankEnvironment } from "../import/pages.ts";
 import { baseName, folderOf } from "../import/paths.ts";
 import { withoutCredentials } from "../import/remove-credentials.ts";
 import { findNearMiss } from "./explain-unsupported.ts";
@@ -215,7 +216,9 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
   const isInChart = (path: string): boolean =>
     charts.includes(path.replace(/(?:^|\/)(?:templates\/|crds\/|values).*/, ""));
   const sources = files.filter(({ format, path }) => format !== null && !isInChart(path)).sort(ascending(rankOf));
-  const [best] = sources;
+  // Next to a production overlay, a Compose file is for development.
+  const best =
+    sources.find(({ source }) => source && isKustomization(source) && rankEnvironment(source.path) < 0) ?? sources[0];
   if (best === undefined) {
     const designs = files.filter(({ isDesign }) => isDesign);
     // One error is enough, and the most helpful one is about a file that's nearly readable, such as a Helm chart.

@@ -10,11 +10,19 @@ import { buildSloRows, type SloRow, verdictOf } from "./sections/verdict.ts";
 
 type Side = Pick<ReportContext, "design" | "catalog" | "report" | "logos">;
 
+/** The environment that a comparison covers, and the changes outside it. */
+export interface ComparisonScope {
+  readonly name: string | undefined;
+  readonly notes: readonly string[];
+}
+
 /** Builds a report of the differences between two versions of a design. */
-export function buildComparison(before: Side, after: Side, writtenOn: string): ReportDocument {
+export function buildComparison(before: Side, after: Side, writtenOn: string, scope?: ComparisonScope): ReportDocument {
   const { headline, metrics, changes } = compareDesigns({ before, after, catalog: after.catalog });
   const [verdictBefore, verdictAfter] = [verdictOf(before), verdictOf(after)];
-  const title = `${after.design.name}: change impact`;
+  const title = `${after.design.name}${scope?.name ? ` (${scope.name})` : ""}: change impact`;
+  const { name: subject = "the imported files", notes = [] } = scope ?? {};
+  const summary = notes.length > 0 && changes.length === 0 ? `Nothing changed in ${subject}` : headline.summary;
   const section = (name: string, blocks: Blocks): Blocks => (blocks.length === 0 ? [] : [heading(2, name), ...blocks]);
   const formatStatus = (target: SloRow | undefined) =>
     target === undefined ? "not set" : `${target.result}, ${target.status} (${target.objective})`;
@@ -33,7 +41,7 @@ export function buildComparison(before: Side, after: Side, writtenOn: string): R
     writtenOn,
     blocks: [
       heading(1, title, "top"),
-      lead("verdict", `${headline.summary}.`),
+      lead("verdict", `${[summary, ...notes].join(". ")}.`),
       ...(verdictBefore === verdictAfter
         ? text(verdictAfter)
         : list([

@@ -49,6 +49,7 @@ function scanDefinitions({ text }: SourceFile): readonly Definition[] {
 }
 
 const isInside = (path: string, folder: string): boolean => folder === "" || `${path}/`.startsWith(`${folder}/`);
+const isEnvironmentName = (name: string): boolean => environmentIn(name) === name;
 const isBase = (path: string): boolean => /(?:^|\/)_?(?:bases?|common|shared)$/.test(path);
 const overlayNameIn = (path: string): string | undefined =>
   /(?:^|\/)(?:overlays?|envs?|environments)\/([^/]+)/.exec(path)?.[1];
@@ -79,8 +80,7 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
     ]),
   );
   const isEnvironment = (folder: string): boolean =>
-    !isBase(folder) &&
-    (environmentIn(baseName(folder)) === baseName(folder) || overlayNameIn(folder) === baseName(folder));
+    !isBase(folder) && (isEnvironmentName(baseName(folder)) || overlayNameIn(folder) === baseName(folder));
   // One environment can be the base of another.
   const overlays = [...roots].flatMap(([file, root]) =>
     textAt(root, "kind") !== "Component" && (!listed.has(file) || isEnvironment(folderOf(file.path))) ? file : [],
@@ -124,7 +124,7 @@ function findRivals(units: readonly Unit[]): ReadonlyMap<Unit, ReadonlySet<Unit>
 function findScope({ path, isOverlay }: Unit, rivals: readonly Unit[]): readonly string[] {
   const segments = path.split("/");
   const last = Math.max(
-    segments.findIndex((segment) => environmentIn(segment) === segment),
+    segments.findIndex(isEnvironmentName),
     ...rivals.map((rival) => segments.findIndex((segment, index) => segment !== rival.path.split("/")[index])),
   );
   if (isOverlay) return last >= 0 || rivals.length > 0 || overlayNameIn(path) ? [path] : [];

@@ -24,7 +24,7 @@ export function readEnvironment(input: ReadInput): EnvironmentManifests {
     .toSorted(ascending(({ workloadCount }) => -workloadCount))
     .sort(ascending(({ name }) => rankEnvironment(name)));
   const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
-  const selected = names.length === 1 ? 0 : (page ?? environments.findIndex((other) => other === best));
+  const selected = names.length === 1 ? 0 : (page ?? names.indexOf(best?.name ?? ""));
   const environment = environments[selected];
   if (environment === undefined)
     throw new ReadError(describeMissingPage(names, input.pageName ?? selected + 1), { file: "", line: 1 });
