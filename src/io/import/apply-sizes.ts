@@ -136,12 +136,14 @@ function withCounts(node: DesignNode, sizes: ImportedSizes, unread: UnreadLimit[
   const base = isFactorTooHigh ? withValidSettings(node, { instances, [factorKey ?? ""]: instances }) : grouped;
   const amounts = {
     at: noRange,
+    ...sizes.labeled,
     ...definedFields({ instances: isGroup ? undefined : instances, shards, standbys }),
     ...(readReplicas > 0 && { replicas: { count: readReplicas, purpose: "read" as const } }),
   };
   return withAmounts(base, amounts, null, ({ text }) => {
     const isSingle = Math.max(instances ?? 1, shards ?? 1) === 1 && readReplicas === 0 && !standbys;
-    if (!isSingle) unread.push({ attribute: "count", reason: text.replace(/\.$/, "") });
+    if (!isSingle || sizes.labeled)
+      unread.push({ attribute: isSingle ? "size" : "count", reason: text.replace(/\.$/, "") });
   });
 }
 

@@ -2,6 +2,7 @@ import type { Journey, Settings } from "#src/core/design/document.ts";
 import { moreWarningsMessage } from "#src/core/design/file/warning-list.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { limits } from "#src/core/design/limits.ts";
+import type { Amounts } from "../text-syntax/parsed-text.ts";
 
 /** A range of lines in a source file. Lines start at 1. */
 export interface SourceLocation {
@@ -43,6 +44,8 @@ export interface ImportedSizes {
   readonly readReplicas?: number;
   readonly standbys?: number;
   readonly shards?: number;
+  /** Sizes in a diagram's label whose meaning depends on the type, such as "3 replicas". */
+  readonly labeled?: Amounts;
   /** The requests or jobs that one instance works on at once: its processes times their threads. */
   readonly workers?: number;
   /** The number of availability zones that the instances spread across. */

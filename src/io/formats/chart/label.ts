@@ -36,7 +36,7 @@ export function parseLabelLines(label: string): readonly string[] {
     .map((line) =>
       removeCredentials(decodeEntities(line))
         .replace(/^(?:\p{Extended_Pictographic}|\u200d|\ufe0f|\s)+/u, "")
-        .replace(/\s+/g, " ")
+        .replace(/(?:\s|\\t)+/g, " ")
         .trim(),
     )
     .filter((line) => /[^-=_─━ ]/.test(line));

@@ -1,6 +1,8 @@
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { addTo, definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
+import { readSizes } from "../drawing/read-sizes.ts";
+import { separateTooling } from "../drawing/separate-tooling.ts";
 import { type Chart, type ChartNode, checkDepth } from "./chart.ts";
 import { chooseTypeHints } from "./type-hints.ts";
 
@@ -20,6 +22,8 @@ export function toGraph(chart: Chart): ImportedGraph {
     (node.shapeKind !== undefined || (!parents.has(node) && connected.has(node.key)));
   const isLayoutOnly = (node: ChartNode): boolean =>
     node.isGroup && node.name === "" && node.kind === undefined && !connected.has(node.key);
+  const memberCounts = new Map<ChartNode, number>();
+  for (const [node, above] of ancestors) if (!node.isGroup) for (const group of above) addTo(memberCounts, group, 1);
   const components = [...ancestors]
     .filter(([node, above]) => !isLayoutOnly(node) && !above.some(isSingle))
     .map(([node, above]): ImportedComponent => {
@@ -28,7 +32,11 @@ export function toGraph(chart: Chart): ImportedGraph {
       const isLegend = [node, ...above].some((group) => group.isGroup && legendTitle.test(group.name));
       const skipped = isLegend && node.kind === undefined ? "Part of the legend" : node.skipped;
       const store = above.find(({ shapeKind }) => shapeKind !== undefined);
-      const { key, at, kind, technology, description, sizes, settings } = node;
+      const { key, at, kind, technology, description, settings } = node;
+      // A deployment node, such as "web x4", sizes the only component that it runs.
+      const hosts = above.filter((group) => memberCounts.get(group) === 1).map(({ name }) => name);
+      const label = [node.name, technology, ...hosts, description].join("\n");
+      const sizes = node.sizes ?? (isGroup || kind !== undefined ? undefined : readSizes(label));
       const evidence = store === undefined ? node : { shapeKind: store.shapeKind, technology: store.name, ...node };
       return {
         key,
@@ -42,7 +50,7 @@ export function toGraph(chart: Chart): ImportedGraph {
       };
     });
   const { title, notes, warnings, sequence } = chart;
-  return {
+  const graph = {
     ...(title && { title }),
     components,
     connections,
@@ -50,6 +58,7 @@ export function toGraph(chart: Chart): ImportedGraph {
     notes,
     warnings,
   };
+  return sequence ? graph : separateTooling(graph);
 }
 
 /** Returns the enclosing groups, innermost first. */

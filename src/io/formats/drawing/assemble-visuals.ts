@@ -2,9 +2,10 @@ import { centerOf } from "#src/core/design/geometry/box.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
+import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { areaOf, distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
-import { namesGroup, namesProduct } from "./type-clues.ts";
+import { namesGroup } from "./type-clues.ts";
 import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** How far a title can be from its frame's top or bottom border, in pixels. */
@@ -96,7 +97,8 @@ function isCard(visual: Visual, members: readonly Visual[], texts: readonly Visu
     if (first.label === "" || (first.shape.form === "icon" && !first.isConnected && visual.isConnected)) return true;
   }
   if (namesGroup(name)) return false;
-  if (members.every((member) => member.label === "" && isPort(member))) return label !== "";
+  const isLogo = ({ icon, shape }: Visual) => shape.form === "icon" && icon === undefined;
+  if (members.every((member) => member.label === "" && (isPort(member) || isLogo(member)))) return label !== "";
   // The boxes inside one connected component are its modules, unless they name products of their own.
   const isOneComponent = visual.isConnected && parseName(name).kind !== null && !/(?:s|layer|tier)$/i.test(name);
   return isOneComponent && members.every((one) => !one.isConnected && !one.icon && !namesProduct(one.label));

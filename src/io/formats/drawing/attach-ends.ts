@@ -1,6 +1,7 @@
 import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
+import { addTo } from "#src/core/util/collections.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Line, LineEnd } from "./drawing.ts";
 import { boxAt, closestOnSegment, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
@@ -115,13 +116,49 @@ export function attachEnds(
   };
 
   for (const wire of wires) {
-    const { start, end } = wire.line;
-    const [tail, head] = start.hasArrowhead && !end.hasArrowhead ? [end, start] : [start, end];
+    const [tail, head] = endsOf(wire.line);
     wire.source = attach(wire, tail, bound.get(head.key));
     wire.target = attach(wire, head, wire.source);
   }
+  connectIsolated(
+    wires,
+    visuals.filter((visual) => !frames.has(visual)),
+  );
   return { wires, findSegments };
 }
+
+/** Gives an arrow's free or ambiguous end to a nearby labeled shape that would otherwise have no connection. */
+function connectIsolated(wires: readonly Wire[], visuals: readonly Visual[]): void {
+  const counts = new Map<Visual | undefined, number>();
+  for (const { source, target } of wires) for (const end of [source, target]) addTo(counts, end?.visual, 1);
+  const isLabeled = (one: Visual) => one.role === "component" && (one.label !== "" || one.children.length > 0);
+  const findNear = indexByBox(visuals.filter(isLabeled));
+  for (const wire of wires.filter(({ arrowheads, line }) => arrowheads > 0 && line.record === undefined)) {
+    const [tail, head] = endsOf(wire.line);
+    for (const [side, { point }, other] of [
+      ["source", tail, wire.target],
+      ["target", head, wire.source],
+    ] as const) {
+      const { visual: current, isSnapped } = wire[side] ?? {};
+      const canMove = isSnapped && current && isLabeled(current) && (counts.get(current) ?? 0) > 1;
+      if (point === undefined || other?.visual === undefined || (wire[side] !== undefined && !canMove)) continue;
+      const distanceTo = ({ box }: Visual) => distanceBetween(boxAt(point), box);
+      const limit = current ? 1.5 * distanceTo(current) : Math.min(3 * reach, distanceTo(other.visual));
+      const isolated = findNear(boxAt(point), limit).filter(
+        (one) => distanceTo(one) < limit && ![one, ...one.children].some((piece) => counts.has(piece)),
+      );
+      const visual = findCheapest(isolated, distanceTo);
+      if (visual === undefined) continue;
+      wire[side] = { visual, isSnapped: true };
+      addTo(counts, current, -1);
+      addTo(counts, visual, 1);
+    }
+  }
+}
+
+/** Returns the tail and the head. */
+const endsOf = ({ start, end }: Line): [LineEnd, LineEnd] =>
+  start.hasArrowhead && !end.hasArrowhead ? [end, start] : [start, end];
 
 function segmentsOf(wire: Wire): Segment[] {
   const { start, waypoints, end, isAutoRouted, record } = wire.line;

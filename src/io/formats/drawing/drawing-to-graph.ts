@@ -12,12 +12,15 @@ import type {
   ImportedGraph,
   ImportWarning,
 } from "../../import/imported-graph.ts";
+import { adjoiningGap } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
-import { areaOf, findCheapest } from "./geometry.ts";
+import { areaOf, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
-import { isMarker, isSentence, splitLabel } from "./split-label.ts";
+import { readSizes } from "./read-sizes.ts";
+import { separateTooling } from "./separate-tooling.ts";
+import { isMarker, isSentence, listsFields, splitLabel } from "./split-label.ts";
 import type { Link } from "./trace-links.ts";
-import { findClues, findGroupClues, namesAddress, namesGroup } from "./type-clues.ts";
+import { findClues, findGroupClues, namesAddress, namesDataStore, namesGroup, roleOfName } from "./type-clues.ts";
 import type { Visual } from "./visual.ts";
 
 /** A smaller box with a name such as "DNS zone" is a component. In square pixels. */
@@ -26,13 +29,20 @@ const minFrameArea = 10_000;
 /** Converts one page of a drawing to a graph. Call it inside a work budget. */
 export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   const { visuals, links: allLinks, looseWires } = interpretDrawing(drawing);
+  // Lines at an empty subnet show where components run, unless an arrow leads into it.
+  const entered = new Set(allLinks.filter(({ wire }) => wire.arrowheads > 0).map(({ target }) => target));
+  const isPlacement = ({ source, target }: Link) =>
+    [source, target].some((end) => isEmptySubnet(end) && !entered.has(end));
   const links = withoutDuplicates(
-    allLinks.filter(({ source, target }) => !isIn(source, target) && !isIn(target, source)),
+    allLinks.filter((link) => !isIn(link.source, link.target) && !isIn(link.target, link.source) && !isPlacement(link)),
   );
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
+  const owners = findStoreOwners(visuals, linked);
+  for (const store of owners.keys()) linked.add(store);
   const title = findTitle(visuals, linked);
   const isNote = (visual: Visual) =>
     visual.role === "note" ||
+    (visual.role === "text" && (/\n.*\n|[:=~] ?\d/.test(visual.label) || listsFields(visual.label))) ||
     ((visual.role === "text" || (visual.role === "component" && !linked.has(visual) && visual.icon === undefined)) &&
       isSentence(visual.label));
   const rest = visuals.filter((visual) => visual !== title);
@@ -52,7 +62,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
   const hasSolidLines = links.some(({ wire }) => !wire.line.isDashed);
   const [loose] = looseWires;
   const keys = new Set<string>();
-  return {
+  const graph: ImportedGraph = {
     ...(title !== undefined && { title: splitLabel(title.label).name }),
     components: items.map((visual) => toComponent(visual, reasons.get(visual), file)),
     connections: links.map((link): ImportedConnection => {
@@ -67,7 +77,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
         at: { file, line: wire.line.line },
         evidence: wire.arrowheads === 0 ? "lines" : "arrows",
         ...(label !== "" && { label }),
-        ...(link.evidence !== "attached" && { guess: describeGuess(link) }),
+        ...(isInDoubt(link) && { guess: describeGuess(link) }),
         ...(wire.arrowheads !== 1 && { isUndirected: true }),
         ...(wire.line.isDashed && hasSolidLines && { isDashed: true }),
       };
@@ -85,7 +95,32 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
             },
           ],
   };
+  const implied = [...owners].map(([store, owner]) => ({
+    key: `${owner.shape.key}:${store.shape.key}`,
+    source: owner.shape.key,
+    target: store.shape.key,
+    at: { file, line: store.shape.line },
+    guess: `${nameOf(store)} is drawn against ${nameOf(owner)}`,
+  }));
+  const icons = new Map(items.map(({ shape, icon }) => [shape.key, icon]));
+  return separateTooling({ ...graph, connections: [...graph.connections, ...implied] }, icons);
 }
+
+/** Returns the service that each data store without a line touches. */
+function findStoreOwners(visuals: readonly Visual[], linked: ReadonlySet<Visual>): Map<Visual, Visual> {
+  const findNear = indexByBox([...linked].filter(({ role }) => role === "component"));
+  return new Map(
+    visuals.flatMap((store) => {
+      if (store.role !== "component" || linked.has(store) || !namesDataStore(store.icon ?? nameOf(store))) return [];
+      const near = findNear(store.box, 2 * adjoiningGap).filter((one) => roleOfName(nameOf(one)) === "server");
+      const owner = findCheapest(near, ({ box }) => distanceBetween(box, store.box));
+      return owner === undefined ? [] : [[store, owner] as const];
+    }),
+  );
+}
+
+const isEmptySubnet = ({ role, label }: Visual): boolean =>
+  role === "component" && /^[\w -]*subnet[ \w-]{0,3}$/i.test(label);
 
 function isIn(visual: Visual, outer: Visual): boolean {
   spend(visual.depth);
@@ -129,6 +164,16 @@ function nameOf({ label, icon, role, children }: Visual): string {
   return first === undefined ? "Group" : `${splitLabel(first.label).name} group`;
 }
 
+/** An arrow that ends on a component's border is as clear as an attached one. */
+function isInDoubt({ wire: { line, source, target, arrowheads }, evidence }: Link): boolean {
+  const touches = (visual: Visual | undefined) =>
+    visual?.role === "component" &&
+    [line.start, line.end].some(({ point }) => point && distanceToBorder(point, visual.shape.box) <= adjoiningGap / 2);
+  return (
+    evidence === "joined" || [source, target].some((end) => end?.isSnapped && !(arrowheads > 0 && touches(end.visual)))
+  );
+}
+
 function describeGuess({ wire, source, target, evidence }: Link): string {
   if (evidence === "joined") return `Lines that touch each other lead from ${nameOf(source)} to ${nameOf(target)}`;
   const names = [wire.source?.isSnapped ? [source] : [], wire.target?.isSnapped ? [target] : []].flat().map(nameOf);
@@ -146,7 +191,7 @@ function findSkipReason(visual: Visual, linked: ReadonlySet<Visual>): string | u
   const name = nameOf(visual);
   if (namesAddress(name)) return "An IP address with no connection";
   const isFrame = namesGroup(name) && parseName(name).containerKind !== "boundary" && areaOf(visual.box) > minFrameArea;
-  return isFrame && visual.icon === undefined ? "An empty frame" : undefined;
+  return (isFrame && visual.icon === undefined) || isEmptySubnet(visual) ? "An empty frame" : undefined;
 }
 
 export function toComponent(visual: Visual, skipped: string | undefined, file: string): ImportedComponent {
@@ -157,9 +202,7 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
   const clues = isGroup
     ? findGroupClues(name, icon)
     : findClues(name, details, icon, splitLabel(parent?.label ?? "").name);
-  const instances = Number(
-    /(?:^|[\s(])(?:[x×] ?(\d{1,3})|(\d{1,3}) ?(?:×|instances|pods))(?:$|[\s)])/.exec(label)?.slice(1).join(""),
-  );
+  const sizes = isGroup ? undefined : readSizes(label);
   return {
     key: shape.key,
     name,
@@ -169,8 +212,7 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
     ...(isGroup && { isGroup }),
     ...clues,
     ...(details.length > 0 && { description: details.join("\n") }),
-    ...(instances > 1 && !isGroup && { sizes: { instances } }),
-    ...definedFields({ skipped }),
+    ...definedFields({ sizes, skipped }),
   };
 }
 

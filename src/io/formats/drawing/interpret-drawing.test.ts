@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { mxEdge, mxModel, mxVertex, readOrThrow, summarize, tryRead } from "#tests/support/io/drawing-fixtures.ts";
+import { importGraph } from "#tests/support/io/import-graph.ts";
 import { readGraph } from "../drawio/read-graph.ts";
 import { splitLabel } from "./split-label.ts";
 
@@ -256,5 +257,134 @@ test.each([
   const cells = Array.from({ length }, (_, index) => cellOf(`s${index}`));
   expect(tryRead(readGraph, mxModel(cells))).toMatchObject({
     problem: { message: expect.stringMatching(/too many overlapping/) },
+  });
+});
+
+describe("pieces of a component", () => {
+  const logo = "shape=image;image=data:image/png,AAAA;";
+  const orders = mxVertex("o", "Orders", [300, 0, 140, 80]);
+
+  test.each([
+    ["a logo on its corner", "", [280, -20, 40, 40], logo],
+    ["a logo beside it", "", [252, 20, 40, 40], logo],
+    ["a circle on its corner", "", [280, -20, 40, 40], "ellipse"],
+    ["a language tag", ".NET", [320, -25, 60, 30], ""],
+    ["a copy behind it", "", [275, -25, 140, 80], ""],
+  ])("gives a box the arrow to %s", (_, label, box, style) => {
+    const { nodes, edges } = read(api, mxVertex("p", label, box, style), orders, mxEdge("e", "api", "p"));
+    expect([nodes.length, edges]).toEqual([2, ["API -> Orders"]]);
+  });
+
+  test("merges several logos inside a box", () => {
+    const logos = [305, 390].map((x) => mxVertex(`p${x}`, "", [x, 5, 40, 40], logo));
+    const arrows = [mxEdge("e", "api", "p305"), mxEdge("f", "p390", "api")];
+    expect(read(api, orders, ...logos, ...arrows).edges).toEqual(["API -> Orders", "Orders -> API"]);
+  });
+
+  test("takes the type from a logo unless the name contradicts it", () => {
+    const logos = [-20, 280].map((x) => mxVertex(`p${x}`, "", [x, -20, 40, 40], aws("dynamodb")));
+    expect(read(api, orders, ...logos).nodes).toEqual(["API: service", "Orders: key-value-store"]);
+  });
+
+  test("keeps an icon that has an arrow to the box beside it", () => {
+    const icon = mxVertex("p", "", [250, 20, 40, 40], aws("lambda"));
+    expect(read(orders, icon, mxEdge("e", "p", "o")).edges).toEqual(["Lambda -> Orders"]);
+  });
+
+  test("connects a database to the service that it touches", () => {
+    const cylinder = mxVertex("db", "", [20, 65, 40, 40], "shape=cylinder3");
+    expect(read(api, redis, cylinder, mxEdge("e", "api", "redis")).edges).toContain("API -> Database?");
+  });
+
+  test.each([
+    ["API x3", { instances: 3 }],
+    ["API\n3 replicas", { instances: 3 }],
+    ["4 app servers", { instances: 4 }],
+    ["API (2 x m5.large)", { instances: 2, machine: "m5.large" }],
+    ["API\n2-6 instances", { minInstances: 2, maxInstances: 6 }],
+    ["Postgres\ndb.r6g.large, 2 read replicas", { machine: "db.r6g.large", replicasPerShard: 2 }],
+    ["RDS (Multi-AZ)", { standbys: 1 }],
+  ])("reads the sizes in %j", (label, settings) => {
+    const { design } = importGraph(graphOf(mxVertex("a", label, [0, 0])));
+    expect([...design.nodes.values()][0]?.settings).toMatchObject(settings);
+  });
+
+  test.each([
+    "API (x86)",
+    "Server 2",
+    "EC2 instances",
+    "Route 53",
+    "Postgres 16",
+    "LB\nroutes to 3 servers",
+    "API\nport 8080",
+  ])("reads no size in %j", (label) => {
+    expect(graphOf(mxVertex("a", label, [0, 0])).components[0]?.sizes).toBeUndefined();
+  });
+
+  test("reads a count beside a box", () => {
+    expect(graphOf(api, text("n", "x3", [125, 0, 20, 20])).components).toMatchObject([{ sizes: { instances: 3 } }]);
+  });
+});
+
+describe("tables", () => {
+  const tables = ["Users", "Payments"].map((name, row) => mxVertex(name, name, [320, 40 + 100 * row]));
+  const users = mxVertex("u", "Users\nid\nname\nemail", [600, 0]);
+
+  test.each(["Postgres", "Orders DB", "Tables"])("makes the frame %s one data store", (name) => {
+    expect(read(api, mxVertex("f", name, [300, 0, 200, 240]), ...tables, mxEdge("e", "api", "Users"))).toEqual({
+      nodes: ["API: service", `${name}: relational-database`],
+      edges: [`API -> ${name}`],
+    });
+  });
+
+  test("merges related tables, including those made of rows", () => {
+    const rows = ["PK id", "total"].map((row) => mxVertex(row, row, [0, 20, 120, 20], "text", "o"));
+    const orders = mxVertex("o", "Orders", [600, 200], "swimlane;childLayout=stackLayout");
+    const lines = [mxEdge("e", "api", "u"), mxEdge("f", "u", "o", plain)];
+    expect(read(api, users, orders, ...rows, ...lines).nodes).toEqual(["API: service", "Users: relational-database"]);
+  });
+
+  test("gives a table to the data store that points at it, or else makes it a note", () => {
+    expect(read(redis, users, mxEdge("e", "redis", "u"))).toEqual({ nodes: ["Redis: cache"], edges: [] });
+    expect(graphOf(redis, users).notes).toHaveLength(1);
+  });
+});
+
+describe("request paths", () => {
+  const system = [api, redis, mxVertex("u", "Users", [-300, 0]), mxEdge("e", "api", "redis"), mxEdge("f", "u", "api")];
+  const pipeline = [
+    ...["Developer", "GitHub", "Jenkins"].map((name, column) => mxVertex(name, name, [200 * column, 200])),
+    mxEdge("g", "Developer", "GitHub"),
+    mxEdge("h", "GitHub", "Jenkins"),
+  ];
+
+  test("skips a delivery pipeline unless it's the whole diagram", () => {
+    expect(read(...system, ...pipeline, mxEdge("i", "Jenkins", "api")).nodes).toEqual(read(...system).nodes);
+    expect(read(...pipeline).nodes).toHaveLength(3);
+  });
+
+  test("keeps a build tool that the system calls", () => {
+    expect(read(...system, ...pipeline, mxEdge("i", "api", "Jenkins")).nodes).toHaveLength(6);
+  });
+
+  test("sends no requests to IAM", () => {
+    const { connections } = graphOf(...system, mxVertex("r", "Access", [0, 200], aws("role")), mxEdge("g", "api", "r"));
+    expect(connections.filter(({ isDisplayOnly }) => isDisplayOnly).map(({ key }) => key)).toEqual(["g"]);
+  });
+
+  test.each([
+    ["This is where we check that the token is valid", ""],
+    ["Capacity estimates\n500 writes/s", ""],
+    ["Private subnet 1", plain],
+  ])("makes no component of %j at the end of a line", (label, style) => {
+    expect(read(...system, mxVertex("n", label, [0, 200]), mxEdge("g", "n", "api", style))).toEqual(read(...system));
+  });
+
+  test.each([
+    ["between two shapes", 78],
+    ["far from any shape", 220],
+  ])("prefers the unconnected shape for an end %s", (_, y) => {
+    const { edges } = read(...system, mxVertex("db", "Postgres", [300, 100]), mxEdge("g", "api", [310, y]));
+    expect(edges).toContain("API -> Postgres?");
   });
 });

@@ -4,12 +4,14 @@ import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
 import { attachCaptions } from "./attach-captions.ts";
 import { attachEnds, type Wire } from "./attach-ends.ts";
+import { attachPieces } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
 import { boxAt, closestOnSegment, distanceBetween, findCheapest, indexByBox } from "./geometry.ts";
 import { markLegends } from "./mark-legends.ts";
-import { isLineLabel, isMarker, isSentence } from "./split-label.ts";
+import { mergeTables } from "./merge-tables.ts";
+import { isLineLabel, isMarker, isProse, isSentence } from "./split-label.ts";
 import { type Link, traceLinks } from "./trace-links.ts";
-import { absorb, isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
+import { absorb, isDrawn, isExported, nestShapes, type Visual, wholeOf } from "./visual.ts";
 
 export interface Interpretation {
   /** Each visual's `parent` is the group that it's in. */
@@ -47,7 +49,14 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
   attachCaptions(visuals);
   assembleVisuals(visuals, findConnectedTexts(wires, true));
   for (const text of findConnectedTexts(wires, false)) text.role = "component";
+  attachPieces(visuals, findNeighbors(wires));
+  mergeTables(visuals, findNeighbors(wires));
   mergeClients(visuals, wires);
+  // A box of prose at the end of a single line is a comment on the other end.
+  for (const [visual, { size }] of findNeighbors(wires)) {
+    const isComment = size === 1 && visual.icon === undefined && isProse(visual.label);
+    if (isComment && isDrawn(visual, "component")) visual.role = "note";
+  }
 
   for (const text of visuals) {
     if (text.role !== "text" || text.absorbedBy !== undefined || isExported(text)) continue;
@@ -77,6 +86,17 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     if (parent?.role !== "group" || parent.absorbedBy !== undefined) visual.parent = parent?.parent;
   }
   return { visuals: visuals.filter(({ absorbedBy }) => absorbedBy === undefined), links, looseWires };
+}
+
+function findNeighbors(wires: readonly Wire[]): Map<Visual, Set<Visual>> {
+  const neighbors = new Map<Visual, Set<Visual>>();
+  for (const wire of wires) {
+    const [source, target] = [wire.source, wire.target].map((end) => end?.visual && wholeOf(end.visual));
+    if (source === undefined || target === undefined || source === target) continue;
+    neighbors.set(source, (neighbors.get(source) ?? new Set<Visual>()).add(target));
+    neighbors.set(target, (neighbors.get(target) ?? new Set<Visual>()).add(source));
+  }
+  return neighbors;
 }
 
 /**

@@ -6,7 +6,7 @@ import { boxAt, distanceBetween, indexByBox } from "./geometry.ts";
 import { absorb, isExported, type Visual } from "./visual.ts";
 
 const legendTitle =
-  /^(?:(?:diagram |colou?r )?(?:legend[ae]?|key)|légende|leyenda|легенда|图例|凡例|범례)\s*(?::|\n|$)/i;
+  /^(?:(?:diagram |colou?r )?(?:legend[ae]?|key)|légende|leyenda|легенда|图例|凡例|범례)\s*(?::|\n|$)|^[━─]{2,}[^━─\n]+[━─]{2}\W*\w/i;
 /** The largest gap between the entries of a legend that has no frame, in pixels. */
 const entryGap = 30;
 

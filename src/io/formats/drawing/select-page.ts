@@ -54,7 +54,7 @@ function scoreOf(graph: ImportedGraph): number {
 }
 
 /**
- * Returns the best diagram if each of the others is another version of it or isn't an architecture. Otherwise, the
+ * Returns the best diagram if each of the others is a version or detail of it, or isn't an architecture. Otherwise, the
  * diagrams may be the pieces of one system.
  */
 function findMainDiagram(diagrams: readonly GraphPage[]): GraphPage | undefined {
@@ -62,8 +62,10 @@ function findMainDiagram(diagrams: readonly GraphPage[]): GraphPage | undefined 
   const names = new Set(best && includedComponents(best.graph).map(({ name }) => name));
   const isRedundant = ({ graph }: GraphPage) => {
     const included = includedComponents(graph);
+    const shared = included.filter(({ name }) => names.has(name)).length;
     return (
-      included.filter(({ name }) => names.has(name)).length >= included.length / 2 ||
+      shared >= included.length / 2 ||
+      (shared > 0 && included.length <= names.size / 2) ||
       typedIn(graph).length < included.length / 4
     );
   };

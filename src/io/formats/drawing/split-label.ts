@@ -55,6 +55,21 @@ export function splitLabel(label: string): SplitLabel {
     : { name, details };
 }
 
+/** Matches a heading such as "Requirements", or an estimate such as "2M DAU". */
+const noteStart =
+  /^(?:(?:[\w-]+ ){0,2}(?:estimat(?:es|ions?)|requirements|assumptions|constraints|trade-?offs)|back.of.(?:the.)?envelope[^\n]*|out of scope):? *\n+[^\n]*(?:\n|\d)|^~?\d[\d.,]* ?[kmb]? ?(?:[dm]au|[rqt]ps|\w+ ?(?:\/|per )(?:s|sec|day|month))\b/i;
+
+/** Returns true for a table's columns: a list of short items that includes a key. */
+export function listsFields(label: string): boolean {
+  const items = label
+    .slice(0, 1000)
+    .split(/[\n,|()[\]{}]/)
+    .filter((item) => countWords(item) > 0);
+  const isKey = (item: string) =>
+    /^\W*(?:id|ID|Id|uuid|\w+(?:_id|Id|ID))\s*(?:$|[:-]|\s\w+$)|\b(?:PK|FK|varchar|VARCHAR)\b/.test(item);
+  return items.length >= 3 && items.some(isKey) && items.every((item) => countWords(item) <= 5);
+}
+
 /** Returns true if the text explains something instead of naming it. */
 export function isSentence(label: string): boolean {
   const { name } = splitLabel(label);
@@ -65,9 +80,18 @@ export function isSentence(label: string): boolean {
   const words = Math.max(countWords(name.replace(/\(.*/, "")), countWords(wrapped ?? "") - 3);
   return (
     words > 6 ||
+    noteStart.test(label) ||
     (words > 3 && /[.!?]$|[.,:] /.test(name)) ||
     /^(?:[•*-] |\d+[.)] |(?:note|todo)\b:|(?:get|post|put|patch|delete) \/|@\w+$|©|https?:)/i.test(name)
   );
+}
+
+/** Returns true for a sentence that can't be a component's long name, such as "Order service that stores the orders". */
+export function isProse(label: string): boolean {
+  if (noteStart.test(label) || /^(?:note|todo):/i.test(label)) return true;
+  const start = label.split(/\s+/, 3);
+  const startsWithName = start.some((_, index) => parseName(start.slice(0, index + 1).join(" ")).kind !== null);
+  return isSentence(label) && countWords(label) > 6 && /^\S+ \p{Ll}/u.test(label) && !startsWithName;
 }
 
 /** Returns true for a protocol or a verb, which labels a line even if it's closer to a shape. */

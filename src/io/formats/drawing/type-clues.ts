@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import type { ImportedComponent } from "../../import/imported-graph.ts";
+import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 
 /** Returns true if the text names a kind of group, such as "VPC" or "Private subnet". */
 export function namesGroup(text: string): boolean {
@@ -15,10 +16,13 @@ export function namesGroup(text: string): boolean {
 /** The name table would read "Elastic IP" as Elasticsearch. */
 export const namesAddress = (name: string): boolean => /^(?:elastic|floating|public|static) ip\b/i.test(name);
 
-export function namesProduct(text: string): boolean {
-  const { kind, entries } = parseName(text);
-  return entries.some((entry) => entry.kind === kind && entry.nameClass === "product");
+export function roleOfName(text: string): string | null {
+  const { kind } = parseName(text);
+  return kind === null ? null : roleOf(kind);
 }
+
+export const namesDataStore = (text: string): boolean =>
+  ["store", "cache"].includes(roleOfName(text) ?? "") && parseName(text).kind !== "cdn";
 
 /** Returns true for a topic in a frame named "Kafka", or a database in a frame named "Cosmos DB". */
 function isPieceOf(groupName: string, name: string, named: string | null): boolean {

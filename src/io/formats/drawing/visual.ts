@@ -24,6 +24,10 @@ export interface Visual {
 
 export const isExported = ({ shape }: Visual): boolean => shape.record !== undefined;
 
+/** Returns true if the visual has one of the roles, isn't a piece of another, and wasn't exported by Plimsoll. */
+export const isDrawn = (visual: Visual, ...roles: readonly Visual["role"][]): boolean =>
+  roles.includes(visual.role) && visual.absorbedBy === undefined && !isExported(visual);
+
 export function absorb(whole: Visual, piece: Visual): void {
   piece.absorbedBy = whole;
   whole.isConnected ||= piece.isConnected;

@@ -3,10 +3,11 @@ import type { Position } from "#src/core/design/document.ts";
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { tryParseJson } from "../../import/json-source.ts";
 import { type Drawing, type Line, type LineEnd, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { rotate } from "../drawing/geometry.ts";
-import { isMarker } from "../drawing/split-label.ts";
+import { isMarker, listsFields } from "../drawing/split-label.ts";
 import { htmlToText } from "./html-to-text.ts";
 import { findIconWords } from "./icon-words.ts";
 import { childrenOf, type Page } from "./parse-pages.ts";
@@ -89,6 +90,7 @@ export function readDrawing({ cells: elements }: Page): DrawioDrawing {
       };
     });
   const boundKeys = new Set(lines.flatMap(({ start, end }) => [start.key, end.key]));
+  const rows = groupBy(visible, (cell) => placements.get(cell)?.whole);
   const shapes: Shape[] = [];
   for (const cell of visible) {
     const { box, whole, owner } = placements.get(cell) ?? {};
@@ -96,8 +98,11 @@ export function readDrawing({ cells: elements }: Page): DrawioDrawing {
     // A group is invisible, and only moves its shapes together.
     if (cell.shape === "group" && cell.label === "" && !boundKeys.has(cell.key)) continue;
     const isBlockArrow = /^(?:singleArrow|doubleArrow|mxgraph\.arrows2\.(?:arrow|twoWayArrow))$/.test(cell.shape);
+    const fields = (rows.get(cell) ?? []).filter((row) => row !== cell && row.label !== "").map(({ label }) => label);
+    const table = [cell.label, "", ...fields].join("\n").trim();
     if (isBlockArrow && !boundKeys.has(cell.key)) lines.push(toBlockArrow(cell, box));
-    else shapes.push({ ...toShape(cell, box), owner });
+    else
+      shapes.push({ ...toShape(cell, box), owner, ...(fields.length > 0 && listsFields(table) && { label: table }) });
   }
   const [root] = byKey.values();
   return {

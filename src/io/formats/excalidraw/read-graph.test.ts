@@ -170,3 +170,42 @@ test("connects only its own components for any elements", () => {
     { seed: 1, numRuns: 300 },
   );
 });
+
+const labeledBox = (name: string, x: number, y: number) => [
+  element(name, "rectangle", [x, y, 140, 80]),
+  text(name, x + 30, y + 30, { containerId: name }),
+];
+
+test("gives a box the arrows that end at a logo on its corner", () => {
+  const logos = [278, 578].flatMap((x) => [
+    element(`circle${x}`, "ellipse", [x, -22, 44, 44], { groupIds: [`g${x}`] }),
+    element(`diamond${x}`, "diamond", [x + 8, -14, 28, 28], { groupIds: [`g${x}`] }),
+    stroke(`arrow${x}`, "arrow", [x - 133, 20, x - 6, 0]),
+  ]);
+  const boxes = ["Users", "Orders API", "Postgres"].flatMap((name, column) => labeledBox(name, 300 * column, 0));
+  expect(read(...boxes, ...logos)).toEqual({
+    nodes: ["Users: client", "Orders API: service", "Postgres: relational-database"],
+    edges: ["Users -> Orders API", "Orders API -> Postgres"],
+  });
+});
+
+test("reads a frame of tables as a data store, and estimates as a note", () => {
+  const estimates = "Estimates\n\n2M DAU\n40M messages/day\npeak = 1,500/s";
+  const graph = readOrThrow(
+    readGraph,
+    sceneOf([
+      ...labeledBox("Chat service", 250, 100),
+      element("frame", "rectangle", [500, 20, 200, 240]),
+      ...labeledBox("Messages", 530, 40),
+      ...labeledBox("Conversations", 530, 160),
+      text("[id, text, sentAt]", 520, -8),
+      stroke("arrow", "arrow", [390, 140, 500, 140]),
+      text(estimates, -400, 0),
+    ]),
+  );
+  expect(summarize(graph)).toEqual({
+    nodes: ["Chat service: service", "Database: relational-database"],
+    edges: ["Chat service -> Database"],
+  });
+  expect(graph.notes).toMatchObject([{ text: estimates }]);
+});

@@ -1,0 +1,49 @@
+import { definedFields } from "#src/core/util/collections.ts";
+import type { ImportedSizes } from "../../import/imported-graph.ts";
+import type { Amounts } from "../../text-syntax/parsed-text.ts";
+import { mergeAmounts, readAmounts, readCountBefore } from "../../text-syntax/read-amounts.ts";
+
+/** A label is free text, so other numbers in it, such as "5 GB" or "30 s", could mean anything. */
+const sizeFact =
+  /^(?:machine|unknownMachine|cpusPerInstance|ram|memory|workers|threads|zones|multiZone|standbys|replicationFactor|m..Instances|\w+Units)$/;
+const maxLength = 300;
+
+/** Reads the counts and machines in a label, such as "API x3" or "Postgres⏎db.r6g.large, 2 replicas". */
+export function readSizes(label: string): ImportedSizes | undefined {
+  const clauses = label.slice(0, maxLength).split(/[\n()[\]|·•;]|, | [-–—] /);
+  const [name = ""] = clauses;
+  const {
+    instances,
+    shards,
+    partitions,
+    replicas,
+    standbys,
+    hitRatio,
+    facts = [],
+  } = clauses
+    .map((clause, index): Amounts => {
+      if (!/\d|multi/i.test(clause)) return {};
+      const { amounts, rest } = readAmounts(clause.trim(), index > 0, name);
+      // "16 Lambda functions" can be different functions, and "Calls 3 servers" counts something else.
+      const count =
+        /^\s*\d+ ?[x×] |^\d.*(?:server|instance|node|worker|pod)s\s*$/i.test(clause) && readCountBefore(clause.trim());
+      const isProse = index > 0 && /\b(?:to|from|calls|over|across|of|by)\b/i.test(clause.trim().slice(0, rest));
+      return isProse ? {} : { ...(count && index === 0 && { instances: count.instances }), ...amounts };
+    })
+    .reduce(mergeAmounts, {});
+  const sizeFacts = facts.filter(({ key, isPair }) => sizeFact.test(key) && !isPair);
+  const labeled = {
+    ...definedFields({ partitions, replicas, hitRatio }),
+    ...(sizeFacts.length > 0 && { facts: sizeFacts }),
+  };
+  // "x86" and "x64" are architectures, and "x509" is a certificate.
+  const count = /\bx(?:86|64|509|26[45])\b/i.test(label) && label.includes(`x${instances}`) ? undefined : instances;
+  const sizes = {
+    ...definedFields({ instances: count, shards, standbys }),
+    ...(Object.keys(labeled).length > 0 && { labeled }),
+  };
+  return Object.keys(sizes).length > 0 ? sizes : undefined;
+}
+
+export const isOnlySizes = (text: string): boolean =>
+  readSizes(`\n${text}`) !== undefined && readAmounts(text.replace(/[()]/g, ""), true).rest === 0;
