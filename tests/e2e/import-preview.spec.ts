@@ -61,7 +61,7 @@ test.describe("on a first visit", () => {
     });
 
     await dropFile(page, "compose.yaml", compose);
-    await expect(page.getByLabel("Peak reads per second")).toBeFocused();
+    await expect(page.getByLabel("Peak requests per second")).toBeFocused();
     await page.keyboard.type("1000");
     await preview(page).getByRole("button", { name: "Import 9 components" }).click();
     await expect(paneSection(page, "Bottlenecks").getByRole("listitem").first()).toContainText(/\d%/);
@@ -124,7 +124,7 @@ test("pasted Compose text can be reviewed with only the keyboard", async ({ page
   };
   await openEmptyDesign(page);
   await pasteText(page, compose);
-  const reads = page.getByLabel("Peak reads per second");
+  const reads = page.getByLabel("Peak requests per second");
   await expect(reads).toBeFocused();
   await page.keyboard.type("many");
   await page.keyboard.press("Enter");

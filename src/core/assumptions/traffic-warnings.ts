@@ -1,17 +1,17 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
-import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import { reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { nextId } from "#src/core/design/ids.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
+import { proposeConnections } from "#src/core/inference/propose-connections.ts";
 import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { succeed } from "#src/core/util/result.ts";
+import { applyProposal } from "./apply-proposal.ts";
 
 type Edit = (design: Design) => CommandResult;
 
@@ -44,6 +44,7 @@ export function trafficWarnings(design: Design): readonly TrafficWarning[] {
       { check, level: "warning", nodes: [node.record.id], edges: edges.map(({ record }) => record.id), ...description },
     ];
   });
+  warnings.push(...describeProposals(design, new Set(warnings.flatMap(({ nodes }) => nodes))));
   const unwritten = problems.filter(({ check, node }) => check === "unwritten" && node.record.guessed !== undefined);
   if (unwritten.length > 0) {
     warnings.push({
@@ -65,6 +66,27 @@ export function reportTrafficWarnings(design: Design): readonly Omit<TrafficWarn
 
 export function formatTrafficWarnings(design: Design): readonly string[] {
   return trafficWarnings(design).map(({ level, message, fix }) => `Traffic ${level}: ${message} ${fix}.`);
+}
+
+/** A component without any connection was probably just added, so it gets no warning. */
+function describeProposals(design: Design, reported: ReadonlySet<string>): readonly TrafficWarning[] {
+  return proposeConnections(design).flatMap((proposal): TrafficWarning[] => {
+    const { source, target, reverses, reason, isLikely } = proposal;
+    const { id, guessed } = target.record;
+    if (!isLikely || guessed === undefined || reported.has(id) || (!reverses && target.outgoing.length === 0))
+      return [];
+    return [
+      {
+        check: "unreached",
+        level: "warning",
+        nodes: [id],
+        edges: reverses ? [reverses.record.id] : [],
+        message: `No traffic reaches ${nameOf(target)}. ${reason}.`,
+        fix: reverses ? "Reverse the connection" : `Connect ${nameOf(source)} to ${nameOf(target)}`,
+        apply: (current) => applyProposal(current, proposal),
+      },
+    ];
+  });
 }
 
 const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;
@@ -164,9 +186,6 @@ function describeRemoteReads(edge: SketchEdge, local: SketchNode): Description {
     local.incoming.some((call) => call.source === source)
   )
     return text;
-  const connect: Edit = (design) =>
-    addEdge(design, {
-      edge: { id: nextId(design, `${source.record.id}-to-${id}`), source: source.record.id, target: id, guessed: {} },
-    });
+  const connect: Edit = (design) => applyProposal(design, { source, target: local });
   return { ...text, apply: inOrder([connect, setOn([edge], "condition", "write")]) };
 }

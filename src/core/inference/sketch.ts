@@ -201,6 +201,8 @@ export function isService({ kind }: SketchNode): boolean {
   return serviceKinds.has(kind);
 }
 
+export const isConsumerKind = (kind: string): boolean => kind === "worker" || kind === "stream-processor";
+
 /** Returns true if the node only forwards requests, so every request needs an outgoing edge. */
 export function forwards({ role, kind }: SketchNode): boolean {
   return role === "source" || role === "router" || kind === "cdn" || kind === "reverse-proxy";

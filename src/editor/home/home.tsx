@@ -72,7 +72,8 @@ export function Home(props: HomeProps) {
   const [query, setQuery] = useState("");
   const [order, setOrder] = useState(readSortOrder);
   const [isPaletteOpen, setPaletteOpen] = useState(false);
-  usePaletteShortcut(() => setPaletteOpen(true));
+  useShortcut("Ctrl+K", () => setPaletteOpen(true));
+  useShortcut("Ctrl+O", onOpenFile);
   const activeDesigns = sortedDesigns(
     (designs ?? []).filter((design) => design.trashedAtMs === null),
     "changed",
@@ -233,19 +234,17 @@ export function Home(props: HomeProps) {
   );
 }
 
-const paletteShortcuts = ["Ctrl+K"];
-
-function usePaletteShortcut(onTrigger: () => void): void {
+function useShortcut(shortcut: string, onTrigger: () => void): void {
   const trigger = useEffectEvent(onTrigger);
   useEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      if (event.defaultPrevented || matchShortcut(event, paletteShortcuts) === null) return;
+      if (event.defaultPrevented || matchShortcut(event, [shortcut]) === null) return;
       event.preventDefault();
       trigger();
     }
     document.addEventListener("keydown", onKeyDown);
     return () => document.removeEventListener("keydown", onKeyDown);
-  }, []);
+  }, [shortcut]);
 }
 
 function ThemeControl() {

@@ -90,6 +90,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
           <TrafficForm
             traffic={preview.isMeasured ? "measured" : keepsTraffic ? "kept" : "unknown"}
             choices={choices}
+            coverage={preview.coverage}
             onChange={draft.setAmount}
             onSubmit={onConfirm}
           >
@@ -150,7 +151,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
             <SwitchField
               label={collapseOffer.title}
               hint={collapseOffer.reason}
-              checked={choices.answers?.[collapseOffer.id] === true}
+              checked={(choices.answers?.[collapseOffer.id] ?? collapseOffer.isOn) === true}
               onChange={(isOn) => draft.answer(collapseOffer.id, isOn)}
             />
           </div>
@@ -174,11 +175,13 @@ const mergeExamples: Readonly<Record<string, string>> = {
   traces: ". More traces give better estimates.",
 };
 
-function describeImport({ formats }: SourceSummary, { found, guessed, skipped }: ImportPreview): string {
+function describeImport({ formats }: SourceSummary, preview: ImportPreview): string {
+  const { found, guessed } = preview;
+  const skipped = preview.skipped.length + preview.skippedLimits.length;
   const counts = [
     `${formatQuantity(found.filter(({ isGuess }) => !isGuess).length, "component")} found`,
     ...(guessed.length === 0 ? [] : [formatQuantity(guessed.length, "guess", "guesses")]),
-    ...(skipped.length === 0 ? [] : [`${formatCount(skipped.length)} skipped`]),
+    ...(skipped === 0 ? [] : [`${formatCount(skipped)} skipped`]),
   ];
   return `${formatNameList(formats.map(({ title }) => title))}: ${counts.join(", ")}. Nothing is saved until you import.`;
 }

@@ -6,7 +6,7 @@ import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx"
 import { GuessMark } from "#src/editor/shared/guess-mark.tsx";
 import { Badge } from "#src/editor/widgets/badge.tsx";
 import type { BuiltImport } from "#src/io/import/build-import.ts";
-import type { ChangeRow, ChoiceRow, ImportChoices, ToggleRow } from "#src/io/import/import-preview.ts";
+import type { ChangeRow, ChoiceRow, ImportChoices, PreviewRow, ToggleRow } from "#src/io/import/import-preview.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { formatLocation } from "./import-text.ts";
 import styles from "./preview-lists.module.css";
@@ -27,7 +27,8 @@ const changeTypes = ["added", "changed", "removed"] as const;
 
 export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, onAnswer }: PreviewListsProps) {
   const { design, preview } = built;
-  const { changes, guessed, skipped, warnings } = preview;
+  const { changes, guessed, warnings } = preview;
+  const skipped: readonly (PreviewRow | ToggleRow)[] = [...preview.skipped, ...preview.skippedLimits];
   const found = preview.found.filter(({ isGuess }) => !isGuess);
   const hasLines = hasUsefulLines(preview);
   const selectable = (id: string, at: SourceLocation | undefined) => ({
@@ -133,21 +134,29 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
         <Section
           icon={<CircleMinus />}
           title="Skipped"
-          note="Not on a request path"
+          note="Not in the design"
           items={skipped}
           limit={6}
           isSelected={isSelected}
         >
           {(row) => (
-            <Row key={row.id} title={row.title} reason={row.reason} isCompact {...selectable(row.id, row.at)}>
-              <button
-                type="button"
-                className={styles["link"]}
-                aria-label={`${isOn(row) ? "Leave out" : "Include"} ${row.title}`}
-                onClick={() => onAnswer(row.id, !isOn(row))}
-              >
-                {isOn(row) ? "Leave out" : "Include"}
-              </button>
+            <Row
+              key={row.id}
+              title={row.title}
+              reason={row.reason}
+              isCompact={"isOn" in row}
+              {...selectable(row.id, row.at)}
+            >
+              {"isOn" in row && (
+                <button
+                  type="button"
+                  className={styles["link"]}
+                  aria-label={`${isOn(row) ? "Leave out" : "Include"} ${row.title}`}
+                  onClick={() => onAnswer(row.id, !isOn(row))}
+                >
+                  {isOn(row) ? "Leave out" : "Include"}
+                </button>
+              )}
             </Row>
           )}
         </Section>

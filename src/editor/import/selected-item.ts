@@ -1,4 +1,4 @@
-import type { ChoiceRow, FoundComponent, ImportPreview, ToggleRow } from "#src/io/import/import-preview.ts";
+import type { ChoiceRow, FoundComponent, ImportPreview, PreviewRow } from "#src/io/import/import-preview.ts";
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 
 /** An item of the preview that the diagram highlights and whose source lines are shown. */
@@ -15,18 +15,25 @@ export function itemOfComponent({ nodeId, name, at }: FoundComponent): SelectedI
   return { id: `component ${nodeId}`, heading: name, at, nodeId };
 }
 
-function itemOfRow(row: ToggleRow | ChoiceRow): SelectedItem {
+function itemOfRow(row: PreviewRow | ChoiceRow): SelectedItem {
   const { id, at, nodeId, edgeId } = row;
-  return { id, heading: row.type === "choice" ? `Why “${row.options[0]}”` : row.title, at, nodeId, edgeId };
+  return { id, heading: "options" in row ? `Why “${row.options[0]}”` : row.title, at, nodeId, edgeId };
 }
 
 /** Lists every selectable item. A guess comes before its component, because it explains more. */
-export function listItems({ guessed, found, skipped, changes = [], warnings }: ImportPreview): readonly SelectedItem[] {
+export function listItems({
+  guessed,
+  found,
+  skipped,
+  skippedLimits,
+  changes = [],
+  warnings,
+}: ImportPreview): readonly SelectedItem[] {
   return [
     ...changes.map(itemOfRow),
     ...guessed.map(itemOfRow),
     ...found.map(itemOfComponent),
-    ...skipped.map(itemOfRow),
+    ...[...skipped, ...skippedLimits].map(itemOfRow),
     ...warnings.map(({ at }, index) => ({ id: warningId(index), heading: "Warning", at })),
   ];
 }

@@ -1,8 +1,11 @@
-import { type FormEvent, type ReactNode, useCallback, useId } from "react";
+import { type FormEvent, type MouseEvent, type ReactNode, useCallback, useId, useState } from "react";
+import { flushSync } from "react-dom";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { Button } from "#src/editor/widgets/button.tsx";
 import { CompactNumberField } from "#src/editor/widgets/fields/compact-number-field.tsx";
 import { useLabelsWithDrafts } from "#src/editor/widgets/fields/use-text-editing.ts";
-import type { ImportChoices } from "#src/io/import/import-preview.ts";
+import type { ImportChoices, ImportPreview } from "#src/io/import/import-preview.ts";
+import { formatReach } from "#src/io/import/summarize-import.ts";
 import styles from "./import-dialog.module.css";
 import type { ImportDraft } from "./import-draft.ts";
 
@@ -10,23 +13,23 @@ interface TrafficFormProps {
   /** "kept" means that the design being updated already has traffic. */
   readonly traffic: "unknown" | "measured" | "kept";
   readonly choices: ImportChoices;
+  readonly coverage: ImportPreview["coverage"];
   readonly onChange: ImportDraft["setAmount"];
   readonly onSubmit: () => void;
   /** The dialog's buttons. */
   readonly children: ReactNode;
 }
 
-const rateFields = [
-  { key: "readsPerSecond", label: "Peak reads per second", unit: "reads/s" },
-  { key: "writesPerSecond", label: "Peak writes per second", unit: "writes/s" },
-] as const;
+const rateLabel = "Peak requests per second";
+const writesLabel = "Percentage of writes";
 const samplingLabel = "Sampling rate";
-const labelsByTraffic = { unknown: rateFields.map(({ label }) => label), measured: [samplingLabel], kept: [] };
+const labelsByTraffic = { unknown: [rateLabel, writesLabel], measured: [samplingLabel], kept: [] };
 const maxRate = 1e9;
 
 /** The dialog's footer. It has the initial focus, so that typing a rate and pressing Enter completes an import. */
-export function TrafficForm({ traffic, choices, onChange, onSubmit, children }: TrafficFormProps) {
+export function TrafficForm({ traffic, choices, coverage, onChange, onSubmit, children }: TrafficFormProps) {
   const titleId = useId();
+  const [hasSplit, setHasSplit] = useState(false);
   const hasInvalidText = useLabelsWithDrafts(labelsByTraffic[traffic]).length > 0;
   const markInitialFocus = useCallback((form: HTMLFormElement | null) => {
     form?.querySelector("input, [type=submit]")?.setAttribute("data-autofocus", "");
@@ -36,25 +39,45 @@ export function TrafficForm({ traffic, choices, onChange, onSubmit, children }: 
     if (hasInvalidText) event.currentTarget.querySelector<HTMLElement>("[data-invalid=true] input")?.focus();
     else onSubmit();
   }
-  const hasRate = rateFields.some(({ key }) => choices[key] !== undefined);
+  function showSplit({ currentTarget: { form } }: MouseEvent<HTMLButtonElement>): void {
+    flushSync(() => setHasSplit(true));
+    form?.querySelectorAll("input")[1]?.focus();
+  }
+  const percentField = (key: "samplingRate" | "writeFraction") => ({
+    max: 100,
+    isDerived: true,
+    value: choices[key] === undefined ? null : roundToDigits(choices[key] * 100, 12),
+    onCommit: (percent: number) => onChange(key, percent / 100),
+    onClear: () => onChange(key, null),
+  });
   return (
     <form ref={markInitialFocus} className={styles["footer"]} onSubmit={submit}>
       {traffic === "unknown" && (
         <fieldset className={styles["fields"]} aria-labelledby={titleId}>
           <strong id={titleId}>Peak traffic</strong>
-          {rateFields.map(({ key, label, unit }) => (
+          <CompactNumberField
+            label={rateLabel}
+            unit="req/s"
+            measure="rate"
+            min={0}
+            max={maxRate}
+            value={choices.ratePerSecond ?? null}
+            onCommit={(value) => onChange("ratePerSecond", value)}
+            onClear={() => onChange("ratePerSecond", null)}
+          />
+          {hasSplit ? (
             <CompactNumberField
-              key={key}
-              label={label}
-              unit={unit}
-              measure="rate"
+              label={writesLabel}
+              unit="% writes"
               min={0}
-              max={maxRate}
-              value={choices[key] ?? null}
-              onCommit={(value) => onChange(key, value)}
-              onClear={() => onChange(key, null)}
+              placeholder="Auto"
+              {...percentField("writeFraction")}
             />
-          ))}
+          ) : (
+            <Button variant="quiet" onClick={showSplit}>
+              Set writes
+            </Button>
+          )}
         </fieldset>
       )}
       {traffic === "measured" && (
@@ -64,23 +87,19 @@ export function TrafficForm({ traffic, choices, onChange, onSubmit, children }: 
             label={samplingLabel}
             unit="%"
             min={0.0001}
-            max={100}
             placeholder="100"
-            isDerived
-            value={choices.samplingRate === undefined ? null : roundToDigits(choices.samplingRate * 100, 12)}
-            onCommit={(percent) => onChange("samplingRate", percent / 100)}
-            onClear={() => onChange("samplingRate", null)}
+            {...percentField("samplingRate")}
           />
         </div>
       )}
       <p className={styles["hint"]}>
+        <strong aria-live="polite">{coverage && `${formatReach(coverage)}. `}</strong>
         {traffic === "measured" &&
           "The percentage of requests that were traced. At 1%, each trace counts as 100 requests."}
         {traffic === "kept" && "Your positions, names, and settings are kept. You can undo the update in one step."}
         {traffic === "unknown" &&
-          (hasRate
-            ? "You can change the traffic at any time after the import."
-            : "Enter a rate to find the bottleneck, or leave these empty to import only the diagram.")}
+          coverage === undefined &&
+          "Enter a rate to find the bottleneck, or leave it empty to import only the diagram."}
       </p>
       {children}
     </form>

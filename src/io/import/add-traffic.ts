@@ -1,8 +1,10 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { createSketch, depthsFrom, forwards, isService, type SketchNode } from "#src/core/inference/sketch.ts";
+import { createSketch, depthsFrom, forwards, isService, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
+import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
+import { sum } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
@@ -15,7 +17,11 @@ import type { ImportedComponent } from "./imported-graph.ts";
 export const roundRate = (rate: number): number => roundToDigits(rate, 6);
 
 export function typedRates(choices: ImportChoices): readonly ParsedRate[] {
-  const { readsPerSecond = 0, writesPerSecond = 0, ratePerSecond = 0 } = choices;
+  const { ratePerSecond = 0, writeFraction } = choices;
+  const { readsPerSecond = 0, writesPerSecond = 0 } =
+    writeFraction === undefined
+      ? choices
+      : { readsPerSecond: ratePerSecond * (1 - writeFraction), writesPerSecond: ratePerSecond * writeFraction };
   const split: readonly ParsedRate[] = [
     { operation: "read", perSecond: readsPerSecond },
     { operation: "write", perSecond: writesPerSecond },
@@ -51,7 +57,7 @@ export function addTraffic(
   );
   const draft = new Draft(design);
   const isUnconnected = ({ role, record }: SketchNode) =>
-    role === "source" && ![...design.edges.values()].some(({ source, target }) => [source, target].includes(record.id));
+    role === "source" && !isStaff(record) && ![...design.edges.values()].some(({ source }) => source === record.id);
   const existing = (
     senders.find(({ role, record }) => role === "source" && !added.has(record.id)) ?? nodes.find(isUnconnected)
   )?.record;
@@ -64,24 +70,52 @@ export function addTraffic(
     rows.warnTruncated(`Only the first ${sources.length} of ${formatCount(all.length)} clients share the traffic.`);
   if (rates.length > 0 && sources.length === 0)
     rows.warn({ message: "No component can take the traffic. Add a client and connect it." });
-  const shares = rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond / sources.length) }));
-  for (const source of sources) planRates(source, { at: { from: 0, to: 0 }, rates: shares }, draft, () => {});
-  if (rates.length > 0 && sources.length > 0) warnAboutUnreached(draft.design, added, rows);
+  const weights = rates.length === 0 ? [] : weighClients(sources, rows);
+  for (const [index, source] of sources.entries()) {
+    const share = (weights[index] ?? 1) / sum(weights);
+    setRates(
+      source,
+      rates.map((rate) => ({ ...rate, perSecond: roundRate(rate.perSecond * share) })),
+      draft,
+    );
+  }
+  if (design.journeys.size === 0 && rates.length === 1 && rates[0]?.operation === "read" && !rates[0].isTotal)
+    addIdleWrites(sources, draft);
   return draft.design;
 }
 
-/** An idle component looks healthy in the analysis, although the source may only fail to show who calls it. */
-function warnAboutUnreached(design: Design, added: ReadonlyMap<string, ImportedComponent>, rows: ImportRows): void {
-  const nodes = [...createSketch(design, [...design.journeys.values()]).nodes.values()];
-  const reached = depthsFrom(nodes.filter(({ hasJourney }) => hasJourney));
-  const names = nodes
-    .filter((node) => added.has(node.record.id) && !reached.has(node) && !["source", "container"].includes(node.role))
-    .map(({ record: { id, name = id } }) => name);
-  if (names.length === 0) return;
-  const pronoun = names.length === 1 ? "it" : "them";
-  rows.warn({
-    message: `No traffic reaches ${formatNameList(names)}. If requests use ${pronoun}, add the missing connections after the import.`,
+const staff = tokenize(
+  "admin administrator developer dev devops engineer operator ops sre analyst scientist staff team moderator support",
+);
+
+const isStaff = ({ name = "" }: DesignNode): boolean => hasAny(tokenize(name), staff);
+
+/** The people who run a system send few of its requests. */
+function weighClients(clients: readonly DesignNode[], rows: ImportRows): readonly number[] {
+  const staffCount = clients.filter(isStaff).length;
+  return clients.map((client) => {
+    if (!isStaff(client) || staffCount === clients.length) return 1;
+    const { id: nodeId, name } = client;
+    const row = { id: `share:${nodeId}`, title: `Requests from ${name}`, reason: "The name suggests staff", nodeId };
+    const onePercent = (clients.length - staffCount) / Math.max(1, 100 - staffCount);
+    return rows.choose({ ...row, options: ["1% of the rate", "as many as other clients"] }) === 0 ? onePercent : 1;
   });
+}
+
+/** Without a write journey, inference gives the work of writes to the reads, so each read would enqueue a job. */
+function addIdleWrites(sources: readonly DesignNode[], draft: Draft): void {
+  const trial = new Draft(draft.design);
+  for (const source of sources) setRates(source, [{ operation: "write", perSecond: 0 }], trial);
+  const isForWrites = ({ target, settings, guessed }: DesignEdge): boolean =>
+    settings?.["condition"] === "write" &&
+    guessed?.["condition"] !== undefined &&
+    roleOf(draft.nodes.get(target)?.kind ?? "") !== "store";
+  if ([...inferTraffic(trial.design).edges.values()].some(isForWrites))
+    for (const [id, journey] of trial.journeys) draft.journeys.set(id, journey);
+}
+
+function setRates(source: DesignNode, rates: readonly ParsedRate[], draft: Draft): void {
+  planRates(source, { at: { from: 0, to: 0 }, rates }, draft, () => {});
 }
 
 /** Returns the client that calls the entry points, or null if there are none or the user dropped the guess. */
@@ -130,6 +164,8 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
     );
   }
   const roots = connectedFirst(others.filter((node) => takesRequests(node) && isUncalled(node)));
+  const routers = roots.filter((node) => forwards(node) && node.outgoing.length > 0);
+  if (routers.length > 0) return routers;
   if (roots.length > 0) return roots[0]?.outgoing.length === 0 ? roots.slice(0, 1) : roots;
   const components = connectedFirst(others.filter(({ role }) => role !== "container" && role !== "source"));
   return [components.find(isUncalled) ?? components.find(takesRequests) ?? []].flat();

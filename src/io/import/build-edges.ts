@@ -27,7 +27,7 @@ export function buildEdges(
     const link = source && target && source !== target ? { connection, source, target } : null;
     return link !== null && isKept(link, importedKeys.has(connection.key), rows) ? [link] : [];
   });
-  const links = orientConnections(kept, rows);
+  const links = orientConnections(kept, nodes, rows);
   const endsOf = ({ source, target }: Link) => ({ source: source.node.id, target: target.node.id });
   const calls = () => links.filter(({ connection }) => connection.isDisplayOnly !== true).map(endsOf);
   // The planner locates a warning by a text range, which is the link's index here.

@@ -1,4 +1,5 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { collapseSiblings } from "#src/core/design/collapse/collapse-siblings.ts";
 import { findSiblings } from "#src/core/design/collapse/find-siblings.ts";
 import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts";
@@ -18,8 +19,10 @@ import { addTraffic, typedRates } from "./add-traffic.ts";
 import { type AppliedLayer, applyLayer } from "./apply-layer.ts";
 import { applyMeasurements } from "./apply-measurements.ts";
 import { type BuiltNode, toLabel } from "./build-nodes.ts";
+import { connectUnreached, measureCoverage, warnAboutUnreached } from "./complete-traffic.ts";
 import { describeImport } from "./describe-import.ts";
 import type { ImportSource } from "./graph-reader.ts";
+import { guessCdnHits } from "./guess-cdn-hits.ts";
 import type { ImportChoices, ImportPreview } from "./import-preview.ts";
 import { ImportRows } from "./import-rows.ts";
 import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
@@ -35,6 +38,8 @@ export interface BuiltImport {
 
 /** A smaller diagram is easy to read as it is. */
 const minCrowdedNodes = 12;
+/** With this many connections, the lines are hard to follow unless similar components share a card. */
+const minTangledEdges = 50;
 
 /** Builds a design from a source and the user's choices, or updates `current` from them. */
 export function buildImport(
@@ -80,7 +85,11 @@ export function buildImport(
 
   const isNew = (id: string) => !start.nodes.has(id) && !start.edges.has(id);
   const locate = (id: string) => (components.get(id) ?? links.get(id)?.connection)?.at;
-  design = reviewGuesses(inferTraffic(valid.value), { isNew, locate, rows });
+  design = inferTraffic(valid.value);
+  // Traces and sequence diagrams list every call.
+  const listsCalls = graphs.some((each) => isMeasuredGraph(each) || each.sequence !== undefined);
+  if (!listsCalls && current === undefined) design = guessCdnHits(connectUnreached(design, added, rows), rows);
+  design = reviewGuesses(design, { isNew, locate, rows });
   const isMeasured = graphs.some(({ journeys = [] }) =>
     journeys.some(({ ratePerSecond }) => ratePerSecond !== undefined),
   );
@@ -88,17 +97,22 @@ export function buildImport(
     const measured = chooseMeasurements(built, start, rows);
     design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0, rows);
   }
+  const coverage = hasTraffic(design) ? measureCoverage(design) : null;
+  if (coverage !== null) warnAboutUnreached(design, coverage, added, rows);
   const sourceBoxes = new Map([...added].flatMap(([id, { box }]) => (box ? [[id, box] as const] : [])));
   const collapseGroups = (open: Design) => (current ? open : collapseLargeDesign(open, kindDirectory.isContainer));
   const sets = current || design.nodes.size < minCrowdedNodes ? [] : findSiblings(collapseGroups(design));
   const collapseOffer =
     sets.length === 0
       ? undefined
-      : rows.offer({
-          id: "collapse-similar",
-          title: `Collapse ${formatCount(sets.flat().length)} similar components into ${formatQuantity(sets.length, "group")}`,
-          reason: "They have the same type and neighbors. Metrics don't change.",
-        });
+      : rows.offer(
+          {
+            id: "collapse-similar",
+            title: `Collapse ${formatCount(sets.flat().length)} similar components into ${formatQuantity(sets.length, "group")}`,
+            reason: "They have the same type and neighbors. Metrics don't change.",
+          },
+          design.edges.size >= minTangledEdges,
+        );
   const collapse = (open: Design): Design => {
     const collapsed = collapseSiblings(collapseGroups(open), {
       sets: collapseOffer?.isOn ? sets : [],
@@ -108,7 +122,10 @@ export function buildImport(
   };
   design = sourceBoxes.size > 0 ? collapse(withLayout(design, { sourceBoxes })) : withLayout(collapse(design));
   const preview = describeImport(design, current, components, links, rows);
-  return succeed({ design, preview: { ...preview, isMeasured, ...(collapseOffer && { collapseOffer }) } });
+  return succeed({
+    design,
+    preview: { ...preview, isMeasured, ...(coverage && { coverage }), ...(collapseOffer && { collapseOffer }) },
+  });
 }
 
 /** Returns the measurements to apply, by node ID. The user can decline those of an existing component. */

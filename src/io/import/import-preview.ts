@@ -1,3 +1,4 @@
+import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { ImportWarning, SourceLocation } from "./imported-graph.ts";
 
 /** The user's input to an import. Everything is optional, and the defaults accept every guess. */
@@ -9,6 +10,8 @@ export interface ImportChoices {
   readonly writesPerSecond?: number;
   /** The total rate, as an alternative to those two. Inference splits it into reads and writes. */
   readonly ratePerSecond?: number;
+  /** The fraction of `ratePerSecond` that is writes, which replaces the inferred split. */
+  readonly writeFraction?: number;
   /** The fraction of requests that were traced, greater than 0 and at most 1. Defaults to 1. */
   readonly samplingRate?: number;
 }
@@ -72,11 +75,13 @@ export interface ImportPreview {
   readonly skippedLimits: readonly PreviewRow[];
   /** Set if the import updates an existing design. */
   readonly changes?: readonly ChangeRow[];
-  /** Set if components with the same neighbors can share a card. It's off by default. */
+  /** Set if components with the same neighbors can share a card. */
   readonly collapseOffer?: ToggleRow;
   readonly warnings: readonly ImportWarning[];
   /** True if the source measures its request rates, so the import needs a sampling rate instead of request rates. */
   readonly isMeasured: boolean;
+  /** The components that traffic reaches. It's set if the design has traffic. */
+  readonly coverage?: Coverage;
   /** The number of components in the design, without groups. */
   readonly componentCount: number;
 }

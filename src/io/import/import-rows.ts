@@ -22,7 +22,7 @@ export class ImportRows {
 
   /** Adds a row to keep or drop, or to include or skip, and returns whether the item belongs in the design. */
   toggle(list: "guessed" | "skipped", row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
-    const answered = this.#answer(row, isOnByDefault);
+    const answered = this.offer(row, isOnByDefault);
     this[list].push(answered);
     return answered.isOn;
   }
@@ -42,14 +42,9 @@ export class ImportRows {
     }
   }
 
-  /** Returns an option that's in no list, and is off until the user accepts it. */
-  offer(row: Omit<ToggleRow, "type" | "isOn">): ToggleRow {
-    return this.#answer(row, false);
-  }
-
   /** Adds a change to an existing design, and returns whether to make it. */
   change(row: Omit<ChangeRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
-    const answered = { ...this.#answer(row, isOnByDefault), change: row.change };
+    const answered = { ...this.offer(row, isOnByDefault), change: row.change };
     this.changes.push(answered);
     return answered.isOn;
   }
@@ -84,7 +79,8 @@ export class ImportRows {
     return items.slice(0, max);
   }
 
-  #answer(row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): ToggleRow {
+  /** Returns a row with the user's answer, without adding it to a list. */
+  offer(row: Omit<ToggleRow, "type" | "isOn">, isOnByDefault: boolean): ToggleRow {
     const id = this.prefix + row.id;
     const answer = this.#answers.get(id);
     return { ...row, id, type: "toggle", isOn: typeof answer === "boolean" ? answer : isOnByDefault };

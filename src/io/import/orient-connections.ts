@@ -1,4 +1,5 @@
-import { roleOf } from "#src/core/inference/sketch.ts";
+import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
+import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
 import type { BuiltNode } from "./build-nodes.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedConnection } from "./imported-graph.ts";
@@ -10,15 +11,22 @@ export interface Link {
   readonly target: BuiltNode;
 }
 
-const consumerKinds: ReadonlySet<string> = new Set(["worker", "stream-processor"]);
 const consumingLabel = /\b(?:consum|subscri|poll|pull|listen|read|receiv|dequeu)/i;
 const producingText = /produc|publish|emit|send|push|writ|enqueu|generat|ingest/i;
 
 /** Gives undirected lines a direction, and turns a consumer's connection so that messages flow to it. */
-export function orientConnections(links: readonly Link[], rows: ImportRows): readonly Link[] {
-  const directed = links.map((link) =>
-    link.connection.isUndirected === true && runsBackward(link) ? reversed(link) : link,
-  );
+export function orientConnections(
+  links: readonly Link[],
+  built: ReadonlyMap<string, BuiltNode>,
+  rows: ImportRows,
+): readonly Link[] {
+  const lines = links.flatMap((link) => {
+    const { isDisplayOnly, isUndirected = false } = link.connection;
+    return isDisplayOnly ? [] : { link, source: link.source.node.id, target: link.target.node.id, isUndirected };
+  });
+  const nodes = new Map([...built.values()].map(({ node }) => [node.id, node]));
+  const backward = new Set([...findBackwardLines(lines, nodes)].map(({ link }) => link));
+  const directed = links.map((link) => (backward.has(link) ? reversed(link) : link));
   const calls = directed.filter(({ connection }) => connection.isDisplayOnly !== true);
   const callers = new Map<BuiltNode, Set<BuiltNode>>();
   for (const { source, target } of calls)
@@ -38,7 +46,7 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
     // A source that draws an arrow out of the broker shows the flow of messages, so an arrow into it is a publish.
     if (deliverers.has(target)) return null;
     if (incoming.size > 0 || source.component.entryPoint !== undefined || producingText.test(name)) return null;
-    if (consumerKinds.has(kind)) return `${name} is a worker, and nothing else gives it work`;
+    if (isConsumerKind(kind)) return `${name} is a worker, and nothing else gives it work`;
     return hasEntryPoints ? `Nothing else calls ${name}` : null;
   };
   const evidence = new Map(calls.map((link) => [link, evidenceOf(link)]));
@@ -62,24 +70,4 @@ export function orientConnections(links: readonly Link[], rows: ImportRows): rea
 
 function reversed({ connection, source, target }: Link): Link {
   return { connection, source: target, target: source };
-}
-
-/** Requests flow from lower to higher tiers. A group has no tier. */
-function tierOf({ node: { kind } }: BuiltNode): number {
-  const role = roleOf(kind);
-  if (role === "container") return Number.NaN;
-  if (role === "source") return 0;
-  if (kind === "dns" || kind === "cdn") return 1;
-  const isInternal = ["shard-router", "connection-pooler", "nat-gateway"].includes(kind);
-  if ((role === "router" && !isInternal) || kind === "reverse-proxy") return 2;
-  return role === "server" && kind !== "monitoring" ? 3 : role === "replica" ? 5 : 4;
-}
-
-function runsBackward({ source, target }: Link): boolean {
-  const isFedBy = (consumer: BuiltNode, broker: BuiltNode) =>
-    consumerKinds.has(consumer.node.kind) && roleOf(broker.node.kind) === "broker";
-  if (isFedBy(target, source)) return false;
-  const [from, to] = [tierOf(source), tierOf(target)];
-  // Two gateways or a service and its egress proxy can call each other in either order, so the drawn order stays.
-  return isFedBy(source, target) || (from > to && !(from === 2 && to === 1));
 }

@@ -1,4 +1,5 @@
 import type { Design } from "#src/core/design/document.ts";
+import type { Coverage } from "#src/core/results/verdict-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportSource } from "./graph-reader.ts";
@@ -32,6 +33,7 @@ export function summarizeImport(
     ...(pages.length > 1
       ? [`  Pages: ${pages.join(", ")}`, `  To import another page, set ${pageOption} to its number or name`]
       : []),
+    ...(preview.coverage ? [`  ${formatReach(preview.coverage)}`] : []),
     ...list("Guessed", guessed),
     ...list(
       "Skipped",
@@ -44,6 +46,10 @@ export function summarizeImport(
     ...list("Not applied", changes?.filter(({ isOn }) => !isOn) ?? []),
     ...(changes?.length === 0 ? ["  The design is up to date"] : []),
   ];
+}
+
+export function formatReach({ reached, total }: Coverage): string {
+  return `Traffic reaches ${reached} of ${formatQuantity(total, "component")}`;
 }
 
 function formatRow(row: PreviewRow | ChoiceRow): string {

@@ -54,11 +54,8 @@ export class EdgePlanner {
       const forward = { ...planned, meaning: "copies" } as const;
       return [...this.#drawMembers(forward), ...this.#drawMembers({ ...forward, source: target, target: source })];
     }
-    // In a two-way arrow, the client is the caller regardless of the order of the names.
-    const isReversed = this.#role(target) === "source" && this.#role(source) !== "source";
-    const [caller, callee] = isReversed ? [target, source] : [source, target];
-    const ids = this.#drawMembers({ ...planned, source: caller, target: callee });
-    this.#drawMembers({ meaning: "shows", source: callee, target: caller, at });
+    const ids = this.#drawMembers(planned);
+    this.#drawMembers({ meaning: "shows", source: target, target: source, at });
     return ids;
   }
 

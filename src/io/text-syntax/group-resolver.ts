@@ -1,6 +1,8 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
+import { tierOf } from "#src/core/inference/orient-lines.ts";
+import { isConsumerKind, roleOf } from "#src/core/inference/sketch.ts";
 import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 
@@ -30,14 +32,18 @@ export class GroupResolver {
    * - A component or an empty group: itself.
    * - A target group: its first member that no other member calls.
    * - A source group: its last member that calls no other member.
-   * Other members that qualify and have the same type are also included.
+   * Other members that qualify and have the same type are also included, as are those that would otherwise be idle.
    */
   resolve(link: Link, end: keyof Link): { readonly ids: readonly string[]; readonly note: string | null } {
     const id = link[end];
     const other = end === "source" ? link.target : link.source;
     const group = this.#nodes.get(id);
     if (!kindDirectory.isContainer(group?.kind ?? "")) return { ids: [id], note: null };
-    const key = JSON.stringify([id, end, this.#nodes.get(other)?.parent === undefined ? "" : other]);
+    const key = JSON.stringify([
+      id,
+      end,
+      this.#nodes.get(other)?.parent === undefined ? this.#nodes.get(other)?.kind : [other],
+    ]);
     const members = getOrCreate(this.#members, key, () => this.#choose(id, end, other));
     if (members.length === 0) return { ids: [id], note: null };
     const names = formatNameList(members.map((member) => member.name ?? member.id));
@@ -47,7 +53,12 @@ export class GroupResolver {
   }
 
   #choose(group: string, end: keyof Link, other: string): readonly Member[] {
-    const all = this.#descendants(group).filter(({ id }) => id !== other);
+    const members = this.#descendants(group).filter(({ id }) => id !== other);
+    const otherKind = this.#nodes.get(other)?.kind ?? "";
+    const fitting = members.filter(({ kind }) =>
+      end === "target" ? isUsualCall(otherKind, kind) : isUsualCall(kind, otherKind),
+    );
+    const all = fitting.length > 0 ? fitting : members;
     const ids = new Set(all.map(({ id }) => id));
     this.#links ??= [...this.#findLinks()];
     const inner = new Set(
@@ -56,7 +67,11 @@ export class GroupResolver {
     const outer = all.filter(({ id }) => !inner.has(id));
     const candidates = outer.length > 0 ? outer : all;
     const leader = candidates.at(end === "source" ? -1 : 0);
-    return candidates.filter(({ kind }) => kind === leader?.kind);
+    const connected = new Set(this.#links.map((link) => link[end]));
+    const isPeer = ({ kind }: Member): boolean => stageOf(kind) === stageOf(leader?.kind ?? "");
+    return candidates.filter(
+      (member) => member.kind === leader?.kind || (fitting.length > 0 && !connected.has(member.id) && isPeer(member)),
+    );
   }
 
   #descendants(group: string): readonly Member[] {
@@ -71,4 +86,14 @@ export class GroupResolver {
     }
     return found;
   }
+}
+
+/** Negative for clients and routers, zero for code, and positive for data stores, brokers, and third parties. */
+const stageOf = (kind: string): number => Math.sign(tierOf(kind) - tierOf("service"));
+
+function isUsualCall(from: string, to: string): boolean {
+  if (roleOf(to) === "source") return false;
+  if (stageOf(from) < 0) return !(stageOf(to) > 0) && !isConsumerKind(to);
+  if (roleOf(from) === "broker") return !(stageOf(to) < 0) && roleOf(to) !== "store";
+  return !(stageOf(from) > 0) || roleOf(to) === "replica" || to === "data-warehouse" || from === to;
 }

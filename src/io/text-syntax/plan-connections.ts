@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { findBackwardLines } from "#src/core/inference/orient-lines.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { connectHops, type Hop, toHops } from "./connect-hops.ts";
 import type { Draft } from "./design-draft.ts";
@@ -65,6 +66,7 @@ export function planConnections(
     ...[...draft.before.edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
     ...plannedEdges.filter(({ meaning }) => meaning !== "shows"),
   ];
+  orientTwoWayArrows(plannedEdges, draft);
   const groups = new GroupResolver(draft.nodes.values(), findLinks);
   const plan = new EdgePlanner(draft, groups, warn);
   const hops: Hop[] = [];
@@ -116,6 +118,19 @@ function listOptions({ arrow, label, flow }: PlannedEdge & Pick<Hop, "arrow">): 
   const isSeparate = flow?.inRoute?.isParallel || (label !== arrow.label && marked?.label !== undefined);
   if (marked?.flow === undefined || isSeparate) return undefined;
   return { ...marked.flow, inRoute: definedFields({ cacheName: marked.flow.inRoute?.cacheName }) };
+}
+
+/** The end of a two-way arrow that's nearer to the clients is the caller, regardless of the order of the names. */
+function orientTwoWayArrows(edges: PlannedEdge[], { before, nodes }: Draft): void {
+  if (!edges.some(({ meaning }) => meaning === "both")) return;
+  const lines = [...edges, ...before.edges.values()].flatMap((edge, index) => {
+    const meaning = "meaning" in edge ? edge.meaning : edge.drawnOnly === true ? "shows" : "calls";
+    return meaning === "shows"
+      ? []
+      : { index, source: edge.source, target: edge.target, isUndirected: meaning === "both" };
+  });
+  for (const { index, source, target } of findBackwardLines(lines, nodes))
+    Object.assign(edges[index] ?? {}, { source: target, target: source });
 }
 
 /** A worker whose only input is a cache that it "reads from" takes its jobs from there, as Sidekiq does from Redis. */

@@ -260,8 +260,11 @@ export function guessSplits(visit: Visit): void {
     const key = isChannel(visit, edge) ? "channel" : node.role === "broker" ? null : groupKey(edge);
     if (key !== null) appendTo(groups, key, edge);
   }
+  // An imported diagram often has an arrow from the client for each type of request.
+  const isRequestType = ({ record, isListed }: SketchEdge): boolean =>
+    node.role === "source" && record.from !== undefined && !isListed;
   for (const group of groups.values())
-    if (new Set(group.map(({ target }) => target)).size > 1) guessFractions(visit, group);
+    if (new Set(group.map((edge) => (isRequestType(edge) ? edge : edge.target))).size > 1) guessFractions(visit, group);
 }
 
 const channels = tokenize("push ios android apn apns fcm sms text email mail");

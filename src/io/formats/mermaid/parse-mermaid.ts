@@ -58,7 +58,7 @@ export function parseMermaid(text: string): ParsedText {
     const [source, target] = [built.get(connection.source), built.get(connection.target)];
     return source === undefined || target === undefined ? [] : [{ connection, source, target }];
   });
-  const arrows = orientConnections(links, rows).map(({ connection, source, target }): ParsedArrow => {
+  const arrows = orientConnections(links, built, rows).map(({ connection, source, target }): ParsedArrow => {
     const { label, settings, isDashed, isDisplayOnly } = connection;
     // The operation belongs to the route, so later journeys must not infer it from the connection's label.
     const isLiteral = graph.sequence !== undefined && operationOfText(label ?? "") !== null;

@@ -1,0 +1,164 @@
+import { catalog } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { ascending, minBy } from "#src/core/util/collections.ts";
+import { tierOf } from "./orient-lines.ts";
+import { labeledOperation } from "./rules/guess-from-labels.ts";
+import {
+  createSketch,
+  depthsFrom,
+  forwards,
+  isConsumerKind,
+  isService,
+  isStore,
+  isTelemetrySink,
+  type SketchEdge,
+  type SketchNode,
+} from "./sketch.ts";
+import { hasAny, stemsOf, tokenize } from "./tokens.ts";
+
+/** A call that would bring traffic to `target`, which gets none. */
+export interface Proposal {
+  readonly source: SketchNode;
+  readonly target: SketchNode;
+  /** The existing connection, if it only points the wrong way. */
+  readonly reverses?: SketchEdge;
+  readonly reason: string;
+  /** False if the source is only the most plausible of several callers. */
+  readonly isLikely: boolean;
+}
+
+/** Each proposal needs a pass over the design. */
+const maxNodes = 200;
+
+/** Proposes calls until traffic reaches all that it plausibly can. A later proposal can depend on the earlier ones. */
+export function proposeConnections(design: Design): readonly Proposal[] {
+  if (design.nodes.size > maxNodes) return [];
+  const sketch = createSketch(design, [...design.journeys.values()], { keepsGuesses: true });
+  const nodes = [...sketch.nodes.values()].sort(ascending(({ kind }) => tierOf(kind) || 0));
+  const starts = nodes.filter(({ hasJourney }) => hasJourney);
+  const proposals: Proposal[] = [];
+  while (starts.length > 0) {
+    const reached = depthsFrom([...starts, ...proposals.map(({ target }) => target)]);
+    const idle = nodes.filter((node) => !reached.has(node) && needsTraffic(node));
+    const reversals = sketch.edges.flatMap((edge) =>
+      reached.has(edge.target) && idle.includes(edge.source) ? (proposeReversal(edge) ?? []) : [],
+    );
+    const callers = [...reached.keys()];
+    const calls = idle.flatMap((node) =>
+      node.incoming.some(
+        ({ source }) => source.role === "source" || (needsTraffic(source) && !holdsData(source)) || holdsData(node),
+      )
+        ? []
+        : (proposeCall(node, callers) ?? []),
+    );
+    // Routers and services come first, because they may be the callers of the data stores.
+    const next = reversals[0] ?? calls[0];
+    if (next === undefined) break;
+    next.target.outgoing = next.target.outgoing.filter((edge) => edge !== next.reverses);
+    proposals.push(next);
+  }
+  return proposals;
+}
+
+const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;
+const holdsData = (node: SketchNode): boolean => isStore(node) || node.kind === "cache";
+const isCode = (node: SketchNode): boolean => isService(node) || ["undecided", "websocket-gateway"].includes(node.kind);
+const isFront = (node: SketchNode): boolean => tierOf(node.kind) < tierOf("service");
+const isDeadEnd = ({ outgoing }: SketchNode): boolean => !outgoing.some(({ target }) => needsTraffic(target));
+
+/** Returns null unless both positions are known, and are relative to the same group. */
+function distance({ record: first }: SketchNode, { record: second }: SketchNode): number | null {
+  if (!first.position || !second.position || first.parent !== second.parent) return null;
+  return Math.hypot(first.position.x - second.position.x, first.position.y - second.position.y);
+}
+
+function needsTraffic({ role, kind }: SketchNode): boolean {
+  const isOffPath = ["support", "coordination", "zones"].includes(catalog.get(kind)?.category ?? "");
+  return role !== "source" && !isOffPath && !["task-scheduler", "orchestrator", "nat-gateway"].includes(kind);
+}
+
+/** Many diagrams show the direction of the data, which is opposite to the call for a read. */
+function proposeReversal(edge: SketchEdge): Proposal | null {
+  const { source: idle, target: caller } = edge;
+  const propose = (reason: string): Proposal => ({
+    source: caller,
+    target: idle,
+    reverses: edge,
+    reason,
+    isLikely: true,
+  });
+  if (edge.isListed || isTelemetrySink(caller) || (edge.record.drawnOnly && !edge.record.guessed?.["drawnOnly"]))
+    return null;
+  if (holdsData(idle) && (isCode(caller) || caller.role === "cache"))
+    return propose(`${nameOf(caller)} probably reads from ${nameOf(idle)}`);
+  if (idle.kind === "payment-provider" && isCode(caller))
+    return propose(`${nameOf(idle)} probably responds to ${nameOf(caller)}`);
+  if (caller.role === "broker") {
+    const isConsumer = isConsumerKind(idle.kind) || (isCode(idle) && isDeadEnd(caller));
+    return isConsumer && idle.incoming.length === 0 && labeledOperation(edge) !== "write"
+      ? propose(`${nameOf(idle)} probably consumes from ${nameOf(caller)}`)
+      : null;
+  }
+  const isServed = isFront(caller) && tierOf(idle.kind) > tierOf(caller.kind) && (isFront(idle) || isCode(idle));
+  return isServed && (isDeadEnd(caller) || (caller.role === "source" && isFront(idle)))
+    ? propose(`${nameOf(idle)} probably responds to ${nameOf(caller)}`)
+    : null;
+}
+
+const genericTerms = tokenize(
+  "service svc server api app application db database data store storage cache queue worker main primary prod aws amazon azure google cloud the",
+);
+
+function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Proposal | null {
+  const name = nameOf(target);
+  const downstream = depthsFrom([target]);
+  const callers = reached.filter((node) => !downstream.has(node));
+  const propose = (source: SketchNode | undefined, reason: string, isLikely: boolean): Proposal | null =>
+    source === undefined ? null : { source, target, reason, isLikely };
+  const subject = stemsOf(name, genericTerms);
+  const namesakeIn = (nodes: readonly SketchNode[]): Proposal | null => {
+    const [first, second] = nodes.filter((node) => hasAny(stemsOf(nameOf(node), genericTerms), subject));
+    return first && !second ? propose(first, `${name} and ${nameOf(first)} have similar names`, true) : null;
+  };
+  const brokers = callers.filter((node) => node.role === "broker" && needsTraffic(node) && isDeadEnd(node));
+  if (isConsumerKind(target.kind))
+    return namesakeIn(brokers) ?? propose(brokers[0], `Nothing gives ${name} work`, brokers.length === 1);
+  if (target.role === "replica") {
+    const primaries = callers.filter(({ kind }) => kind === "relational-database");
+    return namesakeIn(primaries) ?? propose(primaries[0], `${name} has no primary`, primaries.length === 1);
+  }
+  const services = callers.filter(isCode);
+  if (!isFront(target) && !isCode(target)) {
+    // A third party or a data store that only sends is a source of events.
+    if (target.role !== "broker" && target.outgoing.some((edge) => !holdsData(edge.target))) return null;
+    const backends = services.some(({ kind }) => kind !== "web-server")
+      ? services.filter(({ kind }) => kind !== "web-server")
+      : services;
+    const neighbors = backends.filter(({ record }) => record.parent === target.record.parent);
+    const candidates = neighbors.length > 0 ? neighbors : backends;
+    const source = minBy(candidates, (node) => distance(node, target) ?? Number(!isDeadEnd(node)));
+    const isEssential = target.kind !== "object-storage" && (holdsData(target) || !isDeadEnd(target));
+    return namesakeIn(backends) ?? propose(source, `Nothing uses ${name}`, candidates.length === 1 && isEssential);
+  }
+  const fronts = callers.filter((node) => isFront(node) || node.kind === "web-server");
+  const deadEnd = fronts.findLast(
+    (node) => isDeadEnd(node) && node.kind !== "dns" && !(isFront(target) && isDeadEnd(target)),
+  );
+  if (deadEnd !== undefined)
+    return propose(
+      deadEnd,
+      `Requests end at ${nameOf(deadEnd)}, and nothing calls ${name}`,
+      forwards(deadEnd) || !isDeadEnd(target),
+    );
+  // A firewall is often drawn next to the entry point that it's attached to.
+  if (isDeadEnd(target) || target.outgoing.some((edge) => isFront(edge.target) && reached.includes(edge.target)))
+    return null;
+  const preferred = isFront(target)
+    ? ["client"]
+    : ["api-gateway", "reverse-proxy", "web-server", "load-balancer", "client"];
+  const source = minBy(
+    fronts.filter(({ kind }) => preferred.includes(kind)),
+    ({ kind }) => preferred.indexOf(kind),
+  );
+  return propose(source, `Nothing calls ${name}`, false);
+}

@@ -1,0 +1,70 @@
+import { catalog } from "#library/catalog.ts";
+import { applyProposal } from "#src/core/assumptions/apply-proposal.ts";
+import { compileDesign } from "#src/core/compile/compile-design.ts";
+import { trafficCoverage } from "#src/core/compile/results/traffic-coverage.ts";
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { proposeConnections } from "#src/core/inference/propose-connections.ts";
+import type { Coverage } from "#src/core/results/verdict-report.ts";
+import type { ImportRows } from "./import-rows.ts";
+import type { ImportedComponent } from "./imported-graph.ts";
+
+type Added = ReadonlyMap<string, ImportedComponent>;
+
+/**
+ * Offers the connections that would bring traffic to idle components. The likely ones are on by default, and so are
+ * the others while the analysis would cover too little of the design.
+ */
+export function connectUnreached(design: Design, added: Added, rows: ImportRows): Design {
+  const nodes = new Map(design.nodes);
+  for (const [id, node] of nodes) {
+    const position = added.get(id)?.box;
+    if (position !== undefined) nodes.set(id, { ...node, position });
+  }
+  const proposals = proposeConnections({ ...design, nodes }).filter(({ target }) => added.has(target.record.id));
+  const connect = (accepted: typeof proposals): Design =>
+    inferTraffic(
+      accepted.reduce((current, proposal) => {
+        const applied = applyProposal(current, proposal);
+        return applied.ok ? applied.value : current;
+      }, design),
+    );
+  if (proposals.length === 0) return design;
+  const likely = proposals.filter(({ isLikely }) => isLikely);
+  const needsAll = likely.length < proposals.length && measureCoverage(connect(likely))?.isPartial === true;
+  return connect(
+    proposals.filter(({ source, target, reverses, reason, isLikely }) => {
+      const nodeId = target.record.id;
+      const title = `Calls from ${nodeName(design, source.record.id)} to ${nodeName(design, nodeId)}`;
+      const at = added.get(nodeId)?.at;
+      const text = reverses === undefined ? reason : `${reason}, so the arrow is reversed`;
+      const isOn = isLikely || needsAll;
+      return rows.toggle(
+        isOn ? "guessed" : "skipped",
+        { id: `reach:${nodeId}`, title, reason: text, nodeId, ...(at && { at }) },
+        isOn,
+      );
+    }),
+  );
+}
+
+/** Returns the same counts as the verdict, or null if the design doesn't compile. */
+export function measureCoverage(design: Design): Coverage | null {
+  const compiled = compileDesign(design, catalog);
+  return compiled.ok ? trafficCoverage(compiled.value) : null;
+}
+
+/** An idle component looks healthy in the analysis, although the source may only fail to show who calls it. */
+export function warnAboutUnreached(design: Design, { unreached }: Coverage, added: Added, rows: ImportRows): void {
+  const names = nodeNames(
+    design,
+    unreached.filter((id) => added.has(id)),
+  );
+  if (names.length === 0) return;
+  const pronoun = names.length === 1 ? "it" : "them";
+  rows.warn({
+    message: `No traffic reaches ${formatNameList(names)}. If requests use ${pronoun}, add the missing connections or journeys after the import.`,
+  });
+}
