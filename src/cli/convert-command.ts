@@ -88,7 +88,9 @@ export async function convert(
       : sequenceWriter(name === STDIO_PATH ? ".mmd" : extension, journey);
   writeOutput(
     output,
-    await withDesign(input, { ...flags, asStored: write === printDesignFile }, (design) => write(design, table)),
+    await withDesign(input, { ...flags, all: true, asStored: write === printDesignFile }, (design) =>
+      write(design, table),
+    ),
     force,
   );
 }

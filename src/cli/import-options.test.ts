@@ -22,7 +22,7 @@ test("convert imports a file with the .env next to it, and updates the design fr
   const out = join(folder, "shop.plimsoll.json");
   const { stderr } = runCli(["convert", join(before, "compose.yaml"), out, "--rate", "100"]);
   expect(stderr).toMatch(
-    /Imported 3 components \(1 guessed\) and 2 connections \(1 guessed\).*\n {2}Guessed: Calls from Users to api/,
+    /Imported 3 components \(1 guessed\) and 2 connections \(1 guessed\).*\n {2}Traffic reaches 2 of 2 components\n {2}Guessed: Calls from Users to api/,
   );
   const design = readFileSync(out, "utf8");
   for (const secret of ["hunter2", folder]) expect(design).not.toContain(secret);

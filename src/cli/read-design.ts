@@ -10,6 +10,7 @@ import { compileDesign } from "#src/core/compile/compile-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { parseJsonText } from "#src/core/design/file/parse-json-text.ts";
 import { describeErrorLimit } from "#src/core/design/file/validation-error.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { type OpenedDesign, type OpenFailure, toOpenedDesign } from "#src/io/files/opened-design.ts";
@@ -48,9 +49,9 @@ export function readBytes(file: string, maxBytes = maxFileBytes): Uint8Array {
 interface ReadFlags extends ImportFlags {
   /** Keeps outdated product guesses, for a lossless copy. */
   readonly asStored?: boolean;
+  /** Lists every guess of an import, instead of the first few. */
+  readonly all?: boolean;
 }
-
-const maxSummaryRows = 5;
 
 /** Opens a file or folder without printing its summary. */
 export async function openInput(
@@ -92,7 +93,7 @@ async function readWithSource(file: string, flags: ReadFlags) {
     const hasTraffic = [...design.journeys.values()].some(({ ratePerSecond, users }) => ratePerSecond ?? users);
     const hint = hasTraffic ? [] : ["  No traffic is set. To compute metrics, add a rate, such as --rate 1000"];
     printToStderr(
-      `${file}: ${[...summarizeImport(imported.source, imported.preview, design, maxSummaryRows, "--page"), ...hint].join("\n")}`,
+      `${file}: ${[...summarizeImport(imported.source, imported.preview, design, flags.all ? limits.nodes : 12, "--page"), ...hint].join("\n")}`,
     );
   } else if ((flags.rate ?? flags.reads ?? flags.writes ?? flags.samplingRate) !== undefined) {
     printToStderr(`${file}: The rate options apply only to imported files, so this design keeps its own traffic`);

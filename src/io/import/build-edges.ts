@@ -70,7 +70,9 @@ function isKept({ connection, source, target }: Link, wasIncluded: boolean, rows
   if (skipped !== undefined) return rows.toggle("skipped", { ...row, reason: skipped }, wasIncluded);
   // A guessed component's row covers the connection that suggested it.
   if (guess === undefined || guess === target.component.guess || guess === source.component.guess) return true;
-  return rows.toggle("guessed", { ...row, reason: guess }, true);
+  const isOn = rows.toggle("guessed", { ...row, reason: guess }, true);
+  if (!isOn) rows.declinedIds.add(target.node.id);
+  return isOn;
 }
 
 /** Replaces the journey keys in per-journey settings. */

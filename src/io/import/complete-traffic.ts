@@ -23,7 +23,9 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
     const position = added.get(id)?.box;
     if (position !== undefined) nodes.set(id, { ...node, position });
   }
-  const proposals = proposeConnections({ ...design, nodes }).filter(({ target }) => added.has(target.record.id));
+  const proposals = proposeConnections({ ...design, nodes }).filter(
+    ({ target }) => !rows.declinedIds.has(target.record.id),
+  );
   const connect = (accepted: typeof proposals): Design =>
     inferTraffic(
       accepted.reduce((current, proposal) => {

@@ -49,7 +49,8 @@ export function describeImport(
   // In an update, the list of changes covers what to keep, and the guesses about existing items are already settled.
   const isOpen = ({ id, type, edgeId = "" }: ToggleRow | ChoiceRow): boolean =>
     current === undefined || id === clientRowId || (type === "choice" && !current.edges.has(edgeId));
-  const rankOf = ({ id, type }: ToggleRow | ChoiceRow): number => (id === clientRowId ? 0 : type === "toggle" ? 1 : 2);
+  const rankOf = ({ id, type }: ToggleRow | ChoiceRow): number =>
+    id === clientRowId ? 0 : type === "toggle" ? 1 : /^(?:traffic|split):/.test(id) ? 3 : 2;
   const changes = rows.changes.toSorted(ascending((item) => changeOrder.indexOf(item.change)));
   const declared = [...links.values()].filter(({ connection }) => connection.guess === undefined);
   return {

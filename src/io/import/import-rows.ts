@@ -10,6 +10,8 @@ export class ImportRows {
   readonly skipped: ToggleRow[] = [];
   readonly skippedLimits: PreviewRow[] = [];
   readonly changes: ChangeRow[] = [];
+  /** The nodes whose guessed caller the user rejected. No other caller is proposed for them. */
+  readonly declinedIds = new Set<string>();
   /** Starts each row's ID, because the graphs of two formats can use the same keys. */
   prefix = "";
   readonly #warnings: ImportWarning[] = [];

@@ -64,6 +64,7 @@ export function orientConnections(
       options: ["consumer", "producer"],
       ...(connection.at && { at: connection.at }),
     });
+    if (choice !== 0) rows.declinedIds.add(link.source.node.id);
     return choice === 0 ? reversed(link) : link;
   });
 }

@@ -16,7 +16,7 @@ export function summarizeImport(
   const { found, componentCount, declaredConnectionCount, guessed, skipped, changes } = preview;
   const list = (label: string, rows: readonly PreviewRow[]): readonly string[] => [
     ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row)}`),
-    ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more`] : []),
+    ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more (plimsoll convert lists all)`] : []),
   ];
   const titles = formats.map(({ title }) => title).join(", ");
   // An update's totals include the user's own items, which aren't guesses.
