@@ -8,7 +8,7 @@ import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
-import { proposeConnections } from "#src/core/inference/propose-connections.ts";
+import { type Proposal, proposeConnections } from "#src/core/inference/propose-connections.ts";
 import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { applyProposal } from "./apply-proposal.ts";
@@ -34,6 +34,9 @@ export interface TrafficWarning extends Description {
 /** Describes the failed traffic checks, except for those that a risk already reports. */
 export function trafficWarnings(design: Design): readonly TrafficWarning[] {
   const problems = checkTraffic(design);
+  const proposals = proposeConnections(design).filter(
+    (proposal) => isWorthWarning(proposal) && !problems.some(({ node }) => node.record === proposal.target.record),
+  );
   const warnings = problems.flatMap((problem): TrafficWarning[] => {
     const { check, node, edges } = problem;
     const isEffect =
@@ -44,7 +47,15 @@ export function trafficWarnings(design: Design): readonly TrafficWarning[] {
       { check, level: "warning", nodes: [node.record.id], edges: edges.map(({ record }) => record.id), ...description },
     ];
   });
-  warnings.push(...describeProposals(design, new Set(warnings.flatMap(({ nodes }) => nodes))));
+  for (const proposal of proposals) {
+    const warning = describeProposal(proposal);
+    const deadEnd = warnings.find(
+      ({ check, nodes, apply }) =>
+        check === "dead-end" && nodes[0] === proposal.source.record.id && apply === undefined,
+    );
+    if (deadEnd === undefined) warnings.push(warning);
+    else Object.assign(deadEnd, { fix: warning.fix, apply: warning.apply });
+  }
   const unwritten = problems.filter(({ check, node }) => check === "unwritten" && node.record.guessed !== undefined);
   if (unwritten.length > 0) {
     warnings.push({
@@ -69,24 +80,21 @@ export function formatTrafficWarnings(design: Design): readonly string[] {
 }
 
 /** A component without any connection was probably just added, so it gets no warning. */
-function describeProposals(design: Design, reported: ReadonlySet<string>): readonly TrafficWarning[] {
-  return proposeConnections(design).flatMap((proposal): TrafficWarning[] => {
-    const { source, target, reverses, reason, isLikely } = proposal;
-    const { id, guessed } = target.record;
-    if (!isLikely || guessed === undefined || reported.has(id) || (!reverses && target.outgoing.length === 0))
-      return [];
-    return [
-      {
-        check: "unreached",
-        level: "warning",
-        nodes: [id],
-        edges: reverses ? [reverses.record.id] : [],
-        message: `No traffic reaches ${nameOf(target)}. ${reason}.`,
-        fix: reverses ? "Reverse the connection" : `Connect ${nameOf(source)} to ${nameOf(target)}`,
-        apply: (current) => applyProposal(current, proposal),
-      },
-    ];
-  });
+function isWorthWarning({ target, reverses, isLikely }: Proposal): boolean {
+  return isLikely && target.record.guessed !== undefined && (reverses !== undefined || target.outgoing.length > 0);
+}
+
+function describeProposal(proposal: Proposal): TrafficWarning {
+  const { source, target, reverses, reason } = proposal;
+  return {
+    check: "unreached",
+    level: "warning",
+    nodes: [target.record.id],
+    edges: reverses ? [reverses.record.id] : [],
+    message: reverses ? `${reason}, but the connection points the other way.` : `${reason}.`,
+    fix: reverses ? "Reverse the connection" : `Connect ${nameOf(source)} to ${nameOf(target)}`,
+    apply: (current) => applyProposal(current, proposal),
+  };
 }
 
 const nameOf = ({ record }: SketchNode): string => record.name ?? record.id;

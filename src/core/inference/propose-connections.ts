@@ -118,7 +118,9 @@ function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Propos
   const subject = stemsOf(name, genericTerms);
   const namesakeIn = (nodes: readonly SketchNode[]): Proposal | null => {
     const [first, second] = nodes.filter((node) => hasAny(stemsOf(nameOf(node), genericTerms), subject));
-    return first && !second ? propose(first, `${name} and ${nameOf(first)} have similar names`, true) : null;
+    return first && !second
+      ? propose(first, `Nothing calls ${name}, and ${nameOf(first)} has a similar name`, true)
+      : null;
   };
   const brokers = callers.filter((node) => node.role === "broker" && needsTraffic(node) && isDeadEnd(node));
   if (isConsumerKind(target.kind))

@@ -100,7 +100,7 @@ export interface ImportedConnection extends ImportedItem {
   readonly label?: string;
   /** Where the connection comes from, for the preview's summary, such as "depends_on" or "URLs". */
   readonly evidence?: string;
-  /** True if the source gives no direction, so the component types decide it. */
+  /** True if the source gives no direction, so the call leads away from the clients. */
   readonly isUndirected?: boolean;
   /** Set if the caller seems to consume from this broker. It gives the evidence, such as "indexer runs Celery". */
   readonly consumerEvidence?: string;

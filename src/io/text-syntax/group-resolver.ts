@@ -66,7 +66,9 @@ export class GroupResolver {
     );
     const outer = all.filter(({ id }) => !inner.has(id));
     const candidates = outer.length > 0 ? outer : all;
-    const leader = candidates.at(end === "source" ? -1 : 0);
+    const isEntered = end === "target" && roleOf(otherKind) === "source";
+    const router = isEntered ? candidates.find(({ kind }) => stageOf(kind) < 0) : undefined;
+    const leader = router ?? candidates.at(end === "source" ? -1 : 0);
     const connected = new Set(this.#links.map((link) => link[end]));
     const isPeer = ({ kind }: Member): boolean => stageOf(kind) === stageOf(leader?.kind ?? "");
     return candidates.filter(

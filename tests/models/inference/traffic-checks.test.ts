@@ -15,6 +15,7 @@ const latenciesOf = (text: string) => idleReport(open(text)).journeys.map(({ lat
 
 describe("a plausible reading", () => {
   it.each<[text: string, connection: string, rate: number]>([
+    [`${both} <-> lb; api <-> lb; mysql <-> api`, "api-to-mysql", 100],
     ["partners 500/s -> lb -> api: POST /orders; api -> mysql, kafka", "api-to-kafka", 500],
     [`${both} -> lb -> api: POST /orders`, "load-balancer-to-api", 100],
     ["apps 100/s -> api: send event; api -> redis, kafka", "api-to-kafka", 100],
@@ -109,6 +110,9 @@ describe("traffic warnings", () => {
   it.each<[check: string, text: string, change?: (design: Design) => Design]>([
     ["client-rate", `${both} -> menu, cart`, withoutEdgeGuesses],
     ["dead-end", `${both} -> lb -> api: on write`],
+    ["unreached", `${both} -> api; mysql -> api`],
+    ["unreached", `${both} -> api -> kafka; worker -> mysql`],
+    ["dead-end", `${both} -> lb; api -> mysql`],
     ["reversed-consumer", `${both} -> api -> kafka; worker -> kafka`],
     ["split-events", `${both} -> api -> order events (queue) -> dispatch worker, notification worker`],
     ["split-events", `${both} -> api -> queue -> dispatch worker, notification worker`],
