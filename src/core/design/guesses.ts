@@ -1,6 +1,6 @@
 import { formatBytes } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import type { Design, Guesses, JsonValue, Settings } from "./document.ts";
+import type { Design, DesignEdge, Guesses, JsonValue, Settings } from "./document.ts";
 
 /** A node, edge, or journey whose unset values the editor can infer. */
 export interface Guessable {
@@ -68,3 +68,15 @@ export function allowsGuesses({ nodes, edges, journeys }: Design): boolean {
 
 /** Marks, in `guessed`, a setting that a scenario derived from a default. It's never saved with the design. */
 export const scenarioRule = "scenario";
+
+export function isExplicitlyDisplayOnly(edge: DesignEdge): boolean {
+  return edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
+}
+
+/** Returns the IDs of the imported components that are on no request path by design, such as an image registry. */
+export function displayOnlyNodeIds({ edges }: Design): ReadonlySet<string> {
+  const isShown = (edge: DesignEdge): boolean => edge.from !== undefined && isExplicitlyDisplayOnly(edge);
+  const ids = new Set([...edges.values()].filter(isShown).flatMap(({ source, target }) => [source, target]));
+  for (const edge of edges.values()) if (!isShown(edge)) for (const id of [edge.source, edge.target]) ids.delete(id);
+  return ids;
+}

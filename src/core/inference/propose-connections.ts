@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { displayOnlyNodeIds, isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import { tierOf } from "./orient-lines.ts";
 import { labeledOperation } from "./rules/guess-from-labels.ts";
@@ -36,10 +37,11 @@ export function proposeConnections(design: Design): readonly Proposal[] {
   const sketch = createSketch(design, [...design.journeys.values()], { keepsGuesses: true });
   const nodes = [...sketch.nodes.values()].sort(ascending(({ kind }) => tierOf(kind) || 0));
   const starts = nodes.filter(({ hasJourney }) => hasJourney);
+  const displayOnly = displayOnlyNodeIds(design);
   const proposals: Proposal[] = [];
   while (starts.length > 0) {
     const reached = depthsFrom([...starts, ...proposals.map(({ target }) => target)]);
-    const idle = nodes.filter((node) => !reached.has(node) && needsTraffic(node));
+    const idle = nodes.filter((node) => !reached.has(node) && needsTraffic(node) && !displayOnly.has(node.record.id));
     const reversals = sketch.edges.flatMap((edge) =>
       reached.has(edge.target) && idle.includes(edge.source) ? (proposeReversal(edge) ?? []) : [],
     );
@@ -87,8 +89,7 @@ function proposeReversal(edge: SketchEdge): Proposal | null {
     reason,
     isLikely: true,
   });
-  if (edge.isListed || isTelemetrySink(caller) || (edge.record.drawnOnly && !edge.record.guessed?.["drawnOnly"]))
-    return null;
+  if (edge.isListed || isTelemetrySink(caller) || isExplicitlyDisplayOnly(edge.record)) return null;
   if (holdsData(idle) && (isCode(caller) || caller.role === "cache"))
     return propose(`${nameOf(caller)} probably reads from ${nameOf(idle)}`);
   if (idle.kind === "payment-provider" && isCode(caller))

@@ -115,6 +115,19 @@ describe("one rate", () => {
     ["Users -->|get feed| API; Users -->|get profile| API", { api: 500 }],
     ["Users --> Shop; Admins --> Reports", { shop: 495, reports: 5 }],
     ["Users --> CDN --> LB --> API --> Postgres", { api: 500 }],
-    ["Users --> CDN --> S3", { s3: 25 }],
+    ["Users --> CDN --> S3", { s3: 50 }],
   ])("in %s gives %j", (lines, rates) => expect(chart(lines).rates).toMatchObject(rates));
+});
+
+test("a worker behind an overloaded service is blocked, and not deadlocked", () => {
+  const variables = '{ REDIS_URL: "redis://redis", THUMBNAIL_URL: "http://thumbnail-daemon:7000" }';
+  const { report } = answer(
+    `services:
+  api: { image: acme/api, ports: ["80:80"], environment: ${variables} }
+  worker: { image: acme/api, command: celery worker, environment: ${variables} }
+  thumbnail-daemon: { image: acme/thumbnails }
+  redis: { image: "redis:7" }`,
+    { ratePerSecond: 5000 },
+  );
+  expect(report.nodes.find(({ id }) => id === "worker")).toMatchObject({ waitsFor: "thumbnail-daemon" });
 });

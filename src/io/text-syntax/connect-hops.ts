@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { readReplicasOver } from "#src/core/compile/resolve/replica-reads.ts";
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
-import { userSettings } from "#src/core/design/guesses.ts";
+import { isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
@@ -10,7 +10,7 @@ import { passThroughPath, routableEdges } from "#src/core/planning/journeys/pass
 import { groupBy, indexById } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
-import { type EdgePlanner, isExplicitlyDisplayOnly, type PlannedEdge } from "./edge-planner.ts";
+import type { EdgePlanner, PlannedEdge } from "./edge-planner.ts";
 import { canReplicate } from "./edge-roles.ts";
 import type { GroupResolver } from "./group-resolver.ts";
 import type { CallOptions, ParsedArrow, ParseWarning } from "./parsed-text.ts";

@@ -3,7 +3,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { configureReplica } from "#src/core/design/commands/edge-commands.ts";
 import type { DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
 import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
-import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { appendTo } from "#src/core/util/collections.ts";
@@ -238,8 +238,4 @@ export class EdgePlanner {
     }
     return empty !== undefined;
   }
-}
-
-export function isExplicitlyDisplayOnly(edge: DesignEdge): boolean {
-  return edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
 }

@@ -1,13 +1,12 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Design, DesignEdge, JsonValue, Settings } from "#src/core/design/document.ts";
-import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isExplicitlyDisplayOnly, isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { takeGroupName } from "#src/core/inference/rules/target-groups.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { isExplicitlyDisplayOnly } from "./edge-planner.ts";
 import { canReplicate, findWeightedEdges } from "./edge-roles.ts";
 import { readCallPair } from "./facts/setting-pairs.ts";
 import { isRoutesOnly } from "./implied-calls.ts";

@@ -213,7 +213,10 @@ function isServing(node: SketchNode): boolean {
   const isCalled = node.incoming.some(
     ({ source }) => !downstream.has(source) || (source.hasJourney && source.role === "source"),
   );
-  return isCalled && node.outgoing.length > 0;
+  // A CDN that nothing calls only delivers files to the client.
+  const isDelivery = ({ source }: SketchEdge): boolean =>
+    source.kind === "cdn" && !source.hasJourney && source.incoming.every((edge) => isStore(edge.source));
+  return isCalled && node.outgoing.length > 0 && !node.incoming.every(isDelivery);
 }
 
 const replicas = tokenize("replica standby follower secondary");
