@@ -23,7 +23,7 @@ test("reports a required variable as unset instead of failing", () => {
 
 test("reads quotes, comments, and references in a .env file", () => {
   const text = '# A=1\nexport HOST=db # note\nKEY="a\nB=2"\nURL="http://${HOST}#x"\nRAW=\'${HOST}\'';
-  const variables = [...parseEnvFile({ path: ".env", text }, new Map(), new ReadBudget()).values()];
+  const variables = [...parseEnvFile({ path: ".env", text }, [], new ReadBudget()).values()];
   expect(variables.map(({ name, text, at }) => [name, text, at.line])).toEqual([
     ["HOST", "db", 2],
     ["KEY", "a\nB=2", 3],

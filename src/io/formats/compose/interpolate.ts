@@ -55,20 +55,26 @@ export function interpolate(text: string, lookUp: (name: string) => string | und
 }
 
 const assignment =
-  /^[ \t]*(?:export +)?([\w.-]{1,200})[ \t]*[=:][ \t]*(?:"((?:[^"\\]|\\[\s\S]){0,20000})"|'([^']{0,20000})'|(.*))/gm;
+  /^[ \t]*(?:export +)?([\w.-]{1,200})[ \t]*(?:$|[=:][ \t]*("((?:[^"\\]|\\[\s\S]){0,20000})"|'([^']{0,20000})'|.*))/gm;
 
-/** Parses a `.env` file. A value can refer to the variables above it and to those in `outer`, which have priority. */
-export function parseEnvFile({ path, text }: SourceFile, outer: Environment, budget: ReadBudget): Environment {
+/**
+ * Parses a `.env` file. A value can refer to the variables above it and to those in `outer`, which have priority.
+ * @param known an earlier result for the file, whose locations are reused
+ */
+export function parseEnvFile({ path, text }: SourceFile, outer: readonly Environment[] | "raw", budget: ReadBudget, known?: Environment): Environment {
   const variables = new Map<string, Variable>();
+  const scopes = outer === "raw" ? [] : [...outer, variables];
+  const lookUp = (name: string): string | undefined => scopes.find((scope) => scope.has(name))?.get(name)?.text;
   let [line, offset] = [1, 0];
-  for (const { 1: name = "", 2: doubleQuoted, 3: singleQuoted, 4: plain = "", index } of text.matchAll(assignment)) {
+  budget.spend(0, text.length, { file: path, line });
+  for (const { 1: name = "", 2: whole, 3: doubleQuoted, 4: singleQuoted, index } of text.matchAll(assignment)) {
     for (; offset < index; offset += 1) if (text[offset] === "\n") line += 1;
-    const raw = doubleQuoted?.replace(/\\(["\\])/g, "$1") ?? plain.replace(/[ \t]#.*/, "").trim();
-    const value =
-      singleQuoted === undefined
-        ? interpolate(raw, (other) => (outer.get(other) ?? variables.get(other))?.text)
-        : { text: singleQuoted };
-    const at = { file: path, line };
+    const literal = whole === undefined ? lookUp(name) : outer === "raw" ? whole : singleQuoted;
+    const unescaped = doubleQuoted?.replace(/\\(["\\$])/g, (_, char: string) => (char === "$" ? "$$" : char));
+    const template = unescaped ?? whole?.replace(/[ \t]#.*/, "").trim();
+    if ((literal ?? template) === undefined) continue;
+    const value = literal === undefined ? interpolate(template ?? "", lookUp) : { text: literal };
+    const at = known?.get(name)?.at ?? { file: path, line };
     budget.spend(1, value.text.length, at);
     variables.set(name, { name, ...value, at });
   }

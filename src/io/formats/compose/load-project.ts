@@ -15,11 +15,11 @@ export const unsetTag = "!unset";
 const maxLoads = 500;
 const maxExtendsDepth = 20;
 
-const replacedSequences = /^(?:command|entrypoint|test)$/;
 const mergeItems: MergeRules["mergeItems"] = (base, override, key) => {
-  if (replacedSequences.test(key)) return override;
-  const texts = new Set(override.map(({ text }) => text));
-  return [...base.filter(({ text }) => text === undefined || !texts.has(text)), ...override];
+  // A mount replaces the one with the same target.
+  const idOf = (item: YamlNode): unknown =>
+    (/^(?:volumes|configs)$/.test(key) && (textAt(item, "target") ?? item.text?.split(":")[1])) || (item.text ?? item);
+  return [...new Map([...base, ...override].map((item) => [idOf(item), item])).values()];
 };
 const noVariables: Environment = new Map();
 
@@ -31,6 +31,8 @@ export class ProjectLoader {
   readonly #findFile: ReadInput["findFile"];
   readonly budget = new ReadBudget();
   readonly #documents = new Map<string, readonly YamlNode[]>();
+  /** The folder that a Compose file's paths are relative to, if it isn't the file's own. */
+  readonly #folders = new Map<string, string>();
   readonly #envFiles = new Map<string, Environment>();
   readonly #interpolated = new Map<Environment, Map<string, YamlNode>>();
   #loads = 0;
@@ -41,46 +43,53 @@ export class ProjectLoader {
 
   /** Returns the variables of the `.env` file in a folder. */
   environmentOf(folder: string): Environment {
-    return this.readEnvFile(".env", { file: `${folder}/`, line: 1 }, noVariables, false) ?? noVariables;
+    return this.readEnvFile(".env", { file: `${folder}/`, line: 1 }, [], false) ?? noVariables;
   }
 
-  /** Finds a file by its path relative to the file that refers to it. */
   find(path: string, from: SourceLocation): SourceFile | undefined {
-    return isRelativePath(path) ? this.#findFile(joinPath(folderOf(from.file), path)) : undefined;
+    return isRelativePath(path) ? this.#findFile(this.#resolve(path, from)) : undefined;
+  }
+
+  #resolve(path: string, { file }: SourceLocation): string {
+    return joinPath(this.#folders.get(file) ?? folderOf(file), path);
   }
 
   /** Reads a file of variables. Such a file is rarely committed, so its example stands in for it. */
-  readEnvFile(path: string, at: SourceLocation, outer: Environment, isRequired: boolean): Environment | undefined {
+  readEnvFile(path: string, at: SourceLocation, outer: readonly Environment[] | "raw", isRequired: boolean): Environment | undefined {
     const exact = this.find(path, at);
     const file = exact ?? this.find(`${path}.example`, at) ?? this.find(`${path}.sample`, at);
     if (file === undefined) {
       if (isRequired) this.warnMissing(path, at, "connections");
       return undefined;
     }
-    return getOrCreate(this.#envFiles, file.path, () => {
-      if (exact === undefined)
-        this.warnings.push({
-          message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.`,
-        });
-      return parseEnvFile(file, outer, this.budget);
-    });
+    const known = this.#envFiles.get(file.path);
+    if (exact === undefined && known === undefined)
+      this.warnings.push({ message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.` });
+    const variables = parseEnvFile(file, outer, this.budget, known);
+    this.#envFiles.set(file.path, variables);
+    return variables;
   }
 
-  /** Merges files in order, so that later ones override earlier ones. */
-  load(files: readonly SourceFile[], environment: Environment, ancestors: readonly string[] = []): OptionalNode {
+  /** Merges files in order, so that later ones override earlier ones. Their paths are relative to `folder`. */
+  load(files: readonly SourceFile[], outer: Environment, folder?: string, ancestors: readonly string[] = []): OptionalNode {
     let project: OptionalNode;
+    const environment = this.#withProjectName(files, outer);
     for (const file of files) {
+      if (folder !== undefined) this.#folders.set(file.path, folder);
       const root = this.#read(file, environment);
       if (root === undefined) continue;
+      let imported: OptionalNode;
       for (const include of itemsAt(root, "include")) {
         const included = this.#include(include, environment, [...ancestors, file.path]);
         // The including file names the project.
         const fields = new Map(fieldsAt(included).filter(([key]) => key !== "name"));
-        if (included !== undefined) project = this.#merge(project, { at: included.at, fields });
+        if (included !== undefined) imported = this.#merge(imported, { at: included.at, fields });
       }
+      if (imported !== undefined) project = this.#merge(project, imported);
+      const scope = this.#merge(imported, root);
       const services = nodeAt(root, "services");
       const extended = fieldsAt(services).map(
-        ([name, service]) => [name, this.#extend(service, root, environment, 0)] as const,
+        ([name, service]) => [name, this.#extend(service, scope, environment, 0)] as const,
       );
       const fields = new Map(root.fields);
       if (services !== undefined) fields.set("services", { at: services.at, fields: new Map(extended) });
@@ -89,9 +98,15 @@ export class ProjectLoader {
     return project;
   }
 
+  #withProjectName(files: readonly SourceFile[], environment: Environment): Environment {
+    const name = "COMPOSE_PROJECT_NAME";
+    const { text, at } = files.flatMap((file) => nodeAt(this.#read(file, environment), "name") ?? []).at(-1) ?? {};
+    return text && at && !environment.has(name) ? new Map(environment).set(name, { name, text, at }) : environment;
+  }
+
   #include(include: YamlNode, outer: Environment, ancestors: readonly string[]): OptionalNode {
     const paths = include.fields === undefined ? [include] : itemsAt(include, "path");
-    const files = paths.flatMap((path) => this.#follow(path) ?? []);
+    const files = paths.flatMap((path) => this.follow(path) ?? []);
     const [first] = files;
     if (first === undefined) return undefined;
     if (files.some(({ path }) => ancestors.includes(path)))
@@ -99,13 +114,15 @@ export class ProjectLoader {
     this.#loads += files.length;
     if (this.#loads > maxLoads)
       throw new ReadError(`The Compose files have more than ${maxLoads} includes.`, include.at);
-    const envFiles = itemsAt(include, "env_file").map(({ text = "", at }) => this.readEnvFile(text, at, outer, true));
-    const own = (envFiles.length > 0 ? envFiles : [this.environmentOf(folderOf(first.path))]).flatMap((variables) => [
+    const envFiles = itemsAt(include, "env_file").map(({ text = "", at }) => this.readEnvFile(text, at, [outer], true));
+    const directory = textAt(include, "project_directory");
+    const folder = directory === undefined ? folderOf(first.path) : this.#resolve(directory, include.at);
+    const own = (envFiles.length > 0 ? envFiles : [this.environmentOf(folder)]).flatMap((variables) => [
       ...(variables ?? []),
     ]);
     this.budget.spend(own.length + outer.size, 0, include.at);
     const isNew = own.some(([name]) => !outer.has(name));
-    return this.load(files, isNew ? new Map([...own, ...outer]) : outer, ancestors);
+    return this.load(files, isNew ? new Map([...own, ...outer]) : outer, folder, ancestors);
   }
 
   #extend(service: YamlNode, root: YamlNode, environment: Environment, depth: number): YamlNode {
@@ -113,19 +130,20 @@ export class ProjectLoader {
     if (reference === undefined) return service;
     if (depth > maxExtendsDepth) throw new ReadError("The services extend each other in a cycle.", reference.at);
     const path = nodeAt(reference, "file");
-    const file = path && this.#follow(path);
+    const file = path && this.follow(path);
     const baseRoot = path === undefined ? root : file && this.#read(file, environment);
     if (baseRoot === undefined) return service;
     const base = nodeAt(baseRoot, "services", reference.text ?? textAt(reference, "service") ?? "");
     if (base === undefined) throw new ReadError("A service extends a service that isn't defined.", reference.at);
-    return { ...this.#merge(this.#extend(base, baseRoot, environment, depth + 1), service), at: service.at };
+    const merged = this.#merge(this.#extend(base, baseRoot, environment, depth + 1), service);
+    return { at: service.at, fields: new Map(fieldsAt(merged).filter(([key]) => key !== "extends")) };
   }
 
   #merge(base: OptionalNode, override: YamlNode): YamlNode {
     return mergeYaml(base, override, { budget: this.budget, mergeItems });
   }
 
-  #follow({ text = "", at }: YamlNode): SourceFile | undefined {
+  follow({ text = "", at }: YamlNode): SourceFile | undefined {
     const file = this.find(text, at);
     if (file === undefined) this.warnMissing(text, at, "services");
     else this.referenced.add(file.path);
@@ -145,7 +163,7 @@ export class ProjectLoader {
     const documents = getOrCreate(this.#documents, file.path, () => parseYaml(file, this.budget));
     let root: OptionalNode;
     for (const document of documents) {
-      if (document.fields !== undefined) root = this.#merge(root, normalize(this.#substitute(document, environment)));
+      if (document.fields !== undefined) root = this.#merge(root, normalize(this.#substitute(document, environment), environment));
     }
     if (root !== undefined) cache.set(file.path, root);
     return root;
@@ -154,6 +172,7 @@ export class ProjectLoader {
   #substitute(node: YamlNode, environment: Environment): YamlNode {
     const { text, items, fields, at } = node;
     this.budget.spend(1, 0, at);
+    if (node.tag === "!reset") return { at, tag: node.tag };
     if (items !== undefined) return { ...node, items: items.map((item) => this.#substitute(item, environment)) };
     if (fields !== undefined)
       return {
@@ -170,7 +189,7 @@ export class ProjectLoader {
 /** Keys that take either a mapping or a list of `name=value` items. */
 const mappingKeys = /^(?:environment|labels|depends_on|networks|args)$/;
 
-function normalize(root: YamlNode): YamlNode {
+function normalize(root: YamlNode, environment: Environment): YamlNode {
   const isVersion1 = !["services", "include", "version"].some((key) => root.fields?.has(key));
   const declared = isVersion1 ? root : nodeAt(root, "services");
   if (declared?.items !== undefined || declared?.text !== undefined)
@@ -182,7 +201,7 @@ function normalize(root: YamlNode): YamlNode {
         !isVersion1 ||
         (!name.startsWith("x-") && ["image", "build", "extends"].some((key) => service.fields?.has(key))),
     )
-    .map(([name, service]) => [name, normalizeKeys(service)] as const);
+    .map(([name, service]) => [name, normalizeKeys(service, environment)] as const);
   return {
     at: root.at,
     fields: new Map([
@@ -192,18 +211,27 @@ function normalize(root: YamlNode): YamlNode {
   };
 }
 
-function normalizeKeys(parent: YamlNode): YamlNode {
-  const fields = fieldsAt(parent).map(([key, node]): [string, YamlNode] => {
-    if (key === "build" && node.text !== undefined) return [key, { at: node.at, fields: new Map([["context", node]]) }];
-    if (key === "env_file" && node.text !== undefined) return [key, { ...node, items: [node] }];
-    if (key === "deploy" || key === "build") return [key, normalizeKeys(node)];
-    if (!mappingKeys.test(key) || node.items === undefined) return [key, node];
-    const entries = node.items.map(({ text = "", ...item }): [string, YamlNode] => {
+function normalizeKeys(parent: YamlNode, environment: Environment): YamlNode {
+  const fields = fieldsAt(parent).flatMap(([key, node]): [string, YamlNode][] => {
+    const { items, ...rest } = node;
+    if (/^(?:command|entrypoint|test)$/.test(key)) return [[key, { ...node, tag: "!override" }]];
+    // Any other empty key overrides nothing.
+    if ((node.text ?? items ?? node.fields ?? node.tag) === undefined) return [];
+    if (key === "build" && node.text !== undefined) return [[key, { at: node.at, fields: new Map([["context", node]]) }]];
+    if (key.endsWith("_file") && node.text !== undefined) return [[key, { ...node, items: [node] }]];
+    if (/^(?:deploy|build|healthcheck)$/.test(key)) return [[key, normalizeKeys(node, environment)]];
+    if (!mappingKeys.test(key)) return [[key, node]];
+    const listed = items?.map(({ text = "", ...item }): [string, YamlNode] => {
+      if (key === "depends_on") return [text, { ...item, fields: new Map([["condition", item]]) }];
       const index = text.indexOf("=");
       return index < 0 ? [text, item] : [text.slice(0, index), { ...item, text: text.slice(index + 1) }];
     });
-    const { items: _items, ...rest } = node;
-    return [key, { ...rest, fields: new Map(entries) }];
+    // A name without a value passes on the variable of that name.
+    const entries = (listed ?? fieldsAt(node)).map(([name, value]): [string, YamlNode] => {
+      const passed = /^(?:environment|args)$/.test(key) && !value.tag ? environment.get(name) : undefined;
+      return [name, passed === undefined ? value : { text: passed.text, ...value }];
+    });
+    return [[key, { ...rest, fields: new Map(entries) }]];
   });
   return { ...parent, fields: new Map(fields) };
 }

@@ -7,7 +7,7 @@ import type {
   ImportedGraph,
   ImportWarning,
 } from "#src/io/import/imported-graph.ts";
-import { baseName, folderOf } from "../../import/paths.ts";
+import { folderOf } from "../../import/paths.ts";
 import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { isUnsetAddress } from "../workloads/guess-calls.ts";
@@ -16,6 +16,7 @@ import type { AddressResolver, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { ProjectLoader } from "./load-project.ts";
 import { type Project, readPorts, readService, serviceKey } from "./read-service.ts";
+import { isBaseFile, selectFiles } from "./select-files.ts";
 
 export const readGraph: GraphReader = (input) => catchReadError(() => readProject(input));
 
@@ -30,12 +31,11 @@ function readProject(input: ReadInput): ImportedGraph {
   const loader = new ProjectLoader(input.findFile);
   const projects = findProjects(input.files, loader);
   const selected = projects[input.page ?? 0] === undefined ? 0 : (input.page ?? 0);
-  const files = projects[selected] ?? input.files;
-  const main = files[0] ?? input.files[0];
+  const [main = input.files[0], ...others] = projects[selected] ?? [];
   // Only the selected project's warnings apply.
   loader.warnings.length = 0;
-  const environment = loader.environmentOf(folderOf(main.path));
-  const root = loader.load(files, environment);
+  const { files, environment, folder } = selectFiles([main, ...others], input, loader);
+  const root = loader.load(files, environment, folder);
   const definitions = fieldsAt(root, "services").filter(([, node]) => node.tag !== "!reset");
   if (root === undefined || (definitions.length === 0 && nodeAt(root, "x-plimsoll") === undefined)) {
     const [missing] = loader.warnings.filter(({ at }) => at !== undefined);
@@ -69,18 +69,16 @@ function readProject(input: ReadInput): ImportedGraph {
   return {
     ...addExported({ components: [...groups, ...components], connections }, root),
     warnings: [
-      ...(files.length > 2 ? [{ message: merged }] : []),
+      ...(others.length > 1 ? [{ message: merged }] : []),
       ...loader.warnings,
       ...(environment.size > 0 ? [] : warnUnset(workloads)),
     ],
     ...definedFields({
-      title: textAt(root, "x-plimsoll", "name") ?? textAt(root, "name"),
+      title: textAt(root, "x-plimsoll", "name") ?? (environment.get("COMPOSE_PROJECT_NAME")?.text || textAt(root, "name")),
       pages: projects.length > 1 ? { names: projects.map(([first]) => first?.path ?? ""), selected } : undefined,
     }),
   };
 }
-
-const isBaseFile = ({ path }: SourceFile): boolean => /^(?:docker-)?compose(?:\.base)?\.ya?ml$/.test(baseName(path));
 
 /**
  * Returns the lists of files to merge. That's all the files that no other includes, unless folders define the same
@@ -106,15 +104,9 @@ function findProjects(files: readonly SourceFile[], loader: ProjectLoader): read
 function createSkipRule(
   nodes: readonly YamlNode[],
   { environment }: Project,
-  requested: readonly string[] | undefined,
+  requested: readonly string[] = [],
 ): (id: string, node: YamlNode) => string | undefined {
-  const enabled = new Set(
-    requested ??
-      environment
-        .get("COMPOSE_PROFILES")
-        ?.text.split(",")
-        .map((name) => name.trim()),
-  );
+  const enabled = new Set(requested.length > 0 ? requested : environment.get("COMPOSE_PROFILES")?.text.split(/[ ,]+/));
   const isEnabled = (node: YamlNode): boolean => {
     const profiles = textsAt(node, "profiles");
     return profiles.length === 0 || profiles.some((profile) => enabled.has(profile));
@@ -158,37 +150,25 @@ const discoveringProxies: readonly (readonly [image: RegExp, routeKey: RegExp, e
 function addLinks(services: readonly Service[]): void {
   const byId = new Map(services.map(({ id, workload }) => [id, workload]));
   for (const { node, workload } of services) {
-    const declared = [
-      ...fieldsAt(node, "depends_on").map(([id, { at }]) => ({
-        id,
-        at,
-        type: "dependency" as const,
-        evidence: "depends_on",
-      })),
-      ...itemsAt(node, "links").map(({ text = "", at }) => ({
-        id: text.split(":")[0] ?? "",
-        at,
-        type: "route" as const,
-        evidence: "links",
-      })),
-    ];
-    for (const { id, ...link } of declared) {
-      const target = byId.get(id);
-      if (target !== undefined) workload.links.push({ ...link, target });
-    }
+    const link = (id: string | undefined, { at }: YamlNode, evidence: string): void => {
+      const target = byId.get(id ?? "");
+      if (target) workload.links.push({ type: evidence === "links" ? "route" : "dependency", target, evidence, at });
+    };
+    for (const [id, item] of fieldsAt(node, "depends_on")) link(id, item, "depends_on");
+    // Compose adds a dependency for each of these.
+    for (const key of ["links", "volumes_from"])
+      for (const item of itemsAt(node, key)) link(item.text?.split(":")[0], item, key);
+    for (const key of ["network_mode", "ipc", "pid"])
+      for (const item of itemsAt(node, key)) link(item.text?.split("service:")[1], item, key);
   }
   for (const [image, routeKey, evidence] of discoveringProxies) {
     const proxy = services.find(
       ({ id, workload }) => workload.skipped === undefined && image.test(workload.image ?? id),
     );
-    for (const { node, workload } of proxy === undefined ? [] : services) {
-      const settings = new Map([
-        ...fieldsAt(node, "labels"),
-        ...fieldsAt(node, "deploy", "labels"),
-        ...fieldsAt(node, "environment"),
-      ]);
-      const [, route] = [...settings].find(([key]) => routeKey.test(key)) ?? [];
-      if (route !== undefined && settings.get("traefik.enable")?.text !== "false")
+    for (const { workload } of proxy === undefined ? [] : services) {
+      const settings = [...(workload.labels ?? []), ...workload.variables];
+      const route = settings.find(({ name }) => routeKey.test(name));
+      if (route !== undefined && !settings.some(({ name, text }) => name === "traefik.enable" && text === "false"))
         proxy?.workload.links.push({ type: "route", target: workload, evidence, at: route.at });
     }
   }

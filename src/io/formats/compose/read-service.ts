@@ -1,5 +1,5 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { definedFields, minBy, sumBy } from "#src/core/util/collections.ts";
+import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { baseName } from "../../import/paths.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
@@ -48,14 +48,16 @@ export function readService(name: string, service: YamlNode, project: Project): 
     command: ["entrypoint", "command"]
       .flatMap((key) => itemsAt(service, key))
       .map(({ text = "", at }) => ({ text, at })),
-    variables: readVariables(service, project),
+    // Build arguments count, because frontends get their URLs that way.
+    variables: readVariables(service, "env_file", ["build.args", "environment"], project),
+    labels: readVariables(service, "label_file", ["labels", "deploy.labels"], project),
     configs: readConfigs(service, project),
     ports: [
       ...ports.map(({ target }) => target),
       ...textsAt(service, "expose").map((port) => Number.parseInt(port, 10)),
     ],
     links: [],
-    sizes: readSizes(service),
+    ...readSizes(service),
     ...definedFields({
       kind,
       isExported: kind === undefined ? undefined : true,
@@ -71,28 +73,22 @@ export function readService(name: string, service: YamlNode, project: Project): 
   };
 }
 
-/** Values in `environment` override those in `env_file`. Build arguments count, because frontends get their URLs that way. */
-function readVariables(service: YamlNode, { environment, loader }: Project): Variable[] {
+/** The values in the mappings override those in the files. */
+function readVariables(service: YamlNode, filesKey: string, mappings: readonly string[], { environment, loader }: Project): Variable[] {
   const variables = new Map<string, Variable>();
-  for (const file of itemsAt(service, "env_file")) {
+  for (const file of itemsAt(service, filesKey)) {
     const path = file.text ?? textAt(file, "path") ?? "";
-    const values = loader.readEnvFile(path, file.at, environment, textAt(file, "required") !== "false");
-    loader.budget.spend(values?.size ?? 0, 0, file.at);
+    const outer = textAt(file, "format") === "raw" ? "raw" : [environment, variables];
+    const values = loader.readEnvFile(path, file.at, outer, textAt(file, "required") !== "false");
     for (const [name, variable] of values ?? []) variables.set(name, variable);
   }
-  for (const [name, { text, at, tag }] of [
-    ...fieldsAt(service, "build", "args"),
-    ...fieldsAt(service, "environment"),
-  ]) {
-    // A name without a value passes on the variable of that name.
-    const value = text ?? environment.get(name)?.text;
-    if (/^[\w.-]{1,200}$/.test(name))
-      variables.set(name, { name, text: value ?? "", at, isUnset: value === undefined || tag === unsetTag });
-  }
+  for (const [name, { text, at, tag }] of mappings.flatMap((path) => fieldsAt(service, ...path.split("."))))
+    if (/^[\w.-]{1,200}$/.test(name) && tag !== "!reset")
+      variables.set(name, { name, text: text ?? "", at, isUnset: text === undefined || tag === unsetTag });
   return [...variables.values()];
 }
 
-const configPaths = /(?:\.(?:conf|cfg|config|ya?ml|toml|properties|ini|vcl|template|alloy)|Caddyfile)$/;
+const configPaths = /(?:\.(?:co?nf|cfg|config|ya?ml|toml|properties|ini|vcl|template|alloy)|Caddyfile|gunicorn[\w.-]{0,20}\.py|(?:puma|unicorn)\.rb|server\.xml|ecosystem\.config\.c?js)$/;
 /** The files that a mounted folder or a proxy's build context usually has. A folder's files can't be listed. */
 const usualConfigs = ["nginx.conf", "default.conf", "default.conf.template", "haproxy.cfg", "Caddyfile", "envoy.yaml"];
 
@@ -129,17 +125,54 @@ function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[]
   return [...mounted, ...declared, ...built];
 }
 
-function readSizes(service: YamlNode): ImportedSizes {
-  const limits = nodeAt(service, "deploy", "resources", "limits");
+/** Limits that have no setting. */
+const otherLimits = `blkio_config cpu_percent cpu_rt_period cpu_rt_runtime cpu_shares gpus mem_swappiness memswap_limit
+  pids_limit shm_size storage_opt sysctls ulimits deploy.placement.max_replicas_per_node deploy.resources.limits.pids
+  deploy.resources.reservations.devices deploy.resources.reservations.generic_resources`.split(/\s+/);
+
+/** Counts the CPUs in a list such as "0-3,8". */
+function countCpus(list: string): number | undefined {
+  const ranges = list.split(",").map((range) => range.split("-").map((cpu) => Number.parseInt(cpu, 10)));
+  return parseCores(String(sumBy(ranges, ([first = 0, last = first]) => last - first + 1)));
+}
+
+function readSizes(service: YamlNode): Pick<Workload, "sizes" | "unread"> {
+  const unread: UnreadLimit[] = [];
+  const read = (attribute: string, parse?: (text: string) => number | undefined): number | undefined => {
+    const node = nodeAt(service, ...attribute.split("."));
+    // 0 and -1 mean no limit.
+    if (node === undefined || node.tag === "!reset" || /^(?:0|-1)$/.test(node.text ?? "") && parse !== countCpus) return undefined;
+    const value = parse?.(node.text ?? "");
+    const reason = node.tag === unsetTag ? "Its variable has no value" : "The value isn't valid";
+    if (value === undefined) unread.push({ attribute, at: node.at, ...(parse && { reason }) });
+    return value;
+  };
+  const toBytes = (text: string): number | undefined => parseBytes(text, 1024);
+  const toCount = (text: string): number | undefined => countAt({ text, at: service.at });
+  const quota = read("cpu_quota", toCount);
+  const cpuLimits = [
+    read("deploy.resources.limits.cpus", parseCores) ?? read("cpus", parseCores),
+    quota && quota / (read("cpu_period", toCount) || 100_000),
+    read("cpuset", countCpus),
+    read("cpu_count", toCount),
+  ].flatMap((cpus) => cpus || []);
+  const memoryLimit = read("deploy.resources.limits.memory", toBytes) ?? read("mem_limit", toBytes);
+  const [reserved] = ["deploy.resources.reservations.memory", "mem_reservation"].flatMap(
+    (attribute) => read(attribute, memoryLimit === undefined ? toBytes : undefined) ?? [],
+  );
+  for (const attribute of otherLimits) read(attribute);
+  const mode = nodeAt(service, "deploy", "mode");
+  const isGlobal = mode?.text === "global";
+  if (isGlobal) unread.push({ attribute: "deploy.mode", reason: "One instance per node, so the count is unknown", at: mode.at });
   const check = nodeAt(service, "healthcheck");
   const isChecked =
     check?.fields !== undefined && textAt(check, "disable") !== "true" && textsAt(check, "test")[0] !== "NONE";
-  return definedFields({
+  const sizes = definedFields({
     // Compose starts one container unless the file says otherwise.
-    instances: (countAt(service, "deploy", "replicas") ?? countAt(service, "scale")) || 1,
-    cpuLimit: parseCores(textAt(limits, "cpus") ?? textAt(service, "cpus")),
-    cpuRequest: parseCores(textAt(service, "deploy", "resources", "reservations", "cpus")),
-    memoryBytes: parseBytes(textAt(limits, "memory") ?? textAt(service, "mem_limit"), 1024),
+    instances: isGlobal ? undefined : (read("deploy.replicas", toCount) ?? read("scale", toCount)) || 1,
+    cpuLimit: minBy(cpuLimits, (cpus) => cpus),
+    cpuRequest: read("deploy.resources.reservations.cpus", parseCores),
+    memoryBytes: memoryLimit ?? reserved,
     // The defaults are Docker's.
     healthCheck: isChecked
       ? {
@@ -149,4 +182,5 @@ function readSizes(service: YamlNode): ImportedSizes {
         }
       : undefined,
   });
+  return { sizes, unread };
 }

@@ -52,6 +52,8 @@ export interface Workload {
   readonly caption?: string;
   readonly command: readonly SourceText[];
   readonly variables: readonly Variable[];
+  /** Compose labels, which configure proxies such as Traefik. */
+  readonly labels?: readonly Variable[];
   /** Mounted configuration files. `at` is the first line of the content. */
   readonly configs: readonly SourceText[];
   readonly ports: readonly number[];

@@ -1,0 +1,2 @@
+services:
+  api: {cpus: 0.25}

@@ -1,0 +1,2 @@
+services:
+  api: {image: acme/api, scale: 2}

@@ -1,0 +1,2 @@
+services:
+  api: {scale: 3}

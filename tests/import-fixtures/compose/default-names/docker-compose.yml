@@ -1,0 +1,2 @@
+services:
+  legacy: {image: acme/legacy}

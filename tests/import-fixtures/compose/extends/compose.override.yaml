@@ -1,0 +1,3 @@
+services:
+  api:
+    deploy: {replicas: 8}

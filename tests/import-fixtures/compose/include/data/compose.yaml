@@ -1,0 +1,4 @@
+name: data
+include: [cache.yaml]
+services:
+  orders: {image: "${ENGINE}", cpus: 2}

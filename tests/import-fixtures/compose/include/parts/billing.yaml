@@ -1,0 +1,2 @@
+services:
+  billing: {image: acme/billing, scale: "${COUNT}", cpus: "${CPUS}", environment: [CACHE_HOST]}

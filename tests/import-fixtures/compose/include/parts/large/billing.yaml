@@ -1,0 +1,2 @@
+services:
+  billing: {env_file: app.env}

@@ -1,0 +1,2 @@
+services:
+  reports: {image: acme/reports, scale: "${REPORTS}"}

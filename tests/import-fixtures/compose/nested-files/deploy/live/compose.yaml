@@ -1,0 +1,2 @@
+services:
+  api: {env_file: api.env}
