@@ -1,11 +1,11 @@
 import type { ChosenFile } from "#src/editor/import/import-engine.ts";
 import { pastedTextPath } from "#src/editor/import/import-text.ts";
-import { folderLimits, ignoredFolder, otherSourceFile } from "#src/io/import/size-limits.ts";
+import { configFile, folderLimits, ignoredFolder, otherSourceFile } from "#src/io/import/size-limits.ts";
 import type { ImportInput } from "./import-host.ts";
 
 /** Only these files in a folder are read: importable formats, and the files that they refer to. */
 const relevantFiles =
-  /\.(?:ya?ml|json|jsonl|ndjson|tfstate|tf|xml|drawio|drawio\.(?:svg|png)|excalidraw|mmd|mdx?|d2|dsl|puml|plantuml|pu|iuml|conf|properties|env)$|^\.env\b|^Caddyfile$/i;
+  /\.(?:ya?ml|json|jsonl|ndjson|tfstate|tf|xml|drawio|drawio\.(?:svg|png)|excalidraw|mmd|mdx?|d2|dsl|puml|plantuml|pu|iuml|labels|env)$|^\.env\b/i;
 const ignoredFiles = /^(?:package(?:-lock)?\.json|pnpm-lock\.yaml|tsconfig.*\.json|CHANGELOG\.md)$/;
 
 const truncationNotice =
@@ -36,7 +36,7 @@ async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?
         if (!ignoredFolder.test(entry.name)) pending.push({ folder: entry, prefix: `${path}/` });
         continue;
       }
-      const isRelevant = relevantFiles.test(entry.name) || otherSourceFile.test(entry.name);
+      const isRelevant = [relevantFiles, otherSourceFile, configFile].some((names) => names.test(entry.name));
       const file = isRelevant && !ignoredFiles.test(entry.name) ? await openEntry(entry) : null;
       if (file === null) continue;
       bytes += file.size;

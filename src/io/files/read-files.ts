@@ -103,13 +103,6 @@ function readGraphs(
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);
     if (first === undefined) continue;
-    // Docker Compose applies the override next to a default file automatically.
-    const isDefault =
-      format.folder === "compose" && others.length === 0 && /(?:^|\/)(?:docker-)?compose\.ya?ml$/.test(first.path);
-    const overrides = isDefault
-      ? [".yaml", ".yml"].map((end) => first.path.replace(/\.ya?ml$/, `.override${end}`))
-      : [];
-    others.push(...overrides.flatMap((path) => findFile(path) ?? []).slice(0, 1));
     const result = (graphs.length === 0 ? readNamedPage : readSafely)(readersOf(format).readGraph, {
       ...options,
       files: [first, ...others],

@@ -45,6 +45,8 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
     unread.push({ attribute: "machine", reason: "Unknown instance type, so the default size applies" });
   if ((machine ?? cpusPerInstance ?? cpuLimit ?? autoscaling) === undefined && cpuRequest !== undefined)
     unread.push({ attribute: "CPU request", reason: "A request isn't a limit, so the default vCPUs apply" });
+  if (cpuLimit === undefined && cpusPerInstance !== undefined && (sizes.singleCoreProcesses ?? 0) > cpusPerInstance)
+    unread.push({ attribute: "vCPUs", reason: `Not stated, so the processes share ${cpusPerInstance}` });
   apply("memory", fieldOf(node, "ramBytes") ? { ramBytes: memoryBytes } : { memoryBytes });
   sized = withValidSettings(sized, { memoryBytesPerInstance: memoryBytes });
   apply("storage", { diskBytes: sizes.storageBytes });
@@ -156,8 +158,9 @@ function defaultOf(node: DesignNode, key: string): number | undefined {
  * A CPU limit below the default vCPUs needs no size, because the model applies it as throttling. Workers need one,
  * because each of them would otherwise add capacity.
  */
-function customCpus(node: DesignNode, { cpus, cpuLimit, cpuRequest, workers }: ImportedSizes): number | undefined {
-  const reserved = Math.ceil(cpuLimit ?? cpuRequest ?? 0);
-  const limitsWorkers = workers !== undefined && cpuLimit !== undefined;
-  return cpus ?? (limitsWorkers || reserved > (defaultOf(node, "cpusPerInstance") ?? 0) ? reserved : undefined);
+function customCpus(node: DesignNode, sizes: ImportedSizes): number | undefined {
+  const { cpus, cpuLimit, cpuRequest, workers, singleCoreProcesses = Number.POSITIVE_INFINITY } = sizes;
+  const [reserved, usual = 0] = [Math.ceil(cpuLimit ?? cpuRequest ?? 0), defaultOf(node, "cpusPerInstance")];
+  if (workers === undefined || usual === 0) return cpus ?? (reserved > usual ? reserved : undefined);
+  return cpus ?? Math.min(singleCoreProcesses, cpuLimit === undefined ? Math.max(reserved, usual) : reserved);
 }

@@ -48,6 +48,8 @@ export interface ImportedSizes {
   readonly labeled?: Amounts;
   /** The requests or jobs that one instance works on at once: its processes times their threads. */
   readonly workers?: number;
+  /** The processes of one instance, if each can use only one core. */
+  readonly singleCoreProcesses?: number;
   /** The number of availability zones that the instances spread across. */
   readonly zones?: number;
 }

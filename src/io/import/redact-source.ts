@@ -24,6 +24,8 @@ const hostName = /(?:host(?:name)?s?|addr(?:ess)?(?:es)?|servers?|brokers?|endpo
 export function redactSource(text: string, path = ""): string {
   const linesOf = (segment: string) =>
     segment.split("\n").map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line));
+  // Code can have a secret anywhere.
+  if (/\.(?:py|rb|c?js)$|server\.xml$/.test(path)) return redactLines(linesOf(text), true, false);
   if (/^\s*[{[]/.test(text)) return linesOf(text).map(redactJsonLine).join("\n");
   // Compose's `env_file` can have any name.
   const firstStatement = /^[^#\s].*/m.exec(text)?.[0] ?? "";
@@ -128,7 +130,7 @@ function hideInline(text: string): string {
       .replace(/(:\/\/[^\s?"']*\?)[^\s"']+/g, `$1${hidden}`)
       .replace(/(\?[\w.-]+=)[^\s"']+/g, `$1${hidden}`)
       .replace(/((?:passw(?:or)?d|secret|token|[_-]key|apikey)"? +)"[^"]*"/gi, `$1"${hidden}"`)
-      .replace(/\b(Bearer|Basic) +\S+/g, `$1 ${hidden}`),
+      .replace(/\b(Bearer|Basic|requirepass|masterauth|stats auth) +\S+/g, `$1 ${hidden}`),
   );
 }
 

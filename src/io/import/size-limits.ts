@@ -18,3 +18,7 @@ export const otherSourceFile = /\.(?:dot|gv|bicep|template)$|^Kustomization$/;
 
 /** Dependencies, build output, and tool state don't describe the system. */
 export const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;
+
+/** A configuration file that a Compose service can mount. */
+export const configFile =
+  /(?:\.(?:co?nf|cfg|config|ya?ml|toml|properties|ini|vcl|template|alloy)|Caddyfile|gunicorn[\w.-]{0,20}\.py|(?:puma|unicorn)\.rb|server\.xml|ecosystem\.config\.c?js)$/;

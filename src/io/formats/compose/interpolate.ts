@@ -61,7 +61,12 @@ const assignment =
  * Parses a `.env` file. A value can refer to the variables above it and to those in `outer`, which have priority.
  * @param known an earlier result for the file, whose locations are reused
  */
-export function parseEnvFile({ path, text }: SourceFile, outer: readonly Environment[] | "raw", budget: ReadBudget, known?: Environment): Environment {
+export function parseEnvFile(
+  { path, text }: SourceFile,
+  outer: readonly Environment[] | "raw",
+  budget: ReadBudget,
+  known?: Environment,
+): Environment {
   const variables = new Map<string, Variable>();
   const scopes = outer === "raw" ? [] : [...outer, variables];
   const lookUp = (name: string): string | undefined => scopes.find((scope) => scope.has(name))?.get(name)?.text;

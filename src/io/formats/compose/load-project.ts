@@ -55,7 +55,12 @@ export class ProjectLoader {
   }
 
   /** Reads a file of variables. Such a file is rarely committed, so its example stands in for it. */
-  readEnvFile(path: string, at: SourceLocation, outer: readonly Environment[] | "raw", isRequired: boolean): Environment | undefined {
+  readEnvFile(
+    path: string,
+    at: SourceLocation,
+    outer: readonly Environment[] | "raw",
+    isRequired: boolean,
+  ): Environment | undefined {
     const exact = this.find(path, at);
     const file = exact ?? this.find(`${path}.example`, at) ?? this.find(`${path}.sample`, at);
     if (file === undefined) {
@@ -64,14 +69,21 @@ export class ProjectLoader {
     }
     const known = this.#envFiles.get(file.path);
     if (exact === undefined && known === undefined)
-      this.warnings.push({ message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.` });
+      this.warnings.push({
+        message: `${baseName(path)} is missing, so the variables come from ${baseName(file.path)}.`,
+      });
     const variables = parseEnvFile(file, outer, this.budget, known);
     this.#envFiles.set(file.path, variables);
     return variables;
   }
 
   /** Merges files in order, so that later ones override earlier ones. Their paths are relative to `folder`. */
-  load(files: readonly SourceFile[], outer: Environment, folder?: string, ancestors: readonly string[] = []): OptionalNode {
+  load(
+    files: readonly SourceFile[],
+    outer: Environment,
+    folder?: string,
+    ancestors: readonly string[] = [],
+  ): OptionalNode {
     let project: OptionalNode;
     const environment = this.#withProjectName(files, outer);
     for (const file of files) {
@@ -163,7 +175,8 @@ export class ProjectLoader {
     const documents = getOrCreate(this.#documents, file.path, () => parseYaml(file, this.budget));
     let root: OptionalNode;
     for (const document of documents) {
-      if (document.fields !== undefined) root = this.#merge(root, normalize(this.#substitute(document, environment), environment));
+      if (document.fields !== undefined)
+        root = this.#merge(root, normalize(this.#substitute(document, environment), environment));
     }
     if (root !== undefined) cache.set(file.path, root);
     return root;
@@ -217,7 +230,8 @@ function normalizeKeys(parent: YamlNode, environment: Environment): YamlNode {
     if (/^(?:command|entrypoint|test)$/.test(key)) return [[key, { ...node, tag: "!override" }]];
     // Any other empty key overrides nothing.
     if ((node.text ?? items ?? node.fields ?? node.tag) === undefined) return [];
-    if (key === "build" && node.text !== undefined) return [[key, { at: node.at, fields: new Map([["context", node]]) }]];
+    if (key === "build" && node.text !== undefined)
+      return [[key, { at: node.at, fields: new Map([["context", node]]) }]];
     if (key.endsWith("_file") && node.text !== undefined) return [[key, { ...node, items: [node] }]];
     if (/^(?:deploy|build|healthcheck)$/.test(key)) return [[key, normalizeKeys(node, environment)]];
     if (!mappingKeys.test(key)) return [[key, node]];

@@ -12,7 +12,7 @@ import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { isUnsetAddress } from "../workloads/guess-calls.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
-import type { AddressResolver, Workload } from "../workloads/workload.ts";
+import type { AddressResolver, Backend, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { ProjectLoader } from "./load-project.ts";
 import { type Project, readPorts, readService, serviceKey } from "./read-service.ts";
@@ -34,7 +34,7 @@ function readProject(input: ReadInput): ImportedGraph {
   const [main = input.files[0], ...others] = projects[selected] ?? [];
   // Only the selected project's warnings apply.
   loader.warnings.length = 0;
-  const { files, environment, folder } = selectFiles([main, ...others], input, loader);
+  const { files, environment, folder } = selectFiles([main, ...others], input.findFile, loader);
   const root = loader.load(files, environment, folder);
   const definitions = fieldsAt(root, "services").filter(([, node]) => node.tag !== "!reset");
   if (root === undefined || (definitions.length === 0 && nodeAt(root, "x-plimsoll") === undefined)) {
@@ -74,7 +74,8 @@ function readProject(input: ReadInput): ImportedGraph {
       ...(environment.size > 0 ? [] : warnUnset(workloads)),
     ],
     ...definedFields({
-      title: textAt(root, "x-plimsoll", "name") ?? (environment.get("COMPOSE_PROJECT_NAME")?.text || textAt(root, "name")),
+      title:
+        textAt(root, "x-plimsoll", "name") ?? (environment.get("COMPOSE_PROJECT_NAME")?.text || textAt(root, "name")),
       pages: projects.length > 1 ? { names: projects.map(([first]) => first?.path ?? ""), selected } : undefined,
     }),
   };
@@ -169,9 +170,22 @@ function addLinks(services: readonly Service[]): void {
       const settings = [...(workload.labels ?? []), ...workload.variables];
       const route = settings.find(({ name }) => routeKey.test(name));
       if (route !== undefined && !settings.some(({ name, text }) => name === "traefik.enable" && text === "false"))
-        proxy?.workload.links.push({ type: "route", target: workload, evidence, at: route.at });
+        proxy?.workload.links.push({
+          type: "route",
+          target: workload,
+          evidence,
+          at: route.at,
+          ...readTraefikService(workload),
+        });
     }
   }
+}
+
+/** Containers that name the same Traefik service share its requests. */
+function readTraefikService({ labels = [], sizes }: Workload): Omit<Backend, "target"> {
+  const stated = labels.filter(({ name }) => name.startsWith("traefik.http.services."));
+  const weight = stated.find(({ name, text }) => name.endsWith(".server.weight") && /^\d+$/.test(text))?.text ?? 1;
+  return definedFields({ targetGroup: stated[0]?.name.split(".")[3], weight: Number(weight) * (sizes.instances ?? 1) });
 }
 
 /** Resolves a host as Docker's DNS does. A port on localhost leads to the service that publishes it. */

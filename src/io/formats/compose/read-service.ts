@@ -1,6 +1,7 @@
 import { definedFields, minBy, sumBy } from "#src/core/util/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { baseName } from "../../import/paths.ts";
+import { configFile } from "../../import/size-limits.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -74,7 +75,12 @@ export function readService(name: string, service: YamlNode, project: Project): 
 }
 
 /** The values in the mappings override those in the files. */
-function readVariables(service: YamlNode, filesKey: string, mappings: readonly string[], { environment, loader }: Project): Variable[] {
+function readVariables(
+  service: YamlNode,
+  filesKey: string,
+  mappings: readonly string[],
+  { environment, loader }: Project,
+): Variable[] {
   const variables = new Map<string, Variable>();
   for (const file of itemsAt(service, filesKey)) {
     const path = file.text ?? textAt(file, "path") ?? "";
@@ -88,7 +94,6 @@ function readVariables(service: YamlNode, filesKey: string, mappings: readonly s
   return [...variables.values()];
 }
 
-const configPaths = /(?:\.(?:co?nf|cfg|config|ya?ml|toml|properties|ini|vcl|template|alloy)|Caddyfile|gunicorn[\w.-]{0,20}\.py|(?:puma|unicorn)\.rb|server\.xml|ecosystem\.config\.c?js)$/;
 /** The files that a mounted folder or a proxy's build context usually has. A folder's files can't be listed. */
 const usualConfigs = ["nginx.conf", "default.conf", "default.conf.template", "haproxy.cfg", "Caddyfile", "envoy.yaml"];
 
@@ -98,7 +103,7 @@ const proxyConfigTargets =
 function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[] {
   const readPath = (path: string | undefined, { at }: YamlNode): SourceText[] => {
     if (path === undefined) return [];
-    const paths = configPaths.test(path) ? [path] : usualConfigs.map((name) => `${path}/${name}`);
+    const paths = configFile.test(path) ? [path] : usualConfigs.map((name) => `${path}/${name}`);
     return paths
       .flatMap((candidate) => loader.find(candidate, at) ?? [])
       .map((file) => ({ text: file.text, at: { file: file.path, line: 1 } }));
@@ -141,7 +146,8 @@ function readSizes(service: YamlNode): Pick<Workload, "sizes" | "unread"> {
   const read = (attribute: string, parse?: (text: string) => number | undefined): number | undefined => {
     const node = nodeAt(service, ...attribute.split("."));
     // 0 and -1 mean no limit.
-    if (node === undefined || node.tag === "!reset" || /^(?:0|-1)$/.test(node.text ?? "") && parse !== countCpus) return undefined;
+    if (node === undefined || node.tag === "!reset" || (/^(?:0|-1)$/.test(node.text ?? "") && parse !== countCpus))
+      return undefined;
     const value = parse?.(node.text ?? "");
     const reason = node.tag === unsetTag ? "Its variable has no value" : "The value isn't valid";
     if (value === undefined) unread.push({ attribute, at: node.at, ...(parse && { reason }) });
@@ -163,7 +169,8 @@ function readSizes(service: YamlNode): Pick<Workload, "sizes" | "unread"> {
   for (const attribute of otherLimits) read(attribute);
   const mode = nodeAt(service, "deploy", "mode");
   const isGlobal = mode?.text === "global";
-  if (isGlobal) unread.push({ attribute: "deploy.mode", reason: "One instance per node, so the count is unknown", at: mode.at });
+  if (isGlobal)
+    unread.push({ attribute: "deploy.mode", reason: "One instance per node, so the count is unknown", at: mode.at });
   const check = nodeAt(service, "healthcheck");
   const isChecked =
     check?.fields !== undefined && textAt(check, "disable") !== "true" && textsAt(check, "test")[0] !== "NONE";

@@ -8,11 +8,11 @@ import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
 import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
 import { parseImageName } from "./image-name.ts";
-import { parseDurationMs } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
+import { type LimitedMember, readLimits } from "./read-limits.ts";
 import { reviewCalls } from "./review-calls.ts";
-import { type AddressResolver, type Backend, joinCommand, type Workload } from "./workload.ts";
+import type { AddressResolver, Workload } from "./workload.ts";
 import { activeCallers, activeTargets, hasTier, isActive, type Member, updateCall } from "./workload-graph.ts";
 
 export interface WorkloadGraph {
@@ -38,9 +38,10 @@ export function buildGraph(
   guessBackends(members);
   const clusters = groupClusters(defined);
   const entries = findEntryPoints(defined);
+  const limited = readLimits(members, resolve, budget);
   return {
-    components: [...clusters, ...members.map((member) => toComponent(member, entries.get(member)))],
-    connections: members.flatMap(toConnections),
+    components: [...clusters, ...limited.map((item) => toComponent(item, entries.get(item.member)))],
+    connections: limited.flatMap(toConnections),
   };
 }
 
@@ -72,10 +73,12 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
   return new Map((routers.length > 0 ? routers : exposed).map((member) => [member, member.workload.exposure]));
 }
 
-function toComponent(member: Member, entryPoint: string | undefined): ImportedComponent {
+function toComponent(
+  { member, sizes, settings, unread }: LimitedMember,
+  entryPoint: string | undefined,
+): ImportedComponent {
   const { workload, kind, hints, guess, skipped } = member;
   const { key, name, at, parent, image } = workload;
-  const sizes = definedFields({ timeoutMs: findTimeoutMs(workload), ...workload.sizes });
   return {
     key,
     name,
@@ -83,34 +86,20 @@ function toComponent(member: Member, entryPoint: string | undefined): ImportedCo
     hints,
     at,
     sizes,
+    settings,
+    unread,
     ...definedFields({
       parent,
       guess,
       skipped,
       caption: workload.caption ?? (image === undefined ? undefined : parseImageName(image).caption || undefined),
       entryPoint,
-      unread: workload.unread,
     }),
   };
 }
 
-/** Finds the request timeout of Gunicorn, uWSGI, NGINX, or HAProxy. */
-function findTimeoutMs(workload: Workload): number | undefined {
-  const command = joinCommand(workload).slice(0, 1000);
-  const flag = /gunicorn|uwsgi/.test(command) ? /(?:--timeout|--harakiri| -t)[ =](\d+)/.exec(command)?.[1] : undefined;
-  if (flag !== undefined) return parseDurationMs(flag);
-  for (const { text } of workload.configs) {
-    const [, nginx, haproxy] =
-      /^[ \t]*(?:proxy_read_timeout +(\w+)|timeout +server +(\w+))/m.exec(text.slice(0, 100_000)) ?? [];
-    // HAProxy's default unit is milliseconds.
-    const timeoutMs = parseDurationMs(nginx ?? haproxy?.replace(/^\d+$/, "$&ms"));
-    if (timeoutMs !== undefined) return timeoutMs;
-  }
-  return undefined;
-}
-
-function toConnections(source: Member): ImportedConnection[] {
-  const settings = findCallSettings(source, [...source.workload.links, ...findPoolBackends(source)]);
+function toConnections({ member: source, backends }: LimitedMember): ImportedConnection[] {
+  const settings = findCallSettings(source, backends);
   return [...source.calls].map(([target, { at, evidence, guess, skipped, consumerEvidence }]) => ({
     key: `${source.workload.key}>${target.workload.key}`,
     source: source.workload.key,
@@ -124,33 +113,6 @@ function toConnections(source: Member): ImportedConnection[] {
       settings: settings.get(target),
     }),
   }));
-}
-
-/** Returns the targets that a proxy's configuration declares. */
-function findPoolBackends({ workload: { configs }, calls }: Member): readonly Backend[] {
-  const byName = new Map([...calls.keys()].map(({ workload }) => [workload.name.toLowerCase(), workload]));
-  return (calls.size === 0 ? [] : configs).flatMap(({ text }) =>
-    readPoolServers(text).flatMap(({ host, ...server }) => {
-      const target = byName.get(host.toLowerCase());
-      return target === undefined ? [] : [{ target, ...server }];
-    }),
-  );
-}
-
-/** Lists the servers of each NGINX `upstream`, and of each HAProxy `backend` or `listen` section. */
-function readPoolServers(config: string): readonly { readonly host: string; readonly targetGroup: string }[] {
-  let pool: { readonly name: string; readonly isNginx: boolean } | null = null;
-  return config
-    .slice(0, 100_000)
-    .replace(/#.*/g, "")
-    .split(/[\n;{}]/)
-    .flatMap((statement) => {
-      const [keyword, first = "", second = ""] = statement.trim().split(/\s+/);
-      if (keyword === "upstream" || keyword === "backend" || keyword === "listen")
-        pool = { name: first, isNginx: keyword === "upstream" };
-      if (keyword !== "server" || pool === null) return [];
-      return [{ host: (pool.isNginx ? first : second).split(/[.:]/)[0] ?? "", targetGroup: pool.name }];
-    });
 }
 
 const numberSuffix = /[-_.]?\d{1,4}$/;

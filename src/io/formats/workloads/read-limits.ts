@@ -1,0 +1,213 @@
+import { kindDirectory } from "#library/catalog.ts";
+import type { JsonValue, Settings } from "#src/core/design/document.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
+import type { ImportedSizes, UnreadLimit } from "#src/io/import/imported-graph.ts";
+import { parseBytes, parseDurationMs } from "./quantities.ts";
+import type { ReadBudget } from "./read-budget.ts";
+import {
+  type HostResolver,
+  nginxTimeoutMs,
+  parseProxyMs,
+  parseWhole,
+  proxyTimeoutKeys,
+  readProxyBackends,
+  readTraefikBackends,
+} from "./read-proxy-backends.ts";
+import { readWorkers, startsServer } from "./read-workers.ts";
+import { parseCount, StatedOptions } from "./stated-options.ts";
+import { type AddressResolver, type Backend, joinCommand } from "./workload.ts";
+import { activeTargets, isActive, isApplication, type Member } from "./workload-graph.ts";
+
+export interface LimitedMember {
+  readonly member: Member;
+  readonly sizes: ImportedSizes;
+  readonly settings: Settings;
+  readonly backends: readonly Backend[];
+  readonly unread: readonly UnreadLimit[];
+}
+
+/** Reads the limits in each workload's command, variables, and configuration files. */
+export function readLimits(members: readonly Member[], resolve: AddressResolver, budget: ReadBudget): LimitedMember[] {
+  const results = members.map((member) => ({ member, ...readMember(member, resolve, budget) }));
+  // Many workloads can share a variable that only one of them uses, so it's listed at most once.
+  const owners = new Map<unknown, Member>();
+  const read = new Set<unknown>();
+  for (const { options } of results) for (const [{ at }] of options.outcomes) read.add(at);
+  const active = members.filter(isActive);
+  for (const member of [...active.filter(isApplication), ...active].reverse())
+    for (const { at } of member.workload.variables) owners.set(at, member);
+  return results.map(({ member, options, ...limits }) => {
+    const examined = new Set<unknown>([...options.outcomes.keys()].map(({ at }) => at));
+    const unread = options
+      .listUnread()
+      .filter(({ at }) => (read.has(at) ? examined.has(at) : (owners.get(at) ?? member) === member));
+    return { member, ...limits, unread: [...(member.workload.unread ?? []), ...unread] };
+  });
+}
+
+function readMember(member: Member, resolve: AddressResolver, budget: ReadBudget) {
+  const { workload } = member;
+  // A script's other programs have flags of their own.
+  const script = joinCommand(workload).slice(0, 4000).replaceAll("\\\n", " ");
+  const command = script.split(/&&|\|\||;| -- |\n(?!\s*-)/).findLast(startsServer) ?? script;
+  const options = new StatedOptions(workload, { text: command, at: { ...(workload.command[0]?.at ?? workload.at) } });
+  budget.spend(options.all.length, 0, workload.at);
+  const { sizes = {}, settings } = isApplication(member) ? readWorkers(member, command, options) : {};
+  const resolveHost: HostResolver = (address) => {
+    const host = /^(?:\w+:\/\/)?([\w.-]*)/.exec(address.toLowerCase())?.[1] ?? "";
+    const labeled = workload.links.filter(({ targetGroup }) => `${targetGroup}@docker` === address);
+    return (labeled.length > 0 ? labeled : resolve({ host }, workload)).map((item) =>
+      "target" in item ? item.target : item,
+    );
+  };
+  const weighted = workload.configs.flatMap((config) => readTraefikBackends(config, resolveHost, budget));
+  if (weighted.length > 0) options.read(/weight$/, parseWhole);
+  // The Compose reader puts this label on Traefik's connection.
+  options.read(/^TRAEFIK_\w+_SERVER_WEIGHT$/, parseWhole);
+  const proxied = readProxyBackends(options, resolveHost);
+  // A proxy's own timeout covers all its calls, so it must not cut a longer one short.
+  const timeouts = options
+    .find(proxyTimeoutKeys)
+    .map((option) => options.read(proxyTimeoutKeys, parseProxyMs, [option]) ?? 0);
+  const timeoutMs =
+    timeouts.length > 0 &&
+    Math.max(
+      ...timeouts.slice(0, 1000),
+      ...proxied.slice(0, 1000).map((backend) => Number(backend.settings?.["timeoutMs"] ?? nginxTimeoutMs)),
+    );
+  return {
+    options,
+    sizes: { ...(timeoutMs ? { timeoutMs } : {}), ...sizes, ...workload.sizes },
+    settings: { ...settings, ...readSettings(member, options) },
+    backends: [
+      ...workload.links.filter((link) => !weighted.some(({ target }) => target === link.target)),
+      ...weighted,
+      ...proxied,
+      ...(isApplication(member) ? readClientLimits(member, options, sizes) : []),
+    ],
+  };
+}
+
+/** Redis reads "1m" as 10^6 bytes and "1mb" as 2^20. Memcached counts in MiB. */
+const parseCacheBytes = (text: string, key: string): number | undefined =>
+  /max_?memory$/i.test(key)
+    ? parseBytes(text, /b$/i.test(text) ? 1024 : 1000)
+    : parseBytes(text.replace(/\d$/, "$&m"), 1024);
+
+function parseRetentionHours(text: string, key: string): number | undefined {
+  const amount = Number(text) / (/ms$/i.test(key) ? 3_600_000 : /minutes$/i.test(key) ? 60 : 1);
+  return amount > 0 ? amount : undefined;
+}
+
+/** A zone with any other key, such as the client's address, limits each client separately. */
+function parseServerRate(text: string): number | undefined {
+  const [, rate, unit] = /^(?:\$server_name|\$host|\w+) .*rate=(\d+)r\/([sm])/.exec(text) ?? [];
+  return rate === undefined ? undefined : Number(rate) / (unit === "m" ? 60 : 1);
+}
+
+function parsePolicy(text: string, key: string): string | undefined {
+  if (/least_?conn/.test(key + text)) return "least-connections";
+  return text === "roundrobin" ? "round-robin" : /hash|source|uri/.test(key + text) ? "hash" : undefined;
+}
+
+const proxies = /proxy|balancer|gateway/;
+
+type SettingRule = readonly [
+  kinds: RegExp,
+  setting: string,
+  keys: RegExp,
+  parse: (text: string, key: string) => JsonValue | undefined,
+];
+
+// biome-ignore format: a table
+const settingRules: readonly SettingRule[] = [
+  [/relational|replica/, "maxConnections", /^(?:-N|max_connections|(?:POSTGRES(?:QL)?|PG|MYSQL|MARIADB)_MAX_CONNECTIONS)$/, parseCount],
+  [/pooler/, "poolSize", /^(?:\w+_)?default_pool_size$/i, parseCount],
+  [/pooler/, "poolMode", /pool_mode$/i, (text) => text.replace("statement", "transaction")],
+  [/pooler/, "maxClientConnections", /max_client_conn$/i, parseCount],
+  [/pooler/, "waitTimeoutMs", /query_wait_timeout$/i, parseDurationMs],
+  [/^cache|key-value/, "memoryBytes", /^(?:-m|memory_limit|maxmemory|(?:REDIS|VALKEY)_MAX_?MEMORY|MEMCACHED_CACHE_SIZE)$/, parseCacheBytes],
+  [/^cache/, "eviction", /maxmemory_policy$/i, (text) => /lru|lfu|random/.exec(text)?.[0]],
+  [/^stream$/, "partitions", /^(?:kafka_(?:cfg_)?)?num_partitions$|default_topic_partitions$/i, parseCount],
+  [/^stream$/, "partitions", /^KAFKA_CREATE_TOPICS$/, (text) => parseCount(/^[^:,]+:(\d+)[^,]*$/.exec(text)?.[1] ?? "")],
+  [/^stream$/, "retentionHours", /log_retention_(?:hours|minutes|ms)$/i, parseRetentionHours],
+  [/^stream$|queue/, "maxMessageBytes", /message_max_bytes$|^max_message_size$/i, parseCount],
+  [proxies, "policy", /^(?:balance|least_conn|(?:ip_)?hash)$/, parsePolicy],
+  [proxies, "maxConnectionsPerInstance", /^max_conns$|^maxconn$/, parseCount],
+  [proxies, "queueTimeoutMs", /^timeout_queue$/, parseProxyMs],
+  [proxies, "retries", /^retries$/, parseWhole],
+  [proxies, "healthCheckIntervalMs", /^inter$/, parseProxyMs],
+  [proxies, "failedChecks", /^fall$/, parseCount],
+  [proxies, "ejectAfterFailures", /^max_fails$/, parseWhole],
+  [proxies, "ejectionMs", /^fail_timeout$/, parseProxyMs],
+  [/api-gateway/, "rateLimitPerSecond", /^limit_req_zone$/, parseServerRate],
+];
+
+function readSettings({ kind, workload }: Member, options: StatedOptions): Settings {
+  const settings: Record<string, JsonValue> = {};
+  for (const [, setting, keys, parse] of settingRules.filter(([kinds]) => kinds.test(kind))) {
+    // Outside a server line, HAProxy's maxconn limits the clients.
+    const stated = options
+      .find(keys)
+      .filter(({ key, parent }) => key !== "maxconn" || /server/.test(parent?.key ?? ""));
+    if (proxies.test(kind) && unique(stated.map(({ text }) => text)).length > 1) {
+      for (const option of stated) options.outcomes.set(option, "The value differs between targets");
+      continue;
+    }
+    const value = options.read(
+      keys,
+      (text, key) => {
+        const parsed = parse(text, key);
+        return parsed !== undefined && kindDirectory.checkSettings(kind, { [setting]: parsed }).length === 0
+          ? parsed
+          : undefined;
+      },
+      stated,
+    );
+    // A cache's memory is the total of its instances.
+    if (value !== undefined)
+      settings[setting] =
+        kind === "cache" && setting === "memoryBytes" ? Number(value) * (workload.sizes.instances ?? 1) : value;
+  }
+  return settings;
+}
+
+const urlPoolKeys = /^(?:pool(?:_size|_max_conns)?|connection_limit|max(?:imum)?_pool_size)$/;
+const sqlPoolKeys =
+  /(?:^|_)(?:db|database|pg|postgres|mysql|sql_?alchemy|hikari)_+(?:(?:max(?:imum)?_?|connection_)?pool(?:_max)?(?:_?size)?|max_open_conn(?:ection)?s)$|^(?:pool_size|(?:db|database)_max_conn(?:ection)?s)$/i;
+
+/** Reads the pool size and the timeout of an application's calls. */
+function readClientLimits(
+  member: Member,
+  options: StatedOptions,
+  { singleCoreProcesses = 1 }: ImportedSizes,
+): Backend[] {
+  const candidates = options.find(/pool|conn|timeout|overflow/i).slice(0, 200);
+  return (candidates.length === 0 ? [] : activeTargets(member)).map((target) => {
+    const name = target.workload.name.replace(/\W/g, "_").toUpperCase();
+    const named = candidates.filter(
+      ({ key }) => key.replace(/_(?:(?:REQUEST_|READ_)?TIMEOUT\w*|POOL_SIZE)$/, "") === name,
+    );
+    const inUrl = candidates.filter(
+      ({ parent }) => parent && member.calls.get(target)?.variables?.includes(parent.name),
+    );
+    const forSql = /relational|replica|pooler/.test(target.kind) ? candidates.filter(({ parent }) => !parent) : [];
+    const pool =
+      options.read(urlPoolKeys, parseCount, inUrl) ??
+      options.read(/POOL_SIZE$/, parseCount, named) ??
+      options.read(sqlPoolKeys, parseCount, forSql);
+    // Each process has its own pool, and SQLAlchemy's can overflow.
+    const connectionPool =
+      pool && singleCoreProcesses * (pool + (options.read(/max_overflow$/i, parseWhole, forSql) ?? 0));
+    // A number without a unit could be seconds or milliseconds.
+    const timeoutMs = options.read(
+      /TIMEOUT(?:_MS|_SEC(?:OND)?S)?$/,
+      (text, key) =>
+        key.endsWith("TIMEOUT") && /\d$/.test(text)
+          ? undefined
+          : parseDurationMs(key.endsWith("_MS") ? `${text}ms` : text),
+      named,
+    );
+    return { target: target.workload, settings: definedFields({ connectionPool, timeoutMs }) };
+  });
+}
