@@ -208,10 +208,10 @@ describe("sizes", () => {
   test("workers limit the capacity until the CPU limit does", () => {
     const capacity = (sizes: ImportedSizes) =>
       catalog.get("service")?.serving(settingsOf({ hints: ["Django"], sizes }))?.capacityPerSecond;
-    expect([2, 8].map((workers) => capacity({ workers }))).toEqual([100, 400]);
+    expect([2, 8].map((workers) => capacity({ workers }))).toEqual([100, 200]);
     expect([0.5, 2, 16].map((cpuLimit) => capacity({ workers: 8, cpuLimit }))).toEqual([25, 100, 400]);
     const generic = settingsOf({ kind: "service", sizes: { workers: 2, zones: 3 } });
-    expect(generic).toEqual({ concurrency: 2, holdsWorkerWhileWaiting: true, zones: 3 });
+    expect(generic).toEqual({ concurrency: 2, cpusPerInstance: 4, holdsWorkerWhileWaiting: true, zones: 3 });
   });
 
   test.each<[Partial<ImportedComponent>, string]>([

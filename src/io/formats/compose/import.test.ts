@@ -78,14 +78,16 @@ test("reads the tightest CPU limit, and lists the limits that have no setting", 
 const analyzeApi = (fields: string) =>
   analyze(
     readDesign(
-      project(`api: {build: ., ports: [80], depends_on: [db], ${fields}}`, "db: {image: postgres}")["compose.yaml"],
-      { rate: 500 },
+      project(`api: {image: python, ports: [80], depends_on: [db], ${fields}}`, "db: {image: postgres}")[
+        "compose.yaml"
+      ],
+      { rate: 100 },
     ),
   );
 
 test("doesn't report a global service as a single point of failure", () => {
   const isReported = (mode: string) =>
-    analyzeApi(`deploy: {mode: ${mode}}`).risks.some(({ title }) => /^api .*single point/.test(title));
+    analyzeApi(`deploy: {mode: ${mode}}`).risks.some(({ title }) => title.startsWith("api outage"));
   expect(["replicated", "global"].map(isReported)).toEqual([true, false]);
 });
 
@@ -99,7 +101,7 @@ describe("workers", () => {
     ["-w 2 --threads 16", 8, 2],
     ["-w 2 -k gevent", 8, 2],
   ])("gunicorn %s with a CPU limit of %d uses %d cores", (flags, cpus, cores) => {
-    const throughput = 500 * (analyzeApi(`cpus: ${cpus}, command: gunicorn shop.wsgi ${flags}`).maxLoad ?? 0);
+    const throughput = 100 * (analyzeApi(`cpus: ${cpus}, command: gunicorn shop.wsgi ${flags}`).maxLoad ?? 0);
     expect(throughput).toBeGreaterThan(45 * cores);
     expect(throughput).toBeLessThan(50.5 * cores);
   });

@@ -41,7 +41,7 @@ export function readProxyBackends(options: StatedOptions, resolve: HostResolver)
     .find(/^server(?:_template)?$/)
     .reverse()
     .flatMap((server) => {
-      const { key = "", text: targetGroup = "" } = server.parent ?? {};
+      const [key = "", targetGroup = ""] = [server.parent?.key, /^[\w.-]*/.exec(server.parent?.text ?? "")?.[0]];
       if (!/^(?:upstream|backend|listen)$/.test(key)) return [];
       const targets = resolve(server.text.split(" ")[key === "upstream" ? 0 : server.key === "server" ? 1 : 2] ?? "");
       return targets.map((target) => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { GraphResult } from "#src/io/import/graph-reader.ts";
-import { tryRead } from "#tests/support/io/read-deployment.ts";
+import { readDeployment, tryRead } from "#tests/support/io/read-deployment.ts";
 import { readGraph as readCompose } from "../compose/read-graph.ts";
 import { readGraph as readKubernetes } from "../kubernetes/read-graph.ts";
 
@@ -59,6 +59,26 @@ test("any sequence of YAML tokens gives a consistent graph or an error with a li
         expectValid(tryRead(reader, `services:\n  a: ${body.join(" ")}`));
     }),
     { numRuns: 500 },
+  );
+});
+
+test("any options give positive sizes, and keep a password out of the graph", () => {
+  const options =
+    words(`gunicorn puma celery -w -c --threads=3 workers 2 0 -1 1e999 1:4 $A { } ; = upstream backend server
+    db:80 weight=2 proxy_pass proxy_read_timeout timeout maxmemory weighted: --password=max_hunter2=1`);
+  const text = fc
+    .array(fc.oneof({ arbitrary: options, weight: 5 }, fc.constant("\n")), { size: "medium" })
+    .map((all) => all.join(" "));
+  fc.assert(
+    fc.property(names, text, text, (image, command, content) => {
+      const services = { app: { image, command, configs: ["main"] }, db: { image: "postgres" } };
+      const { graph, component } = readDeployment(
+        readCompose,
+        JSON.stringify({ services, configs: { main: { content } } }),
+      );
+      for (const size of Object.values(component("app")?.sizes ?? {})) expect(size).toBeGreaterThan(0);
+      expect(JSON.stringify(graph)).not.toMatch(/hunter2|null/);
+    }),
   );
 });
 

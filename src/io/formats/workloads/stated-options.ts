@@ -87,11 +87,11 @@ export class StatedOptions {
 const reference =
   /\$(\w+)|\$\{(\w+)(?:(?::-?|-)([\w.]{1,40}))?\}|(?:<%= *)?(?:int\(|Integer\()?(?:os\.getenv|os\.environ(?:\.get)?|ENV(?:\.fetch)?)[([]["'](\w+)["'](?:, *["']?(\w+)["']?)?[)\]](?: (?:\{|\|\|) (\d+)(?: \})?)?\)?(?:\.to_i)?(?: *%>)?/g;
 const urlParameter = /(?:[?&]|;(?= ?max))([a-z_ ]{1,40})=(\d+)(?=[&;]|$)/gi;
-const attribute = /(?<![\w-])([a-z][\w-]{0,40})(?:="?|: )(\d[\w/]*)/gi;
-const serverParameter = / ([a-z][\w-]{0,40})[= ](\d\w*)(?= |$)/g;
+const attribute = /(?<![^ ,"])([a-z][\w-]{0,40})(?:="?|: )(\d[\w/]*)/gi;
+const serverParameter = /(?:^| )([a-z][\w-]{0,40})[= ](\d\w*)(?= |$)/g;
 
-function readPairs(parent: Option, pattern: RegExp): Option[] {
-  return [...parent.text.slice(0, 1000).matchAll(pattern)].map(([, name = "", text = ""]) => ({
+function readPairs(parent: Option, pattern: RegExp, source = parent.text): Option[] {
+  return [...source.slice(0, 1000).matchAll(pattern)].map(([, name = "", text = ""]) => ({
     ...parent,
     name,
     key: toKey(name),
@@ -138,7 +138,9 @@ function readStatements({ text, at: { file, line } }: SourceText): Option[] {
       if (name !== undefined && !isSecretName(name.replace(/_pass$/, ""))) {
         const isSection = !end && !separator && /^(?:global|defaults|frontend|backend|listen)$/.test(name);
         if (isSection) blocks.length = 0;
-        const value = rest.replace(/["']|,$/g, "").replace(/\w+_\w+/g, (word) => constants.get(word) ?? word);
+        const value = rest
+          .replace(/["']|,(?: \w+:.*)?$/g, "")
+          .replace(/\w+_\w+/g, (word) => constants.get(word) ?? word);
         const key = [...mappings.map((mapping) => mapping.key), toKey(name)].join("_");
         option = {
           name,
@@ -147,7 +149,7 @@ function readStatements({ text, at: { file, line } }: SourceText): Option[] {
           at: { file, line: line + index },
           parent: blocks.at(-1),
         };
-        options.push(option, ...readPairs(option, name.endsWith("server") ? serverParameter : attribute));
+        options.push(option, ...readPairs(option, name.endsWith("server") ? serverParameter : attribute, rest));
         if (isSection) blocks.push(option);
         if (separator === "=" && parseCount(value)) constants.set(name, value);
         if (separator === ":" && rest === "" && !end) mappings.push({ indent, key: toKey(name) });
