@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -36,4 +36,43 @@ test("compare fails if a lower CPU limit overloads the design", () => {
   const { status, stdout } = runCli(["compare", before, after, "--rate", "100", "--check"]);
   expect(stdout).toMatch(/Cannot handle peak load.*Max throughput: 50\sreq\/s.*1 new risk.*api: CPU limit 2 → 0\.1/s);
   expect(status).toBe(1);
+});
+
+function writeOverlays(name: string, replicas: Readonly<Record<string, number>>): string {
+  const [fixture, project] = ["tests/import-fixtures/kustomize/replicas", join(folder, name)];
+  cpSync(join(fixture, "base"), join(project, "base"), { recursive: true });
+  for (const [overlay, count] of Object.entries(replicas)) {
+    cpSync(join(fixture, "overlays/production"), join(project, "overlays", overlay), { recursive: true });
+    const patch = join(project, "overlays", overlay, "replicas.yaml");
+    writeFileSync(patch, readFileSync(patch, "utf8").replace("8", `${count}`));
+  }
+  return project;
+}
+
+const original = writeOverlays("original", { production: 8, staging: 2, "us-prod": 8 });
+
+test.each([
+  [
+    "cut",
+    { "eu-prod": 8, production: 1, staging: 2 },
+    1,
+    /cut \(production\).*us-prod was removed.*eu-prod was added.*8 → 1/s,
+  ],
+  [
+    "next",
+    { production: 8, staging: 1, "us-prod": 8 },
+    0,
+    /Nothing changed in production. Environment staging changed/,
+  ],
+  ["region", { production: 8, staging: 2, "us-prod": 1 }, 1, /us-prod changed and now fails/],
+])("compare pairs environments by name: %s", (name, replicas, status, output) => {
+  const result = runCli(["compare", original, writeOverlays(name, replicas), "--rate", "3000", "--check"]);
+  expect(result).toMatchObject({ status, stdout: expect.stringMatching(output) });
+});
+
+test("doesn't follow a link out of the imported folder", () => {
+  const project = writeOverlays("linked", { production: 8 });
+  rmSync(join(project, "base"), { recursive: true });
+  symlinkSync(join(original, "base"), join(project, "base"));
+  expect(runCli(["analyze", project]).stderr).toContain("isn't among the imported files");
 });

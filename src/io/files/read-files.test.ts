@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { openFiles } from "../open-file.ts";
+import { needsConversion } from "./identify-file.ts";
 import { readFilesOnDemand } from "./read-files-on-demand.ts";
 
 const compose = "services:\n  api:\n    build: .\n    depends_on: [db]\n  db:\n    image: postgres:16\n";
@@ -24,6 +25,41 @@ test.each([
   ['{"format": "plimsoll", "version": 1, "nodes": [{"id": "a", "kind": "cahce"}]}', /cahce/],
 ])("says what to do about %j", (text, advice) => {
   expect(() => open(toFiles({ file: text }))).toThrow(advice);
+});
+
+test.each([
+  ["Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n", /Helm.*helm template/],
+  ["template.yaml", "Transform: AWS::Serverless-2016-10-31\nResources:\n", /SAM.*cfn-diagram/],
+  ["stack.json", '{"Resources": {"A": {"Type": "AWS::SQS::Queue"}}}', /CloudFormation.*cfn-diagram/],
+  ["serverless.yml", "service: a\nprovider:\n  name: aws\nfunctions:\n", /Serverless.*serverless package/],
+  ["a.dot", "// Shop\ndigraph G {\n  web -> api\n  api -> db\n}", /DOT.*graphviz2drawio/],
+  ["a.gv", "graph { a -- b }", /DOT/],
+  ["a.json", '[{"traceId": "1", "kind": "SERVER", "localEndpoint": {}}]', /Zipkin.*OTLP/],
+  ["main.bicep", "resource a 'Microsoft.Web/sites@2022-03-01' = {\n  name: 'a'\n}", /Bicep/],
+  ["a.json", '{"$schema": "deploymentTemplate.json#", "resources": [{"apiVersion": "1", "kind": "Storage"}]}', /ARM/],
+  ["kustomization.yaml", "resources:\n  - ../base\n", /parent folder.*kubectl kustomize/],
+])("names the format of %s as a file, in a folder, and as pasted text", (path, text, advice) => {
+  for (const files of [
+    toFiles({ [path]: text }),
+    toFiles({ "0.md": "Hi", [path]: text }, true),
+    toFiles({ "-": text }),
+  ])
+    expect(() => open(files)).toThrow(advice);
+  expect(needsConversion(text)).toBe(true);
+});
+
+test("reports a folder's unused formats, and doesn't read fragments of a chart", () => {
+  const folder = {
+    "README.md": "```mermaid\nflowchart LR\n  a --> b\n```",
+    "chart/Chart.yaml": "apiVersion: v2\nname: shop\nversion: 1.0.0\n",
+    "chart/templates/a.yaml": "apiVersion: v1\nkind: Service\nmetadata: {name: a}",
+  };
+  const notesOf = (texts: Record<string, string>) => {
+    const opened = openFiles(toFiles(texts, true), {});
+    return opened.ok && opened.value.notes.map(({ message }) => message).join();
+  };
+  expect(notesOf(folder)).toMatch(/Skipped chart\/Chart.yaml.*helm template/);
+  expect(notesOf({ ...folder, "compose.yaml": compose })).toContain("Skipped README.md (Mermaid)");
 });
 
 test("gives the same design for any line ending or encoding, and inside a code fence", () => {

@@ -57,13 +57,13 @@ export function buildOverlay(file: SourceFile, files: ManifestFiles, warnings: I
 function applyKustomization(file: SourceFile, outer: Build): void {
   const build = { ...outer, stack: [...outer.stack, file.path] };
   const [root] = build.files.parse(file);
-  for (const [key, step] of steps) for (const entry of itemsAt(root, key)) step(entry, build);
-  for (const [key, value] of fieldsAt(root)) {
-    if (
-      steps.has(key) ||
-      /^(?:apiVersion|kind|metadata|buildMetadata|helmGlobals|(?:sort|generator)Options)$/.test(key)
-    )
-      continue;
+  const fields = new Map(fieldsAt(root).map(([key, value]) => [key.toLowerCase(), { key, value }]));
+  for (const [key, step] of steps) {
+    for (const entry of itemsAt(fields.get(key.toLowerCase())?.value)) step(entry, build);
+    fields.delete(key.toLowerCase());
+  }
+  for (const { key, value } of fields.values()) {
+    if (/^(?:apiVersion|kind|metadata|buildMetadata|helmGlobals|(?:sort|generator)Options)$/.test(key)) continue;
     const reason = key.startsWith("helm") ? 'it needs "kubectl kustomize --enable-helm"' : needsKubectl;
     for (const entry of itemsAt(value)) build.skip(`The ${key.slice(0, 40)} entry`, reason, entry);
   }

@@ -5,6 +5,7 @@ import { type Edit, editAt, mapValues } from "./patches.ts";
 
 /** A manifest during a build. Patches and references can use any name that it has had. */
 export class BuildResource {
+  readonly kinds = new Set<string>();
   readonly names = new Set<string>();
   readonly namespaces = new Set<string>();
   /** The prefixes and suffixes so far, which tell apart the copies of a base that's included twice. */
@@ -48,6 +49,7 @@ export class BuildResource {
 
   #set(node: YamlNode): void {
     this.node = node;
+    this.kinds.add(this.kind);
     this.names.add(this.name);
     this.namespaces.add(this.namespace);
   }
@@ -57,7 +59,7 @@ export class BuildResource {
     this.#budget.spend(0.5, 0, this.node.at);
     const [version = "", group = ""] = (textAt(this.node, "apiVersion") ?? "").split("/").reverse();
     const values = {
-      kind: [this.kind],
+      kind: this.kinds,
       name: this.names,
       namespace: this.namespaces,
       group: [group],

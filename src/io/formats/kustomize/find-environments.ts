@@ -175,7 +175,8 @@ export function findEnvironments(input: ReadInput): {
     ),
   );
   const rest = toEnvironment(groups.length === 0 ? "" : "other manifests", shared);
-  if (groups.length === 0 || (rest.workloadCount > 0 && groups.every(({ members }) => isComplete(members))))
-    environments.push(rest);
-  return { environments, unlisted };
+  if (groups.some(({ members }) => !isComplete(members))) return { environments, unlisted };
+  return groups.length === 0 || rest.workloadCount > 0
+    ? { environments: [...environments, rest], unlisted }
+    : { environments, unlisted: [...unlisted, ...shared.map(({ file }) => file)] };
 }

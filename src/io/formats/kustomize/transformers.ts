@@ -122,7 +122,7 @@ export function expandVars(resources: readonly BuildResource[], owners: Readonly
       return { at: node.at, text: pieces.join(value) };
     };
     const expandField = (node: YamlNode, key: string): YamlNode =>
-      /^(?:env|args|command|mountPath|labels|annotations|hosts?)$/.test(key) ? mapValues(node, expand) : node;
+      /^(?:env|args|command|mountPath|ports|labels|annotations|hosts?)$/.test(key) ? mapValues(node, expand) : node;
     for (const resource of resources) resource.replace(mapValues(resource.node, expandField));
   }
 }
