@@ -48,7 +48,7 @@ export function buildOverlay(file: SourceFile, files: ManifestFiles, warnings: I
   const build: Build = { files, resources: [], stack: [], vars: new Map(), nameReferences: [], skip };
   applyKustomization(file, build);
   updateReferences(build.resources, build.nameReferences);
-  expandVars(build.resources, build.vars);
+  expandVars(build.resources, build.vars, files.budget);
   return build.resources
     .map(({ node }) => node)
     .filter((node) => textAt(node, "metadata", "annotations", "config.kubernetes.io/local-config") !== "true");

@@ -1,7 +1,14 @@
+import { getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import { ReadError } from "../workloads/read-error.ts";
 import { nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
-import { type Edit, editAt, mapValues } from "./patches.ts";
+import { type Edit, editAt } from "./patches.ts";
+
+const sizes = new WeakMap<YamlNode, number>();
+
+/** Counts the values in a node, and one more for every 100 characters. */
+const sizeOf = (node: YamlNode): number =>
+  getOrCreate(sizes, node, () => 1 + (node.text?.length ?? 0) / 100 + sumBy([...(node.items ?? node.fields?.values() ?? [])], sizeOf));
 
 /** A manifest during a build. Patches and references can use any name that it has had. */
 export class BuildResource {
@@ -33,10 +40,7 @@ export class BuildResource {
 
   /** Charges for the whole manifest, because each copy of a value into itself doubles its size. */
   replace(node: YamlNode): void {
-    mapValues(node, (value) => {
-      this.#budget.spend(0.5, (value.text?.length ?? 0) / 10, value.at);
-      return value;
-    });
+    this.#budget.spend(sizeOf(node), 0, node.at);
     this.#set(node);
   }
 

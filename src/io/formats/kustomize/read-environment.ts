@@ -21,7 +21,8 @@ export function readEnvironment(input: ReadInput): EnvironmentManifests {
   const { environments, unlisted } = findEnvironments(input);
   const names = environments.map(({ name }) => name);
   const [best] = environments
-    .toSorted(ascending(({ workloadCount }) => -workloadCount))
+    .toSorted(ascending(({ name }) => name.length))
+    .sort(ascending(({ workloadCount }) => -workloadCount))
     .sort(ascending(({ name }) => rankEnvironment(name)));
   const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
   const selected = names.length === 1 ? 0 : (page ?? names.indexOf(best?.name ?? ""));

@@ -1,5 +1,5 @@
 import { indexBy } from "../workloads/collections.ts";
-import { ReadError } from "../workloads/read-error.ts";
+import type { ReadBudget } from "../workloads/read-budget.ts";
 import {
   countAt,
   fieldsAt,
@@ -111,20 +111,23 @@ export function applyReplacement(resources: readonly BuildResource[], entry: Yam
 }
 
 /** @param owners the resource that each entry of `vars` refers to */
-export function expandVars(resources: readonly BuildResource[], owners: ReadonlyMap<YamlNode, BuildResource>): void {
-  for (const [entry, owner] of owners) {
+export function expandVars(resources: readonly BuildResource[], owners: ReadonlyMap<YamlNode, BuildResource>, budget: ReadBudget): void {
+  if (owners.size === 0) return;
+  const values = new Map<string, string | undefined>();
+  for (const [entry, { node }] of owners) {
     const path = textAt(entry, "fieldref", "fieldpath") ?? textAt(entry, "fieldref", "fieldPath");
-    const [reference, value] = [`$(${textAt(entry, "name")})`, valueAt(owner.node, toSteps(path))?.text];
-    const expand = (node: YamlNode): YamlNode => {
-      const pieces = node.text?.split(reference) ?? [];
-      if (value === undefined || pieces.length < 2) return node;
-      if (pieces.length * value.length > 1e6) throw new ReadError("The variable expands to too much text.", entry.at);
-      return { at: node.at, text: pieces.join(value) };
-    };
-    const expandField = (node: YamlNode, key: string): YamlNode =>
-      /^(?:env|args|command|mountPath|ports|labels|annotations|hosts?)$/.test(key) ? mapValues(node, expand) : node;
-    for (const resource of resources) resource.replace(mapValues(resource.node, expandField));
+    values.set(`$(${textAt(entry, "name")})`, valueAt(node, toSteps(path))?.text);
   }
+  const expand = (node: YamlNode): YamlNode => {
+    const text = node.text?.replace(/\$\([\w.-]+\)/g, (reference) => {
+      budget.spend(0, values.get(reference)?.length ?? 0, node.at);
+      return values.get(reference) ?? reference;
+    });
+    return text === undefined ? node : { at: node.at, text };
+  };
+  const expandField = (node: YamlNode, key: string): YamlNode =>
+    /^(?:env|args|command|mountPath|ports|labels|annotations|hosts?)$/.test(key) ? mapValues(node, expand) : node;
+  for (const resource of resources) resource.replace(mapValues(resource.node, expandField));
 }
 
 /** The kind that a field refers to, and the field's path. */
