@@ -1,4 +1,7 @@
+import type { DesignEdge } from "#src/core/design/document.ts";
 import { published, quantity, type SettingSource } from "#src/core/design/setting-builders.ts";
+import { definedFields } from "#src/core/util/collections.ts";
+import type { ComponentKind } from "./kind.ts";
 
 interface HealthCheckDefaults {
   readonly healthCheckIntervalMs: number;
@@ -66,6 +69,13 @@ export function healthCheckSettings({
       advanced: true,
     }),
   };
+}
+
+/** Returns a caller's raw settings with the health check that one of its connections sets. */
+export function withEdgeHealthCheck(kind: ComponentKind, raw: unknown, { settings = {} }: DesignEdge): unknown {
+  const { healthCheckIntervalMs, failedChecks } = settings;
+  if ((healthCheckIntervalMs ?? failedChecks) === undefined || !("failedChecks" in kind.resolve(raw))) return raw;
+  return { ...(raw as object), ...definedFields({ healthCheckIntervalMs, failedChecks }) };
 }
 
 /** Returns the worst-case time from a target's failure until it stops receiving traffic. */

@@ -60,6 +60,13 @@ const handshakes = [
   { value: "quic", title: "QUIC: 1 round trip" },
 ] as const;
 
+const healthCheck = {
+  help: "Overrides the caller's setting for this target, if the caller runs health checks.",
+  source: byDefinition,
+  advanced: true,
+  group: "Failures",
+};
+
 const settings = {
   mode: sparseSetting(choice(modes.map(({ value }) => value)), {
     title: "Mode",
@@ -347,6 +354,16 @@ const settings = {
     source: published("J. Dean and L. A. Barroso, The Tail at Scale", "secondary", "2013"),
     advanced: true,
     group: "Failures",
+  }),
+  healthCheckIntervalMs: sparseSetting(integerIn({ least: 0, most: 1e9 }), {
+    ...healthCheck,
+    title: "Health check interval",
+    unit: "ms",
+  }),
+  failedChecks: sparseSetting(integerIn({ least: 1, most: 1000 }), {
+    ...healthCheck,
+    title: "Unhealthy threshold",
+    unit: "count",
   }),
 };
 

@@ -1,5 +1,5 @@
 import type { ProxyCall, Upstream, UpstreamPolicy } from "#src/core/engine/model/upstream.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, maxBy, sumBy } from "#src/core/util/collections.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { checkedDependencies } from "./deep-health-checks.ts";
 
@@ -40,6 +40,7 @@ export function findUpstreams(resolved: ResolvedDesign): ReadonlyMap<number, Ups
     for (const edges of interchangeableEdges(resolved.edges.filter(({ source }) => source.index === node.index))) {
       const upstream: Upstream = {
         ...policy,
+        healthCheck: slowestHealthCheck(policy, edges),
         id: edges[0]?.index ?? -1,
         maxConnections: total(policy.maxConnections),
         queueLimit: total(policy.queueLimit),
@@ -58,6 +59,17 @@ export function findUpstreams(resolved: ResolvedDesign): ReadonlyMap<number, Ups
     }
   }
   return upstreams;
+}
+
+/** Copies share one health check, although each connection can set its own. */
+function slowestHealthCheck({ healthCheck }: UpstreamPolicy, edges: readonly ResolvedEdge[]): Upstream["healthCheck"] {
+  if (healthCheck === null) return null;
+  const checks = edges.map((edge) => ({
+    ...healthCheck,
+    intervalMs: edge.healthCheckIntervalMs ?? healthCheck.intervalMs,
+    failedChecks: edge.failedChecks ?? healthCheck.failedChecks,
+  }));
+  return maxBy(checks, ({ intervalMs, failedChecks }) => intervalMs * failedChecks) ?? healthCheck;
 }
 
 export function instanceCountOf({ serving }: ResolvedNode): number {

@@ -1,3 +1,4 @@
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Arrivals } from "#src/core/design/document.ts";
 import { equivalentCacheConfig } from "#src/core/engine/caching/equivalent-cache-config.ts";
@@ -105,8 +106,8 @@ function slowestHealthChecks(
 ): ReadonlyMap<number, number> {
   const slowest = new Map<number, number>();
   // A proxy with an upstream policy runs its own health checks.
-  for (const { source, target } of edges.filter((edge) => upstreamPolicyOf(edge) === null)) {
-    const ms = timeOf(source.kind, source.rawSettings);
+  for (const { source, target, edge } of edges.filter((call) => upstreamPolicyOf(call) === null)) {
+    const ms = timeOf(source.kind, withEdgeHealthCheck(source.kind, source.rawSettings, edge));
     if (ms !== null) slowest.set(target.index, Math.max(ms, slowest.get(target.index) ?? 0));
   }
   return slowest;

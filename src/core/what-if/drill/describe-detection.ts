@@ -1,3 +1,4 @@
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
@@ -30,11 +31,13 @@ export function findDetector({ failover, calls, catalog, name, node }: OutageFac
   }
   const times = new Map<string, number>();
   let isConfigured = true;
-  for (const { from } of calls) {
-    const ms = catalog.get(from.kind)?.detectionMs(settingsOf(from)) ?? null;
+  for (const { from, edge } of calls) {
+    const kind = catalog.get(from.kind);
+    const ms = kind?.detectionMs(withEdgeHealthCheck(kind, settingsOf(from), edge)) ?? null;
     if (ms === null) continue;
     times.set(from.name ?? from.id, ms);
-    isConfigured &&= (from.settings?.["healthCheckIntervalMs"] ?? from.settings?.["sessionTimeoutMs"]) !== undefined;
+    const settings = { ...from.settings, ...edge.settings };
+    isConfigured &&= (settings["healthCheckIntervalMs"] ?? settings["sessionTimeoutMs"]) !== undefined;
   }
   return times.size === 0
     ? null

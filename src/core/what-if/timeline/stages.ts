@@ -1,3 +1,4 @@
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { autoSizeCounts } from "#src/core/compile/auto-size-counts.ts";
 import { replacementMs } from "#src/core/compile/rolling-deployment.ts";
@@ -157,10 +158,10 @@ function detectionTimes(
 ): readonly (readonly [string, number])[] {
   const times = new Map<string, number>();
   for (const { edge, retries, proxy } of model.calls) {
-    const { source, target } = resolved.edges[edge] ?? {};
+    const { source, target, edge: record } = resolved.edges[edge] ?? {};
     const id = target?.node.id ?? "";
     if (!left.has(id) || state.failedInstances?.has(id) || (proxy && retries > 0)) continue;
-    const ms = source?.kind.detectionMs(source.rawSettings) ?? 0;
+    const ms = (record && source?.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record))) ?? 0;
     if (ms > (times.get(id) ?? 0)) times.set(id, ms);
   }
   return [...times];
