@@ -1,11 +1,12 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { busyCpus } from "#src/core/component-api/cpu-settings.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
-import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
+import type { DesignEdge, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { presetForName, presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { definedFields } from "#src/core/util/collections.ts";
-import { clamp } from "#src/core/util/numbers.ts";
+import { definedFields, groupBy, maxBy } from "#src/core/util/collections.ts";
+import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { replicationFactorKey, withAmounts } from "../text-syntax/plan-settings.ts";
 import type { ImportedComponent, ImportedSizes, UnreadLimit } from "./imported-graph.ts";
@@ -75,7 +76,21 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
   const known = { ...presetForNode(sized), ...sized.settings };
   if (workers !== undefined && roleOf(node.kind) === "server" && known["productId"] === undefined)
     sized = withValidSettings(sized, { holdsWorkerWhileWaiting: known["holdsWorkerWhileWaiting"] ?? true });
+  const target = autoscaling?.targetCpus && utilizationAt(sized, autoscaling.targetCpus);
+  apply("autoscaling", { targetUtilization: clamped("targetUtilization", target) });
   return { node: sized, unread };
+}
+
+/** Returns the utilization of an instance that uses this many vCPUs. */
+function utilizationAt(node: DesignNode, cpus: number): number | undefined {
+  const [kind, settings] = [catalog.get(node.kind), { ...presetForNode(node), ...node.settings }];
+  if (kindDirectory.checkSettings(node.kind, settings).length > 0) return undefined;
+  const [serving, cpu] = [kind?.serving(settings), kind?.deployment(settings)?.cpu];
+  if (!serving) return undefined;
+  const saturated = cpu
+    ? (cpu.usable * serving.capacityPerSecond) / cpu.capacityPerSecond
+    : busyCpus({ ...kind?.resolve(settings), concurrency: serving.concurrency });
+  return roundToDigits(cpus / saturated, 12);
 }
 
 function fieldOf({ kind }: DesignNode, key: string): SettingField | undefined {
@@ -95,19 +110,44 @@ function explainRejection(attribute: string, node: DesignNode, values: OptionalS
  * check on each router in front of it.
  */
 export function applyCallerSizes({ nodes, edges }: Draft, sizesById: ReadonlyMap<string, ImportedSizes>): void {
-  const setHealthCheck = (id: string, check: ImportedSizes["healthCheck"]): void => {
-    const router = nodes.get(id);
-    const values = { healthCheckIntervalMs: check?.intervalMs, failedChecks: check?.failureThreshold };
-    if (router !== undefined) nodes.set(id, withValidSettings(router, values));
+  const checkOf = (id = ""): Settings => {
+    const check = sizesById.get(id)?.healthCheck;
+    return check ? { healthCheckIntervalMs: Math.round(check.intervalMs), failedChecks: check.failureThreshold } : {};
   };
-  for (const [id, { healthCheck }] of sizesById) setHealthCheck(id, healthCheck);
-  for (const edge of edges.values()) {
-    const { healthCheck, timeoutMs = 0 } = sizesById.get(edge.target) ?? {};
-    if (edge.drawnOnly === true) continue;
-    setHealthCheck(edge.source, healthCheck);
-    const hasOwnTimeout = nodes.get(edge.target)?.settings?.["longestAnswerMs"] !== undefined;
-    if (timeoutMs > 0 && Number.isFinite(timeoutMs) && !hasOwnTimeout)
-      edges.set(edge.id, { ...edge, settings: { timeoutMs, ...edge.settings } });
+  const detectionMs = ({ target }: DesignEdge): number => {
+    const { intervalMs = 0, failureThreshold = 0 } = sizesById.get(target)?.healthCheck ?? {};
+    return intervalMs * failureThreshold;
+  };
+  const timeoutOf = (edge?: DesignEdge): number => Number(edge?.settings?.["timeoutMs"] ?? 0);
+  const outgoing = groupBy(
+    [...edges.values()].filter(({ drawnOnly }) => drawnOnly !== true),
+    ({ source }) => source,
+  );
+  for (const [id, node] of [...nodes]) {
+    const calls = outgoing.get(id) ?? [];
+    const slowest = maxBy(calls, detectionMs);
+    // A route's timeout replaces the gateway's, which would otherwise cap it.
+    const gatewayMs = { ...presetForNode(node), ...node.settings }["longestAnswerMs"];
+    const longestMs = timeoutOf(maxBy(calls, timeoutOf));
+    const isRaised = typeof gatewayMs === "number" && longestMs > gatewayMs;
+    const checked = withValidSettings(node, { ...checkOf(id), ...checkOf(slowest?.target) });
+    nodes.set(id, withValidSettings(checked, { longestAnswerMs: isRaised ? longestMs : undefined }));
+    for (const edge of calls) {
+      const { timeoutMs = 0 } = sizesById.get(edge.target) ?? {};
+      const hasOwnTimeout = nodes.get(edge.target)?.settings?.["longestAnswerMs"] !== undefined;
+      const check = checkOf(edge.target);
+      const isFaster = slowest !== undefined && detectionMs(edge) < detectionMs(slowest);
+      const shortestMs = Math.min(
+        timeoutOf(edge) || (isRaised ? gatewayMs : Number.POSITIVE_INFINITY),
+        timeoutMs > 0 && !hasOwnTimeout ? timeoutMs : Number.POSITIVE_INFINITY,
+      );
+      const settings = {
+        ...(isFaster && withValidSettings(node, check) !== node && check),
+        ...edge.settings,
+        ...(Number.isFinite(shortestMs) && { timeoutMs: shortestMs }),
+      };
+      if (Object.keys(settings).length > 0) edges.set(edge.id, { ...edge, settings });
+    }
   }
 }
 

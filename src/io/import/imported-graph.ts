@@ -34,7 +34,13 @@ export interface ImportedSizes {
   readonly cpus?: number;
   /** The ID of the managed service that runs the component, such as "aurora". */
   readonly hosting?: string;
-  readonly autoscaling?: { readonly min: number; readonly max: number; readonly targetUtilization?: number };
+  readonly autoscaling?: {
+    readonly min: number;
+    readonly max: number;
+    readonly targetUtilization?: number;
+    /** The target as vCPUs in use per instance. */
+    readonly targetCpus?: number;
+  };
   readonly healthCheck?: {
     readonly intervalMs: number;
     readonly failureThreshold: number;

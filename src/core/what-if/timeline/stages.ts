@@ -1,8 +1,8 @@
-import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { autoSizeCounts } from "#src/core/compile/auto-size-counts.ts";
 import { replacementMs } from "#src/core/compile/rolling-deployment.ts";
 import { defaultEffectAmounts, isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
+import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";

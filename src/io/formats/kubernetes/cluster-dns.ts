@@ -27,7 +27,7 @@ export function createClusterDns(deployed: readonly Deployed[], manifests: Manif
     if (known !== undefined) return known;
 
     const { node, namespace, name } = service;
-    const selector = fieldsAt(node, "spec", "selector");
+    const selector = fieldsAt(nodeAt(node, "spec", "selector", "matchLabels") ?? nodeAt(node, "spec", "selector"));
     const candidates =
       minBy(
         selector.map(([key, { text }]) => byLabel.get(`${namespace} ${key}=${text}`) ?? []),

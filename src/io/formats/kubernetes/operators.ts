@@ -1,9 +1,9 @@
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
-import { parseBytes } from "../workloads/quantities.ts";
-import { collect, countAt, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
+import { collect, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
-import { readResources } from "./read-pod.ts";
+import { parseMemory, readResources } from "./read-sizes.ts";
+import { take, takeCount } from "./unread-limits.ts";
 
 /**
  * The custom resources of common operators: the kind, part of the API group, the product, and the path of the instance
@@ -43,6 +43,10 @@ const operators: readonly (readonly [kind: string, group: string, product: strin
   ["OpenTelemetryCollector", "opentelemetry", "OpenTelemetry collector", "replicas"],
 ];
 
+const resourcePaths = "resources kubernetesConfig.resources podTemplate.spec.containers.resources";
+const storagePaths =
+  "storage.size storage.volumes.size volume.size persistence.storage volumeClaimTemplates.spec.resources.requests.storage dataVolumeClaimSpec.resources.requests.storage";
+
 /** These products run one primary, and their other instances follow it. */
 const singlePrimary =
   /^(?:Cluster|postgresql|PostgresCluster|PerconaPGCluster|InnoDBCluster|MariaDB|RedisReplication|RedisFailover|Dragonfly)$/;
@@ -58,15 +62,17 @@ export function readOperatorResource(
   const pools = (kind === "Kafka" ? manifests.ofKind("KafkaNodePool") : [])
     .filter((pool) => textAt(pool.node, "metadata", "labels", "strimzi.io/cluster") === name)
     .filter((pool) => itemsAt(pool.node, "spec", "roles").some(({ text }) => text === "broker"))
-    .flatMap((pool) => itemsAt(pool.node, "spec", "replicas"));
-  const counts = collect(spec, countPath);
-  const count = sumBy(pools.length > 0 ? pools : counts, (item) => countAt(item) ?? 0) || 1;
-  const storage =
-    textAt(spec, "storage", "size") ?? textAt(spec, "volume", "size") ?? textAt(spec, "persistence", "storage");
+    .flatMap((pool) => itemsAt(pool.node, "spec"));
+  const counts = pools.length > 0 ? pools.flatMap((pool) => itemsAt(pool, "replicas")) : collect(spec, countPath);
+  const count = sumBy(counts, (item) => takeCount(item) ?? 0) || 1;
+  // Sizes are next to the count, or at the top.
+  const sections = [...pools, ...collect(spec, countPath.replace(/\.?\w+$/, "")), spec];
+  const find = (paths: string) =>
+    sections.flatMap((section) => paths.split(" ").flatMap((path) => collect(section, path)))[0];
   const sizes = {
     ...(singlePrimary.test(kind) && count > 1 ? { standbys: count - 1 } : { instances: count }),
-    ...readResources(nodeAt(spec, "resources") ?? nodeAt(spec, "kafka", "resources")),
-    ...definedFields({ storageBytes: parseBytes(storage, 1000) }),
+    ...readResources(find(resourcePaths)),
+    ...definedFields({ storageBytes: take(parseMemory, find(storagePaths)) }),
   };
   return { product, sizes };
 }

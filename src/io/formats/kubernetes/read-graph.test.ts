@@ -1,35 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { stringify } from "yaml";
+import { env, type Fields, read, resource, service, toYaml, workload } from "#tests/support/io/manifests.ts";
 import { readDeployment, tryRead } from "#tests/support/io/read-deployment.ts";
 import { detect } from "./detect.ts";
 import { readGraph } from "./read-graph.ts";
 
-type Fields = Readonly<Record<string, unknown>>;
-
-/** `path` is "name" or "namespace/name". */
-function resource(kind: string, path: string, fields: Fields, apiVersion = "v1"): Fields {
-  const [name, namespace] = path.split("/").reverse();
-  return { apiVersion, kind, metadata: { name, namespace }, ...fields };
-}
-
-function workload(
-  path: string,
-  container: Fields = {},
-  { kind = "Deployment", pod = {}, app = path, ...spec }: Fields = {},
-): Fields {
-  const containers = [{ name: "main", image: "acme/app", ...container }];
-  const template = { metadata: { labels: { app, team: "a" } }, spec: { containers, ...(pod as Fields) } };
-  return resource(String(kind), path, { spec: { ...spec, template } });
-}
-
-const service = (path: string, app = path, spec: Fields = {}) =>
-  resource("Service", path, { spec: { selector: { app, team: "a" }, ...spec } });
-const env = (values: Readonly<Record<string, string>>) => ({
-  env: Object.entries(values).map(([name, value]) => ({ name, value })),
-});
-const toYaml = (resources: readonly Fields[], indent = 2) =>
-  resources.map((item) => stringify(item, { indent })).join("---\n");
-const read = (...resources: readonly Fields[]) => readDeployment(readGraph, toYaml(resources));
 const database = [workload("pg", { image: "postgres:16" }, { kind: "StatefulSet" }), service("db", "pg")];
 
 describe("addresses", () => {
@@ -141,15 +115,6 @@ describe("entry points", () => {
     expect(read(...apps, ...ingresses, controller).calls).toEqual(["edge -> a", "edge -> b"]);
   });
 
-  test("reads the backends and the timeout of an HTTPRoute", () => {
-    const rules = [{ backendRefs: [{ name: "a" }, { name: "b", weight: 0 }], timeouts: { request: "2s" } }];
-    const { calls, component } = read(
-      ...apps,
-      resource("HTTPRoute", "r", { spec: { parentRefs: [{ name: "public" }], rules } }),
-    );
-    expect([calls, component("public")?.sizes]).toEqual([["public -> a"], { timeoutMs: 2000 }]);
-  });
-
   test("guesses that a frontend without addresses calls the services that nothing else calls", () => {
     const ports = [{ containerPort: 80 }];
     const orders = workload("orders", { ports, ...env({ TAX_HOST: "tax" }) });
@@ -182,7 +147,7 @@ describe("workloads", () => {
     expect(api?.caption).toBe("app:3");
     expect(api?.sizes).toEqual({
       instances: 2,
-      autoscaling: { min: 2, max: 9, targetUtilization: 0.6 },
+      autoscaling: { min: 2, max: 9, targetCpus: 0.6 * 9.25 },
       cpuRequest: 0.25,
       cpuLimit: 2,
       memoryBytes: 2 ** 30,

@@ -1,5 +1,6 @@
+import { appendTo } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
-import type { ImportedComponent, ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
+import type { ImportedComponent, ImportedGraph, ImportWarning, UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { readEnvironment } from "../kustomize/read-environment.ts";
 import { buildGraph } from "../workloads/build-graph.ts";
 import { indexBy } from "../workloads/collections.ts";
@@ -7,10 +8,12 @@ import { findAddresses } from "../workloads/find-addresses.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import { type AddressResolver, emptySettings, type Link, type Workload } from "../workloads/workload.ts";
 import { collect, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
+import { addRoutes, createRouting } from "./add-routes.ts";
 import { type ClusterDns, createClusterDns } from "./cluster-dns.ts";
 import { type Manifests, readManifests } from "./manifests.ts";
-import { addRoutes } from "./read-routes.ts";
-import { type Deployed, readWorkloads } from "./read-workloads.ts";
+import { type Route, readRoutes } from "./read-routes.ts";
+import { type Deployed, readWorkloads, workloadKey } from "./read-workloads.ts";
+import { findUnreadLimits } from "./unread-limits.ts";
 
 export const readGraph: GraphReader = (input) => catchReadError(() => readCluster(input));
 
@@ -27,12 +30,15 @@ function readCluster(input: ReadInput): ImportedGraph {
   const dns = createClusterDns(deployed, manifests);
   for (const item of deployed) for (const link of findLinks(item, dns)) item.workload.links.push(link);
   markExposed(deployed, manifests, dns);
-  const gateways = addRoutes(deployed, manifests, dns);
+  const routes = readRoutes(manifests);
+  const routing = createRouting(routes, manifests, dns);
+  const gateways = addRoutes(deployed, routes, routing);
   const groups = groupByNamespace(deployed);
   const namespaces = new Map(
     [...gateways, ...deployed].map(({ workload, resource }) => [workload, resource.namespace]),
   );
   const resolve: AddressResolver = ({ host }, caller) =>
+    routing.resolveInMesh(host, namespaces.get(caller) ?? "") ??
     dns.resolve(host, namespaces.get(caller) ?? "").map(({ workload }) => workload);
   const { components, connections } = buildGraph(
     [...namespaces.keys(), ...addCloudSql(deployed)],
@@ -42,11 +48,50 @@ function readCluster(input: ReadInput): ImportedGraph {
   const [namespace] = groups.length === 0 ? namespaces.values() : [];
   return {
     ...(namespace !== undefined && namespace !== "default" && !input.files[0].isFromFolder && { title: namespace }),
-    components: [...groups, ...components],
+    components: [...groups, ...withUnreadLimits(components, [...gateways, ...deployed], routes, manifests, dns)],
     connections,
     ...(pages && { pages }),
     warnings: [...warnings, ...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
   };
+}
+
+const policyKinds =
+  /Autoscaler$|^Scaled|^(?:Service|ResourceQuota|LimitRange|PodDisruptionBudget|IstioDestinationRule|IstioEnvoyFilter|Middleware|ServersTransport|TraefikService|BackendConfig|ServiceProfile|KafkaTopic|KafkaNodePool)$|(?:Traffic|Backend|RateLimit|HealthCheck)Policy$/;
+
+/** Lists a resource's unread limits under the component that it applies to, or else under the first one. */
+function withUnreadLimits(
+  components: readonly ImportedComponent[],
+  deployed: readonly Deployed[],
+  routes: readonly Route[],
+  manifests: Manifests,
+  dns: ClusterDns,
+): readonly ImportedComponent[] {
+  const owners = indexBy(deployed, ({ resource }) => [resource]);
+  const byName = indexBy(deployed, ({ resource }) => [workloadKey(resource)]);
+  const routeOf = new Map(routes.map((route) => [route.resource, route]));
+  const first = components.find(({ isGroup, skipped }) => !isGroup && skipped === undefined);
+  const unread = new Map<string | undefined, UnreadLimit[]>();
+  for (const resource of manifests.all) {
+    const { kind, name, namespace, node } = resource;
+    const [own, route] = [owners.get(resource), routeOf.get(resource)];
+    if (own === undefined && route === undefined && !policyKinds.test(kind)) continue;
+    const target =
+      ["scaleTargetRef.name", "targetRef.name", "host"].flatMap((path) => collect(node, `spec.${path}`))[0]?.text ??
+      textAt(node, "metadata", "labels", "strimzi.io/cluster") ??
+      route?.rules[0]?.destinations[0]?.host ??
+      name;
+    const [owner] =
+      own ??
+      (kind === "PodDisruptionBudget"
+        ? dns.select(resource)
+        : (byName.get(workloadKey({ namespace, name: target })) ?? dns.resolve(target, namespace)));
+    const prefix = own && !route ? "" : `${kind.replace("Istio", "")} ${owner ? "" : `${name} `}`;
+    for (const limit of findUnreadLimits(resource, prefix)) appendTo(unread, owner?.workload.key ?? first?.key, limit);
+  }
+  return components.map((component) => {
+    const limits = unread.get(component.key);
+    return limits === undefined ? component : { ...component, unread: [...(component.unread ?? []), ...limits] };
+  });
 }
 
 /** Finds the connections that aren't addresses in a running container's settings. */

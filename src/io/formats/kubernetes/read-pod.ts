@@ -1,6 +1,5 @@
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
-import { parseBytes, parseCores } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import {
   countAt,
@@ -12,6 +11,8 @@ import {
   type YamlNode,
 } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
+import { readResources, runningContainers } from "./read-sizes.ts";
+import { markRead, markUnread } from "./unread-limits.ts";
 
 export type PodSettings = Pick<Workload, "image" | "command" | "variables" | "configs" | "ports" | "sizes">;
 
@@ -19,7 +20,7 @@ const sidecars =
   /istio|linkerd|envoy|sidecar|sql-proxy|auth-?proxy|oauth2?-proxy|rbac-proxy|daprd|vault-agent|fluent|filebeat|promtail|otel|exporter|reloader|config-reload|-agent\b/;
 
 /** Reads a pod template. The main container gives the image and sizes, and all containers give addresses. */
-export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests): PodSettings {
+export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests, defaults: OptionalNode): PodSettings {
   const containers = itemsAt(pod, "containers");
   const isSidecar = (container: YamlNode): boolean =>
     sidecars.test(`${textAt(container, "name")} ${textAt(container, "image")}`);
@@ -27,10 +28,11 @@ export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests
     containers.find((container) => textAt(container, "name") === owner.name) ??
     containers.find((container) => !isSidecar(container)) ??
     containers[0];
-  const running = [
-    ...containers,
-    ...itemsAt(pod, "initContainers").filter((container) => textAt(container, "restartPolicy") === "Always"),
-  ];
+  const running = runningContainers(pod);
+  for (const sidecar of running.filter((container) => container !== main))
+    markUnread(nodeAt(sidecar, "resources"), "Plimsoll sizes only the main container");
+  // Other init containers exit before the pod serves requests.
+  for (const container of itemsAt(pod, "initContainers")) markRead(nodeAt(container, "resources"));
   const variables = new Map<OptionalNode, ReadonlyMap<string, Variable>>(
     running.map((container) => [container, readVariables(container, owner.namespace, manifests)]),
   );
@@ -50,7 +52,7 @@ export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests
     ports: running.flatMap((container) =>
       itemsAt(container, "ports").flatMap((port) => countAt(port, "containerPort") ?? []),
     ),
-    sizes: readSizes(main),
+    sizes: { ...readResources(nodeAt(main, "resources"), defaults, nodeAt(pod, "resources")), ...readProbe(main) },
   };
 }
 
@@ -147,15 +149,7 @@ function readConfigs(pod: OptionalNode, namespace: string, manifests: Manifests)
   );
 }
 
-export function readResources(resources: OptionalNode): ImportedSizes {
-  return definedFields({
-    cpuRequest: parseCores(textAt(resources, "requests", "cpu")),
-    cpuLimit: parseCores(textAt(resources, "limits", "cpu")),
-    memoryBytes: parseBytes(textAt(resources, "limits", "memory") ?? textAt(resources, "requests", "memory"), 1000),
-  });
-}
-
-function readSizes(container: OptionalNode): ImportedSizes {
+function readProbe(container: OptionalNode): ImportedSizes {
   // The readiness probe is the one that takes a pod out of its Service. The defaults are those of Kubernetes.
   const probe = nodeAt(container, "readinessProbe") ?? nodeAt(container, "livenessProbe");
   const healthCheck = probe?.fields && {
@@ -163,5 +157,5 @@ function readSizes(container: OptionalNode): ImportedSizes {
     timeoutMs: 1000 * (countAt(probe, "timeoutSeconds") || 1),
     failureThreshold: countAt(probe, "failureThreshold") || 3,
   };
-  return { ...readResources(nodeAt(container, "resources")), ...definedFields({ healthCheck }) };
+  return definedFields({ healthCheck });
 }

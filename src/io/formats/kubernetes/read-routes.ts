@@ -1,154 +1,244 @@
-import { definedFields } from "#src/core/util/collections.ts";
-import { indexBy, onlyItem } from "../workloads/collections.ts";
+import type { Settings } from "#src/core/design/document.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import { indexBy } from "../workloads/collections.ts";
 import { parseDurationMs } from "../workloads/quantities.ts";
-import { emptySettings, type Link } from "../workloads/workload.ts";
-import { collect, countAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
-import type { ClusterDns } from "./cluster-dns.ts";
+import {
+  collect,
+  countAt,
+  fieldsAt,
+  nodeAt,
+  type OptionalNode,
+  textAt,
+  textsAt,
+  type YamlNode,
+} from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
-import type { Deployed } from "./read-workloads.ts";
+import { markRead, markUnread, take, takeCount } from "./unread-limits.ts";
 
-interface Route {
+export interface Destination {
+  /** The host name of a Service, as seen from the namespace. */
+  readonly host: string;
+  readonly namespace: string;
+  readonly subset?: string | undefined;
+  readonly weight: number;
+  readonly at: SourceLocation;
+}
+
+export interface Rule {
+  readonly node: YamlNode;
+  readonly destinations: readonly Destination[];
+  /** Connection settings. */
+  readonly settings?: Settings;
+}
+
+export interface Route {
   readonly resource: Resource;
-  /** Routes with the same gateway share one component. */
-  readonly gateway: string;
-  readonly gatewayName?: string;
-  /** The ingress class or gateway class, which usually names the product. */
-  readonly className?: string;
-  /** Each node's text is the host name of a Service. */
-  readonly backends: readonly YamlNode[];
-  readonly timeoutMs?: number | undefined;
+  /** An ingress has only a class, which usually names the product. */
+  readonly gateways: readonly { readonly gatewayName?: string; readonly className?: string | undefined }[];
+  /** The hosts whose traffic the rules also direct inside a mesh. */
+  readonly hosts?: readonly string[];
+  readonly rules: readonly Rule[];
 }
 
-function toHost(reference: YamlNode): YamlNode {
+export function readRoutes(manifests: Manifests): readonly Route[] {
+  const canaries = indexBy(manifests.ofKind("Ingress").filter(isCanary).flatMap(readPaths), ({ key }) => [key]);
+  return manifests.all.flatMap((resource) => {
+    const route = resource.kind === "Ingress" ? readIngress(resource, canaries) : readRoute(resource, manifests);
+    if (route === undefined) return [];
+    const uses = route.gateways.length + (route.hosts?.length ?? 0);
+    manifests.budget.spend(
+      uses * sumBy(route.rules, ({ destinations }) => 1 + destinations.length),
+      0,
+      resource.node.at,
+    );
+    return [{ resource, ...route }];
+  });
+}
+
+function hostOf(reference: OptionalNode): string {
   const namespace = textAt(reference, "namespace");
-  return {
-    at: reference.at,
-    text: `${textAt(reference, "name")}${namespace === undefined ? "" : `.${namespace}.svc`}`,
-  };
+  const name = textAt(reference, "name") ?? textAt(reference, "service") ?? textAt(reference, "configurationName");
+  return textAt(reference, "destination", "host") ?? `${name}${namespace === undefined ? "" : `.${namespace}.svc`}`;
 }
 
-function readRoute(resource: Resource, manifests: Manifests): Route | undefined {
-  const { kind, node, namespace } = resource;
-  const annotation = (key: string) => textAt(node, "metadata", "annotations", key);
-  const ingress = (className: string | undefined, backends: readonly YamlNode[]): Route => ({
-    resource,
-    gateway: `ingress/${className ?? ""}`,
-    backends,
-    ...definedFields({ className }),
+/** @param defaultWeight if it's 0, backends without a weight get traffic only if none has one */
+function readDestinations(references: readonly YamlNode[], namespace: string, defaultWeight: number): Destination[] {
+  const weights = references.map((item) => takeCount(item, "weight") ?? takeCount(item, "percent") ?? defaultWeight);
+  const isEven = defaultWeight === 0 && !weights.some(Boolean);
+  return references.map((item, index) => ({
+    host: hostOf(item),
+    namespace,
+    subset: textAt(item, "destination", "subset"),
+    weight: isEven ? 1 : (weights[index] ?? 0),
+    at: item.at,
+  }));
+}
+
+const maxRetries = 100;
+const takeRetries = (node: OptionalNode, firstTry = 0): number | undefined => {
+  const retries = (countAt(node) ?? -1) - firstTry;
+  return take(() => (retries >= 0 && retries <= maxRetries ? retries : undefined), node);
+};
+
+/** @param paths those of the overall timeout, the timeout per attempt, the retries, and the backoff */
+function readPolicy(rule: YamlNode, paths: string): Settings {
+  const [total, perTry, count, backoff] = paths.split(" ").map((path) => collect(rule, path)[0]);
+  const [totalMs, perTryMs, backoffMs] = [total, perTry, backoff].map((node) => take(parseDurationMs, node));
+  const retries = takeRetries(count);
+  if (totalMs && retries && totalMs < (retries + 1) * (perTryMs ?? totalMs))
+    markUnread(total, "Plimsoll times each attempt, and has no deadline across retries");
+  return definedFields({ timeoutMs: totalMs ? Math.min(totalMs, perTryMs ?? totalMs) : perTryMs, retries, backoffMs });
+}
+
+/** A rule for a header or a query parameter is an exception, such as for testers, if another rule covers its path. */
+function withoutExceptions(rules: readonly Rule[], key: string): readonly Rule[] {
+  const isNarrow = (match: OptionalNode) => (nodeAt(match, "headers") ?? nodeAt(match, "queryParams")) !== undefined;
+  const matchesOf = ({ node }: Rule): readonly OptionalNode[] =>
+    collect(node, key).length > 0 ? collect(node, key) : [undefined];
+  const pathOf = (match: OptionalNode) => textAt(match, "path", "value") ?? fieldsAt(match, "uri")[0]?.[1].text ?? "/";
+  const covered = new Set(rules.flatMap(matchesOf).flatMap((match) => (isNarrow(match) ? [] : pathOf(match))));
+  return rules.map((rule) => {
+    if (!matchesOf(rule).every((match) => isNarrow(match) && covered.has(pathOf(match)))) return rule;
+    markUnread(nodeAt(rule.node, key), "The percentage of matching requests is unknown, so the rule gets no traffic");
+    return { ...rule, destinations: rule.destinations.map((destination) => ({ ...destination, weight: 0 })) };
+  });
+}
+
+function readRoute({ kind, node, namespace }: Resource, manifests: Manifests): Omit<Route, "resource"> | undefined {
+  const find = (type: string, reference: OptionalNode): OptionalNode =>
+    manifests.find(type, textAt(reference, "namespace") ?? namespace, textAt(reference, "name") ?? reference?.text)
+      ?.node;
+  const toRule = (rule: YamlNode, path: string, defaultWeight: number, policy = ""): Rule => ({
+    node: rule,
+    destinations: readDestinations(
+      path.split(" ").flatMap((key) => collect(rule, key)),
+      namespace,
+      defaultWeight,
+    ),
+    settings: readPolicy(rule, policy),
   });
   switch (kind) {
-    case "Ingress": {
-      const backends = ["spec.rules.http.paths.backend", "spec.defaultBackend", "spec.backend"].flatMap((path) =>
-        collect(node, path),
-      );
-      return {
-        ...ingress(
-          textAt(node, "spec", "ingressClassName") ?? annotation("kubernetes.io/ingress.class"),
-          backends.flatMap((backend) => nodeAt(backend, "service", "name") ?? nodeAt(backend, "serviceName") ?? []),
-        ),
-        timeoutMs: parseDurationMs(annotation("nginx.ingress.kubernetes.io/proxy-read-timeout")),
-      };
-    }
     case "IngressRoute":
-      return ingress("traefik", collect(node, "spec.routes.services").map(toHost));
-    case "HTTPProxy":
-      return ingress("contour", collect(node, "spec.routes.services").map(toHost));
-    case "Route":
-      return ingress("openshift", [...collect(node, "spec.to.name"), ...collect(node, "spec.alternateBackends.name")]);
+    case "IngressRouteTCP": {
+      const expand = (references: readonly YamlNode[], share: number, depth: number): Destination[] => {
+        manifests.budget.spend(5 * references.length, 0, node.at);
+        const destinations = readDestinations(references, namespace, 1);
+        const total = sumBy(destinations, ({ weight }) => weight) || 1;
+        return destinations.flatMap((destination, index) => {
+          const weight = (share * destination.weight) / total;
+          if (textAt(references[index], "kind") !== "TraefikService" || depth > 4) return [{ ...destination, weight }];
+          const spec = nodeAt(find("TraefikService", references[index]), "spec");
+          markRead(nodeAt(spec, "weighted"));
+          return expand([...collect(spec, "weighted.services"), ...collect(spec, "mirroring")], weight, depth + 1);
+        });
+      };
+      const rules = collect(node, "spec.routes").map((rule) => {
+        const [attempts] = collect(rule, "middlewares").flatMap((item) =>
+          collect(find("Middleware", item), "spec.retry.attempts"),
+        );
+        const transport = find("ServersTransport", collect(rule, "services.serversTransport")[0]);
+        const timeoutMs = take(parseDurationMs, transport, "spec", "forwardingTimeouts", "responseHeaderTimeout");
+        const settings = definedFields({ timeoutMs, retries: takeRetries(attempts, 1) });
+        return { node: rule, destinations: expand(collect(rule, "services"), 1, 0), settings };
+      });
+      return { gateways: [{ className: "traefik" }], rules };
+    }
+    case "HTTPProxy": {
+      const policy = "timeoutPolicy.response retryPolicy.perTryTimeout retryPolicy.count";
+      const rules = collect(node, "spec.routes").map((rule) => toRule(rule, "services", 0, policy));
+      return { gateways: [{ className: "contour" }], rules };
+    }
+    case "Route": {
+      const timeout = annotationOf(node, "haproxy.router.openshift.io/timeout");
+      const timeoutMs = take((text) => parseDurationMs(text.replace(/^\d+$/, "$&ms")), timeout);
+      const rule = { ...toRule(node, "spec.to spec.alternateBackends", 100), node: timeout ?? node };
+      return { gateways: [{ className: "openshift" }], rules: [{ ...rule, settings: definedFields({ timeoutMs }) }] };
+    }
+    case "KnativeRoute":
+      for (const item of collect(node, "spec.traffic")) if (nodeAt(item, "configurationName")) markRead(item);
+      return { gateways: [{ className: "knative" }], rules: [toRule(node, "spec.traffic", 0)] };
+    case "TrafficSplit":
+      return { gateways: [], hosts: textsAt(node, "spec", "service"), rules: [toRule(node, "spec.backends", 0)] };
     case "HTTPRoute":
     case "GRPCRoute":
     case "TCPRoute":
-    case "TLSRoute": {
-      // A route whose parent is a Service configures a mesh.
-      const parent = collect(node, "spec.parentRefs").find(
-        (reference) => (textAt(reference, "kind") ?? "Gateway") === "Gateway",
-      );
-      const gatewayName = textAt(parent, "name");
-      if (gatewayName === undefined) return undefined;
-      const gateway = manifests.find("Gateway", textAt(parent, "namespace") ?? namespace, gatewayName);
-      return {
-        resource,
-        gateway: `gateway/${gatewayName}`,
-        gatewayName,
-        backends: collect(node, "spec.rules.backendRefs")
-          .filter((backend) => countAt(backend, "weight") !== 0)
-          .map(toHost),
-        timeoutMs: parseDurationMs(collect(node, "spec.rules.timeouts.request")[0]?.text),
-        ...definedFields({ className: textAt(gateway?.node, "spec", "gatewayClassName") }),
-      };
+    case "TLSRoute":
+    case "UDPRoute": {
+      const parents = collect(node, "spec.parentRefs");
+      const gateways = parents.flatMap((parent) => {
+        const type = textAt(parent, "kind") ?? "Gateway";
+        const gatewayName = textAt(find(type, parent), "spec", "parentRef", "name") ?? textAt(parent, "name");
+        if (gatewayName === undefined || !/^(?:Gateway|X?ListenerSet)$/.test(type)) return [];
+        const home = textAt(find(type, parent), "spec", "parentRef", "namespace") ?? textAt(parent, "namespace");
+        const gateway = manifests.find("Gateway", home ?? namespace, gatewayName);
+        return [{ gatewayName, className: textAt(gateway?.node, "spec", "gatewayClassName") }];
+      });
+      const policy = "timeouts.request timeouts.backendRequest retry.attempts retry.backoff";
+      const rules = collect(node, "spec.rules").map((rule) => toRule(rule, "backendRefs", 1, policy));
+      const hosts = parents.filter((parent) => textAt(parent, "kind") === "Service").map(hostOf);
+      return { gateways, hosts, rules: withoutExceptions(rules, "matches") };
     }
     case "IstioVirtualService": {
-      const gatewayName = textsAt(node, "spec", "gateways")
-        .find((name) => name !== "mesh")
-        ?.replace(/.*\//, "");
-      if (gatewayName === undefined) return undefined;
-      const backends = ["http", "tcp", "tls"].flatMap((protocol) =>
-        collect(node, `spec.${protocol}.route.destination.host`),
-      );
-      const timeoutMs = parseDurationMs(collect(node, "spec.http.timeout")[0]?.text);
-      return { resource, gateway: `gateway/${gatewayName}`, gatewayName, className: "istio", backends, timeoutMs };
+      const names = textsAt(node, "spec", "gateways");
+      const rules = ["http", "tcp", "tls"]
+        .flatMap((protocol) => collect(node, `spec.${protocol}`))
+        .map((rule) => toRule(rule, "route", 0, "timeout retries.perTryTimeout retries.attempts retries.backoff"));
+      for (const delegate of collect(node, "spec.http.delegate"))
+        markUnread(delegate, "Plimsoll doesn't follow delegates");
+      return {
+        gateways: names
+          .filter((name) => name !== "mesh")
+          .map((name) => ({ gatewayName: name.replace(/.*\//, ""), className: "istio" })),
+        hosts: names.length === 0 || names.includes("mesh") ? textsAt(node, "spec", "hosts") : [],
+        rules: withoutExceptions(rules, "match"),
+      };
     }
     default:
       return undefined;
   }
 }
 
-const productsByClass: readonly (readonly [RegExp, string])[] = [
-  [/nginx|webapprouting/, "NGINX"],
-  [/traefik/, "Traefik"],
-  [/haproxy|openshift/, "HAProxy"],
-  [/kong/, "Kong"],
-  [/^alb$/, "ALB"],
-  [/^g[ck]e/, "Google Cloud Load Balancing"],
-  [/istio|contour|envoy|^eg$/, "Envoy"],
-];
-const controllerImages =
-  /ingress-nginx\/controller|nginx-ingress|(?:^|\/)traefik(?::|$)|haproxy-?(?:tech\/kubernetes-)?ingress/;
+const annotationOf = (node: YamlNode, key: string): OptionalNode => nodeAt(node, "metadata", "annotations", key);
+const nginxOption = (node: YamlNode, key: string): OptionalNode =>
+  annotationOf(node, `nginx.ingress.kubernetes.io/${key}`) ?? annotationOf(node, `nginx.org/${key}`);
+const isCanary = ({ node }: Resource): boolean => nginxOption(node, "canary")?.text === "true";
 
-/** Adds the routes to the ingress controller if it's in the files. Otherwise, returns a new component for each gateway. */
-export function addRoutes(deployed: readonly Deployed[], manifests: Manifests, dns: ClusterDns): Deployed[] {
-  const routes = manifests.all.flatMap((resource) => readRoute(resource, manifests) ?? []);
-  const controller = onlyItem(deployed.filter(({ workload }) => controllerImages.test(workload.image ?? "")));
-  const names = new Set(deployed.map(({ workload }) => workload.name));
-  const groups = indexBy(routes, ({ gateway }) => [gateway]);
-  return [...groups].flatMap(([key, group]): Deployed[] => {
-    const links = group.flatMap(({ resource, backends }) =>
-      backends.flatMap(({ text = "", at }) =>
-        dns
-          .resolve(text, resource.namespace)
-          .map(
-            ({ workload }): Link => ({ type: "route", target: workload, targetGroup: text, evidence: "routes", at }),
-          ),
+/** `key` is the host and path. The weight is a canary's fraction of their requests. */
+type IngressPath = Destination & { readonly key: string };
+
+function readPaths({ node, namespace }: Resource): readonly IngressPath[] {
+  const total = takeCount(nginxOption(node, "canary-weight-total")) || 100;
+  const weight = Math.min(1, (takeCount(nginxOption(node, "canary-weight")) ?? 0) / total);
+  const toPath = (backend: OptionalNode, key: string): IngressPath[] => {
+    const name = nodeAt(backend, "service", "name") ?? nodeAt(backend, "serviceName");
+    return name?.text === undefined ? [] : [{ key, host: name.text, namespace, weight, at: name.at }];
+  };
+  return [
+    ...collect(node, "spec.rules").flatMap((rule) =>
+      collect(rule, "http.paths").flatMap((path) =>
+        toPath(nodeAt(path, "backend"), `${textAt(rule, "host")} ${textAt(path, "path") ?? "/"}`),
       ),
-    );
-    const [first] = group;
-    if (first === undefined || links.length === 0) return [];
-    const { resource, gatewayName, className } = first;
-    const kindName = resource.kind.replace("Istio", "");
-    const exposure = `${kindName} ${resource.name} accepts outside traffic`;
-    const timeoutMs = group.map((route) => route.timeoutMs).find(Boolean);
-    if (controller !== undefined && gatewayName === undefined) {
-      controller.workload.exposure = exposure;
-      for (const link of links) controller.workload.links.push(link);
-      return [];
-    }
-    const shared = groups.size > 1 && className !== undefined ? `${className} ingress` : "ingress";
-    const preferred = gatewayName ?? (group.length === 1 ? resource.name : shared);
-    const name = names.has(preferred) ? `${preferred} ${gatewayName === undefined ? "ingress" : "gateway"}` : preferred;
-    names.add(name);
-    const product = productsByClass.find(([pattern]) => pattern.test(className ?? ""))?.[1];
-    const workload = {
-      ...emptySettings(),
-      key: `(${key})`,
-      name,
-      at: resource.node.at,
-      kind: product === "Kong" ? "api-gateway" : "load-balancer",
-      caption: kindName,
-      exposure,
-      links,
-      sizes: definedFields({ timeoutMs }),
-      ...definedFields({ product }),
-    };
-    return [{ resource, template: undefined, workload }];
+    ),
+    ...toPath(nodeAt(node, "spec", "defaultBackend") ?? nodeAt(node, "spec", "backend"), ""),
+  ];
+}
+
+/** A canary Ingress joins the main one with the same host and path, and inherits its annotations. */
+function readIngress(
+  resource: Resource,
+  canaries: ReadonlyMap<string, readonly IngressPath[]>,
+): Omit<Route, "resource"> {
+  const { node } = resource;
+  const className = textAt(node, "spec", "ingressClassName") ?? annotationOf(node, "kubernetes.io/ingress.class")?.text;
+  if (isCanary(resource)) return { gateways: [{ className }], rules: [] };
+  const [timeout, tries] = ["proxy-read-timeout", "proxy-next-upstream-tries"].map((key) => nginxOption(node, key));
+  const retries = nginxOption(node, "proxy-next-upstream")?.text === "off" ? 0 : takeRetries(tries, 1);
+  const settings = definedFields({ timeoutMs: take(parseDurationMs, timeout), retries });
+  const rules = readPaths(resource).map((path) => {
+    const canary = canaries.get(path.key)?.slice(0, 1) ?? [];
+    const destinations = [{ ...path, weight: 1 - (canary[0]?.weight ?? 0) }, ...canary];
+    return { node: timeout ?? tries ?? node, destinations, settings };
   });
+  return { gateways: [{ className }], rules };
 }

@@ -1,14 +1,23 @@
 import { definedFields } from "#src/core/util/collections.ts";
-import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
 import { checkWorkloadCount } from "../workloads/build-graph.ts";
-import { indexBy } from "../workloads/collections.ts";
+import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { productOfAddress } from "../workloads/find-externals.ts";
-import { parseBytes, parseDurationMs } from "../workloads/quantities.ts";
+import { parseDurationMs } from "../workloads/quantities.ts";
 import { emptySettings, type Workload } from "../workloads/workload.ts";
-import { countAt, itemsAt, nodeAt, type OptionalNode, textAt } from "../workloads/yaml-node.ts";
+import { collect, countAt, fieldsAt, itemsAt, nodeAt, type OptionalNode, textAt } from "../workloads/yaml-node.ts";
 import type { Manifests, Resource } from "./manifests.ts";
 import { readOperatorResource } from "./operators.ts";
 import { readPod } from "./read-pod.ts";
+import {
+  findNodeValues,
+  parseMemory,
+  readKnativeSizes,
+  readPlacement,
+  readScaling,
+  sumCpuRequests,
+  zoneLabel,
+} from "./read-sizes.ts";
+import { take, takeCount } from "./unread-limits.ts";
 
 /** A workload with the resource that defines it. */
 export interface Deployed {
@@ -20,7 +29,7 @@ export interface Deployed {
 
 const inSpec = ["spec", "template"];
 const templatePaths: ReadonlyMap<string, readonly string[]> = new Map([
-  ..."Deployment StatefulSet DaemonSet ReplicaSet ReplicationController Job Rollout DeploymentConfig KnativeService"
+  ..."Deployment StatefulSet DaemonSet ReplicaSet ReplicationController Job Rollout DeploymentConfig KnativeService KnativeConfiguration"
     .split(" ")
     .map((kind) => [kind, inSpec] as const),
   ["CronJob", ["spec", "jobTemplate", ...inSpec]],
@@ -28,7 +37,8 @@ const templatePaths: ReadonlyMap<string, readonly string[]> = new Map([
   ["Pod", []],
 ]);
 
-const workloadKey = ({ namespace, name }: Pick<Resource, "namespace" | "name">): string => `${namespace}/${name}`;
+export const workloadKey = ({ namespace, name }: Pick<Resource, "namespace" | "name">): string =>
+  `${namespace}/${name}`;
 
 export function readWorkloads(manifests: Manifests): Deployed[] {
   // The output of "kubectl get all" also has the ReplicaSets and Pods that a Deployment owns.
@@ -45,6 +55,22 @@ export function readWorkloads(manifests: Manifests): Deployed[] {
   const scalers = indexBy(manifests.ofKind("HorizontalPodAutoscaler", "ScaledObject"), ({ namespace, node }) => [
     workloadKey({ namespace, name: textAt(node, "spec", "scaleTargetRef", "name") ?? "" }),
   ]);
+  const endpoints = indexBy(manifests.ofKind("Endpoints", "EndpointSlice"), ({ namespace, name, node }) => [
+    workloadKey({ namespace, name: textAt(node, "metadata", "labels", "kubernetes.io/service-name") ?? name }),
+  ]);
+  const defaults = new Map(
+    manifests
+      .ofKind("LimitRange")
+      .flatMap(({ namespace, node }) =>
+        collect(node, "spec.limits").flatMap((item) =>
+          textAt(item, "type") === "Container" ? [[namespace, item] as const] : [],
+        ),
+      ),
+  );
+  const pins = manifests.all.flatMap(
+    ({ node }) => onlyItem(findNodeValues(nodeAt(node, ...inSpec, "spec"), zoneLabel).values) ?? [],
+  );
+  const hasOnePinnedZone = new Set(pins).size < 2;
   const keys = new Set<string>();
   return manifests.all.flatMap((resource): Deployed[] => {
     const { kind, name, node } = resource;
@@ -52,8 +78,12 @@ export function readWorkloads(manifests: Manifests): Deployed[] {
     const template = path && nodeAt(node, ...path);
     const settings =
       template === undefined
-        ? readWithoutPods(resource, manifests)
-        : readWithPods(resource, template, manifests, scalers.get(workloadKey(resource))?.at(-1));
+        ? readWithoutPods(resource, manifests, endpoints.get(workloadKey(resource))?.[0]?.node)
+        : readWithPods(resource, template, manifests, {
+            scaler: scalers.get(workloadKey(resource))?.at(-1),
+            defaults: defaults.get(resource.namespace),
+            hasOnePinnedZone,
+          });
     if (settings === undefined || (template !== undefined && isOwned(resource))) return [];
     const key = keys.has(workloadKey(resource)) ? `${workloadKey(resource)}/${kind}` : workloadKey(resource);
     keys.add(key);
@@ -61,33 +91,68 @@ export function readWorkloads(manifests: Manifests): Deployed[] {
   });
 }
 
-function readWithoutPods(resource: Resource, manifests: Manifests): Partial<Workload> | undefined {
-  const host = resource.kind === "Service" ? textAt(resource.node, "spec", "externalName")?.toLowerCase() : undefined;
+/** Returns the address outside the cluster that a Service leads to. */
+function findOutsideHost({ name, node }: Resource, endpoints: OptionalNode): string | undefined {
+  const [endpoint] = [...collect(endpoints, "subsets.addresses"), ...collect(endpoints, "endpoints")];
+  // The endpoints of pods have a targetRef, and the Service "kubernetes" is the API server.
+  const isManual =
+    fieldsAt(node, "spec", "selector").length === 0 && !nodeAt(endpoint, "targetRef") && name !== "kubernetes";
+  const address = isManual ? (textAt(endpoint, "ip") ?? itemsAt(endpoint, "addresses")[0]?.text) : undefined;
+  return (textAt(node, "spec", "externalName") ?? address)?.toLowerCase();
+}
+
+function readWithoutPods(
+  resource: Resource,
+  manifests: Manifests,
+  endpoints: OptionalNode,
+): Partial<Workload> | undefined {
+  const host = resource.kind === "Service" ? findOutsideHost(resource, endpoints) : undefined;
   if (host === undefined) {
     const described = readOperatorResource(resource, manifests);
     return described && { ...described, caption: resource.kind };
   }
   // An alias for a Service in the cluster isn't a component.
   if (/\.svc(?:\.|$)/.test(host)) return undefined;
-  const port = countAt(itemsAt(resource.node, "spec", "ports")[0], "port");
-  const product = productOfAddress({ host, ...definedFields({ port }) });
+  const ports = [
+    ...collect(endpoints, "subsets.ports"),
+    ...collect(endpoints, "ports"),
+    ...collect(resource.node, "spec.ports"),
+  ];
+  const product = [...ports, undefined]
+    .map((item) => productOfAddress({ host, ...definedFields({ port: countAt(item, "port") }) }))
+    .find(Boolean);
   const isDataStore =
     product !== undefined || /db|database|sql|postgres|mongo|redis|cache|kafka|rabbit|elastic/.test(resource.name);
-  return { caption: "ExternalName", ...(isDataStore ? definedFields({ product }) : { kind: "external-api" }) };
+  return {
+    caption: textAt(endpoints, "kind") ?? "ExternalName",
+    ...(isDataStore ? definedFields({ product }) : { kind: "external-api" }),
+  };
+}
+
+interface PodContext {
+  readonly scaler: Resource | undefined;
+  /** The namespace's LimitRange item for containers. */
+  readonly defaults: OptionalNode;
+  readonly hasOnePinnedZone: boolean;
 }
 
 function readWithPods(
   resource: Resource,
   template: OptionalNode,
   manifests: Manifests,
-  scaler: Resource | undefined,
+  { scaler, defaults, hasOnePinnedZone }: PodContext,
 ): Partial<Workload> {
   const { kind, name, node } = resource;
-  const pod = readPod(nodeAt(template, "spec"), resource, manifests);
+  const pod = readPod(nodeAt(template, "spec"), resource, manifests, defaults);
   const scaling = kind === "ScaledJob" ? resource : scaler;
-  const autoscaling = scaling === undefined ? readKnativeScaling(template) : readScaling(scaling);
-  const replicas = countAt(node, "spec", "replicas");
-  const claim = itemsAt(node, "spec", "volumeClaimTemplates")[0];
+  const knative = kind.startsWith("Knative") ? readKnativeSizes(template) : undefined;
+  const cpuRequestOf = (container?: string) => sumCpuRequests(nodeAt(template, "spec"), defaults, container);
+  const autoscaling = scaling === undefined ? knative?.autoscaling : readScaling(scaling, cpuRequestOf);
+  const replicas = takeCount(node, "spec", "replicas");
+  const claimName = collect(template, "spec.volumes.persistentVolumeClaim.claimName")[0]?.text;
+  const claim =
+    itemsAt(node, "spec", "volumeClaimTemplates")[0] ??
+    manifests.find("PersistentVolumeClaim", resource.namespace, claimName)?.node;
   const trigger = itemsAt(scaling?.node, "spec", "triggers").find((item) =>
     queueTriggers.test(textAt(item, "type") ?? ""),
   );
@@ -111,15 +176,21 @@ function readWithPods(
     variables: [...pod.variables, ...(trigger === undefined ? [] : triggerVariables)],
     sizes: {
       ...pod.sizes,
+      ...knative,
+      ...readPlacement(template, kind === "DaemonSet" ? undefined : instances, hasOnePinnedZone),
       ...definedFields({
-        instances: kind === "DaemonSet" || kind === "KnativeService" ? undefined : instances,
+        instances: kind === "DaemonSet" ? undefined : instances,
         autoscaling,
-        storageBytes: parseBytes(textAt(claim, "spec", "resources", "requests", "storage"), 1000),
-        timeoutMs: parseDurationMs(textAt(template, "spec", "timeoutSeconds")),
+        storageBytes: take(parseMemory, claim, "spec", "resources", "requests", "storage"),
+        timeoutMs: take(parseDurationMs, template, "spec", "timeoutSeconds"),
       }),
     },
     ...definedFields({
       kind: kind === "CronJob" ? "task-scheduler" : kind === "ScaledJob" ? "worker" : undefined,
+      unread:
+        kind === "DaemonSet"
+          ? [{ attribute: "instances", reason: "A DaemonSet has one pod per node, and the node count is unknown" }]
+          : undefined,
       skipped: isTest ? "Runs tests" : isOneTime ? "Runs once and exits" : isOff ? "Has 0 replicas" : undefined,
       consumerEvidence: trigger && { text: `KEDA scales ${name} on its backlog`, at: trigger.at },
     }),
@@ -127,33 +198,3 @@ function readWithPods(
 }
 
 const queueTriggers = /rabbitmq|kafka|redis|nats|pulsar|sqs|queue|servicebus|eventhub|pubsub|artemis|activemq/;
-
-/** Reads a HorizontalPodAutoscaler or a KEDA resource, with their defaults. */
-function readScaling({ kind, node }: Resource): ImportedSizes["autoscaling"] {
-  const spec = nodeAt(node, "spec");
-  const isKeda = kind !== "HorizontalPodAutoscaler";
-  const min = countAt(spec, isKeda ? "minReplicaCount" : "minReplicas") ?? (isKeda ? 0 : 1);
-  const max = countAt(spec, isKeda ? "maxReplicaCount" : "maxReplicas") ?? (isKeda ? 100 : min);
-  const cpu = itemsAt(spec, "metrics")
-    .map((metric) => nodeAt(metric, "resource"))
-    .find((metric) => textAt(metric, "name") === "cpu");
-  const percent =
-    countAt(spec, "targetCPUUtilizationPercentage") ??
-    countAt(cpu, "target", "averageUtilization") ??
-    countAt(cpu, "targetAverageUtilization") ??
-    countAt(
-      itemsAt(spec, "triggers").find((trigger) => textAt(trigger, "type") === "cpu"),
-      "metadata",
-      "value",
-    );
-  return { min, max: Math.max(1, min, max), ...(percent ? { targetUtilization: percent / 100 } : {}) };
-}
-
-function readKnativeScaling(template: OptionalNode): ImportedSizes["autoscaling"] {
-  const [min = 0, max] = ["min", "max"].map((bound) =>
-    [`${bound}-scale`, `${bound}Scale`]
-      .map((key) => countAt(template, "metadata", "annotations", `autoscaling.knative.dev/${key}`))
-      .find((count) => count !== undefined),
-  );
-  return max ? { min, max: Math.max(min, max) } : undefined;
-}

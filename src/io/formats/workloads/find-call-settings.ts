@@ -8,7 +8,7 @@ import { indexBy } from "./collections.ts";
 import type { Backend, Workload } from "./workload.ts";
 import { isActive, isApplication, type Member } from "./workload-graph.ts";
 
-export const isValidCallSetting = ([key, value]: readonly [string, unknown]): boolean =>
+const isValidCallSetting = ([key, value]: readonly [string, unknown]): boolean =>
   v.is(edgeSettingsSchema, { [key]: value });
 
 /** Returns the settings of each call that has some: its share of the requests, its target group, and its limits. */
@@ -55,7 +55,8 @@ function findShares(backends: readonly Backend[]): Map<Workload, number> {
       .join(),
   ]);
   const shares = new Map<Workload, number>();
-  for (const [route = []] of alike.values()) {
+  for (const same of alike.values()) {
+    const route = same.find((items) => items.some(({ weight }) => weight !== 0)) ?? same[0] ?? [];
     const total = sumBy(route, ({ weight = 1 }) => weight);
     for (const { target, weight = 1 } of route) addTo(shares, target, weight && weight / total);
   }

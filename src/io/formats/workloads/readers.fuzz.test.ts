@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { GraphResult } from "#src/io/import/graph-reader.ts";
+import { importGraph } from "#tests/support/io/import-graph.ts";
+import { read, resource, workload } from "#tests/support/io/manifests.ts";
 import { readDeployment, tryRead } from "#tests/support/io/read-deployment.ts";
 import { readGraph as readCompose } from "../compose/read-graph.ts";
 import { readGraph as readKubernetes } from "../kubernetes/read-graph.ts";
@@ -79,6 +81,26 @@ test("any options give positive sizes, and keep a password out of the graph", ()
       for (const size of Object.values(component("app")?.sizes ?? {})) expect(size).toBeGreaterThan(0);
       expect(JSON.stringify(graph)).not.toMatch(/hunter2|null/);
     }),
+  );
+});
+
+test("any route or scaling values give a design that keeps secrets out", () => {
+  const amount = words("0 1 50 101 999999999 -1 1e999 250m 2s hunter2");
+  fc.assert(
+    fc.property(fc.array(amount, { minLength: 6, maxLength: 6 }), ([weight, timeout, attempts, cpu, count, period]) => {
+      const route = ["a", "b"].map((host, index) => ({ destination: { host }, weight: index ? weight : count }));
+      const routing = { hosts: ["a"], gateways: ["edge", "mesh"], http: [{ route, timeout, retries: { attempts } }] };
+      const scaling = { scaleTargetRef: { name: "a" }, maxReplicas: count, targetCPUUtilizationPercentage: weight };
+      const { graph } = read(
+        workload("a", { resources: { limits: { cpu } }, readinessProbe: { periodSeconds: period } }),
+        workload("b", { readinessProbe: { failureThreshold: count } }),
+        workload("c", { env: [{ name: "A_URL", value: "http://a" }] }),
+        resource("VirtualService", "v", { spec: routing }, "networking.istio.io/v1"),
+        resource("HorizontalPodAutoscaler", "h", { spec: scaling }),
+      );
+      expect(JSON.stringify([graph, importGraph(graph).preview])).not.toContain("hunter2");
+    }),
+    { numRuns: 25 },
   );
 });
 

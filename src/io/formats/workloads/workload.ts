@@ -59,6 +59,7 @@ export interface Workload {
   readonly ports: readonly number[];
   readonly links: Link[];
   readonly sizes: ImportedSizes;
+  readonly settings?: Settings;
   readonly unread?: readonly UnreadLimit[];
   /** The evidence that outside traffic can reach the workload, such as "proxy publishes port 443". */
   exposure?: string;
