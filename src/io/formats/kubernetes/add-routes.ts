@@ -17,7 +17,7 @@ export interface Routing {
 
 export function createRouting(routes: readonly Route[], manifests: Manifests, dns: ClusterDns): Routing {
   const serviceOf = (host: string, namespace: string): string =>
-    `${host.split(".")[0]} ${dns.resolve(host, namespace)[0]?.resource.namespace}`;
+    `${host.split(".")[0]} ${dns.resolve(host, namespace)[0]?.resource.namespace ?? host}`;
   const policies = indexBy(manifests.ofKind("IstioDestinationRule"), ({ node, namespace }) => [
     serviceOf(textAt(node, "spec", "host") ?? "", namespace),
   ]);
@@ -60,9 +60,13 @@ export function createRouting(routes: readonly Route[], manifests: Manifests, dn
   function linksOf(rules: readonly Rule[]): Link[] {
     const links = rules.flatMap((rule, index) => {
       const total = sumBy(rule.destinations, ({ weight }) => weight) || 1;
-      return rule.destinations
-        .flatMap((destination) => expand({ ...destination, weight: destination.weight / total }, rule.settings ?? {}))
-        .map((link) => ({ ...link, route: String(index), rule }));
+      const backends = rule.destinations.flatMap((item) =>
+        expand({ ...item, weight: item.weight / total }, rule.settings ?? {}),
+      );
+      const reached = sumBy(backends, ({ weight = 0 }) => weight);
+      if (reached > 0 && reached < 0.999)
+        markUnread(rule.node, "A backend isn't in these files, so the others get its traffic");
+      return backends.map((link) => ({ ...link, route: String(index), rule }));
     });
     // Rules with the same target become one connection.
     for (const same of indexBy(links, ({ target }) => [target]).values()) {

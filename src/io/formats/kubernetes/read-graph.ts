@@ -1,8 +1,9 @@
-import { appendTo } from "#src/core/util/collections.ts";
+import { appendTo, unique } from "#src/core/util/collections.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedComponent, ImportedGraph, ImportWarning, UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { readEnvironment } from "../kustomize/read-environment.ts";
 import { buildGraph } from "../workloads/build-graph.ts";
+import { classifyWorkload } from "../workloads/classify-workload.ts";
 import { indexBy } from "../workloads/collections.ts";
 import { findAddresses } from "../workloads/find-addresses.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
@@ -10,10 +11,10 @@ import { type AddressResolver, emptySettings, type Link, type Workload } from ".
 import { collect, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import { addRoutes, createRouting } from "./add-routes.ts";
 import { type ClusterDns, createClusterDns } from "./cluster-dns.ts";
-import { type Manifests, readManifests } from "./manifests.ts";
+import { type Manifests, type Resource, readManifests } from "./manifests.ts";
 import { type Route, readRoutes } from "./read-routes.ts";
 import { type Deployed, readWorkloads, workloadKey } from "./read-workloads.ts";
-import { findUnreadLimits } from "./unread-limits.ts";
+import { findUnreadLimits, markUnread } from "./unread-limits.ts";
 
 export const readGraph: GraphReader = (input) => catchReadError(() => readCluster(input));
 
@@ -29,8 +30,11 @@ function readCluster(input: ReadInput): ImportedGraph {
   }
   const dns = createClusterDns(deployed, manifests);
   for (const item of deployed) for (const link of findLinks(item, dns)) item.workload.links.push(link);
-  markExposed(deployed, manifests, dns);
-  const routes = readRoutes(manifests);
+  const exposed = markExposed(deployed, manifests, dns);
+  const declared = readRoutes(manifests);
+  const routes = declared.some(({ gateways }) => gateways.length > 0)
+    ? declared
+    : [...declared, ...routeServices(exposed, dns)];
   const routing = createRouting(routes, manifests, dns);
   const gateways = addRoutes(deployed, routes, routing);
   const groups = groupByNamespace(deployed);
@@ -85,6 +89,8 @@ function withUnreadLimits(
       (kind === "PodDisruptionBudget"
         ? dns.select(resource)
         : (byName.get(workloadKey({ namespace, name: target })) ?? dns.resolve(target, namespace)));
+    if (owner === undefined && nodeAt(node, "spec", "scaleTargetRef"))
+      markUnread(node, "Its target isn't in these files");
     const prefix = own && !route ? "" : `${kind.replace("Istio", "")} ${owner ? "" : `${name} `}`;
     for (const limit of findUnreadLimits(resource, prefix)) appendTo(unread, owner?.workload.key ?? first?.key, limit);
   }
@@ -130,17 +136,36 @@ function findLinks({ resource, template }: Deployed, dns: ClusterDns): Link[] {
   return [...owned, ...waits];
 }
 
-function markExposed(deployed: readonly Deployed[], manifests: Manifests, dns: ClusterDns): void {
-  for (const type of ["NodePort", "LoadBalancer"]) {
-    for (const service of manifests.ofKind("Service").filter(({ node }) => textAt(node, "spec", "type") === type))
-      for (const { workload } of dns.select(service))
-        workload.exposure = `Service ${service.name} has the type ${type}`;
-  }
+/** If an exposed Service selects several applications, it takes a load balancer to split their traffic by pods. */
+function routeServices(exposed: readonly Resource[], dns: ClusterDns): readonly Route[] {
+  if (exposed.every((service) => dns.select(service).length < 2)) return [];
+  const selected = unique(exposed.flatMap((service) => dns.select(service)));
+  const serving = new Set(
+    selected.filter(({ workload }) => ["router", "frontend", "app"].includes(classifyWorkload(workload).tier)),
+  );
+  const services = exposed.filter((service) => dns.select(service).every((item) => serving.has(item)));
+  return (services.some((service) => dns.select(service).length > 1) ? services : []).map((resource) => {
+    const { name: host, namespace, node } = resource;
+    const destinations = [{ host, namespace, weight: 1, at: node.at }];
+    return { resource, gateways: [{ gatewayName: `${host} load balancer` }], rules: [{ node, destinations }] };
+  });
+}
+
+/** Returns the Services that accept outside traffic. */
+function markExposed(deployed: readonly Deployed[], manifests: Manifests, dns: ClusterDns): readonly Resource[] {
+  const typeOf = ({ node }: Resource) => textAt(node, "spec", "type");
+  const exposed = ["NodePort", "LoadBalancer"].flatMap((type) =>
+    manifests.ofKind("Service").filter((service) => typeOf(service) === type),
+  );
+  for (const service of exposed)
+    for (const { workload } of dns.select(service))
+      workload.exposure = `Service ${service.name} has the type ${typeOf(service)}`;
   for (const { resource, workload } of deployed) {
     const visibility = textAt(resource.node, "metadata", "labels", "networking.knative.dev/visibility");
     if (resource.kind === "KnativeService" && visibility !== "cluster-local")
       workload.exposure = `${resource.name} is a public Knative service`;
   }
+  return exposed;
 }
 
 /** Namespaces become groups if they divide the workloads. */

@@ -93,6 +93,15 @@ describe("routes", () => {
     ]);
   });
 
+  test("splits a LoadBalancer Service's traffic by pods", () => {
+    const outside = service("outside", "shop", { type: "LoadBalancer" });
+    expect(ratesOf(...app("shop"), workload("next", {}, { app: "shop" }), outside)).toEqual([1800, 200]);
+  });
+
+  test("lists a rule whose weighted backend is missing", () => {
+    expect(analyze(...app("shop"), httpRoute([{ backendRefs: split }])).unread).toBe("edge: HTTPRoute rules");
+  });
+
   test("sends nothing to a backend with weight 0", () => {
     const http = [{ route: [route[0], { ...route[1], weight: 0 }] }];
     expect(ratesOf(...apps, istio("VirtualService", { gateways: ["edge"], http }))).toEqual([2000, 0]);

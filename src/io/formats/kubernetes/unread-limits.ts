@@ -50,7 +50,7 @@ export function findUnreadLimits({ node: root }: Resource, prefix: string): read
     const [mark, children] = [marks.get(node), childrenOf(node)];
     if (mark === null || (children.length === 0 && !node.text)) return [];
     if (mark !== undefined || (isLimit && !hasMark(node))) {
-      const attribute = `${prefix}${path.join(".")}`.slice(0, 200);
+      const attribute = `${prefix}${path.join(".")}`.trim().slice(0, 200);
       const reason =
         mark ?? (perClientKeys.test(attribute) ? "The limit applies to each client IP address" : undefined);
       return [{ attribute, at: node.at, ...(reason && { reason }) }];

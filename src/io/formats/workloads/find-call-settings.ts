@@ -26,7 +26,7 @@ export function findCallSettings(source: Member, declared: readonly Backend[]): 
       if (!shares.has(target.workload) && (isApplication(target) || target.tier === "router"))
         shares.set(target.workload, 1);
     // A proxy splits evenly by default.
-    if (new Set(shares.values()).size < 2) shares.clear();
+    if (new Set([...shares.values()].map((share) => roundToDigits(share, 4))).size < 2) shares.clear();
   }
   const usesWeights = isProxy && catalog.get(source.kind)?.role === "router";
   const total = isProxy && !usesWeights ? sumBy([...shares.values()], (share) => share) : 1;
@@ -46,7 +46,7 @@ export function findCallSettings(source: Member, declared: readonly Backend[]): 
   return settings;
 }
 
-/** Divides one request per route among its backends. Routes with the same targets count once. */
+/** Divides one request per route among its backends. Routes with the same targets share one. */
 function findShares(backends: readonly Backend[]): Map<Workload, number> {
   const routes = indexBy(backends, ({ route, targetGroup }) => [route ?? targetGroup ?? []].flat());
   const alike = indexBy(routes.values(), (route) => [
@@ -56,9 +56,11 @@ function findShares(backends: readonly Backend[]): Map<Workload, number> {
   ]);
   const shares = new Map<Workload, number>();
   for (const same of alike.values()) {
-    const route = same.find((items) => items.some(({ weight }) => weight !== 0)) ?? same[0] ?? [];
-    const total = sumBy(route, ({ weight = 1 }) => weight);
-    for (const { target, weight = 1 } of route) addTo(shares, target, weight && weight / total);
+    const used = same.filter((route) => route.some(({ weight }) => weight !== 0)).length;
+    for (const route of same) {
+      const total = used * sumBy(route, ({ weight = 1 }) => weight);
+      for (const { target, weight = 1 } of route) addTo(shares, target, weight && weight / total);
+    }
   }
   return shares;
 }
