@@ -86,7 +86,7 @@ function toComponent(
     hints,
     at,
     sizes,
-    settings,
+    settings: { ...workload.settings, ...settings },
     unread,
     ...definedFields({
       parent,
