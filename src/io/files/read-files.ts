@@ -135,8 +135,8 @@ function withFolderDetails(source: ImportSource, all: readonly IdentifiedFile[])
     const [format, advice] = nearMiss
       ? [nearMiss.description, nearMiss.expected]
       : [file.format?.title, "it or its folder separately"];
+    if (format !== undefined || /^values.*\.ya?ml$/.test(baseName(file.path))) unused.push(file.source);
     if (format === undefined) continue;
-    unused.push(file.source);
     const [key, message] = [
       nearMiss?.expected ?? format,
       `Skipped ${file.path} (${format}). To use it, import ${advice}.`,

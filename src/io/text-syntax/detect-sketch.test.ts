@@ -59,7 +59,9 @@ test.each([
   "<p>users -> api</p>",
   "PASSWORD=a->b",
 ])("rejects %j", (text) => {
-  expect(() => open(fileOf("notes.txt", text))).toThrow(/isn't in a supported format|doesn't contain a design/);
+  expect(() => open(fileOf("notes.txt", text))).toThrow(
+    /isn't in a supported format|doesn't contain a design|is a Graphviz DOT graph/,
+  );
 });
 
 test("opens a sketch in a folder only if the folder has no design", () => {

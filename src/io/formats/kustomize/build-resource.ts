@@ -8,7 +8,11 @@ const sizes = new WeakMap<YamlNode, number>();
 
 /** Counts the values in a node, and one more for every 100 characters. */
 const sizeOf = (node: YamlNode): number =>
-  getOrCreate(sizes, node, () => 1 + (node.text?.length ?? 0) / 100 + sumBy([...(node.items ?? node.fields?.values() ?? [])], sizeOf));
+  getOrCreate(
+    sizes,
+    node,
+    () => 1 + (node.text?.length ?? 0) / 100 + sumBy([...(node.items ?? node.fields?.values() ?? [])], sizeOf),
+  );
 
 /** A manifest during a build. Patches and references can use any name that it has had. */
 export class BuildResource {

@@ -82,9 +82,15 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
   const isEnvironment = (folder: string): boolean =>
     !isBase(folder) && (isEnvironmentName(baseName(folder)) || overlayNameIn(folder) === baseName(folder));
   // One environment can be the base of another, but "apps/prod" is only a part of "clusters/prod".
-  const parts = new Set([...included].flatMap(([file, bases]) => bases.filter(({ path }) => labelOf(path) === labelOf(file.path))));
+  const parts = new Set(
+    [...included].flatMap(([file, bases]) => bases.filter(({ path }) => labelOf(path) === labelOf(file.path))),
+  );
   const overlays = [...roots].flatMap(([file, root]) =>
-    textAt(root, "kind") !== "Component" && !parts.has(file) && (!listed.has(file) || isEnvironment(folderOf(file.path))) ? file : [],
+    textAt(root, "kind") !== "Component" &&
+    !parts.has(file) &&
+    (!listed.has(file) || isEnvironment(folderOf(file.path)))
+      ? file
+      : [],
   );
   const loose = files.filter((file) => !roots.has(file) && !listed.has(file));
   const folders = [...roots.keys()].map(({ path }) => folderOf(path));

@@ -75,11 +75,19 @@ test.each<[Texts, string | undefined, string]>([
   [{ "dev/a.yaml": app("api", "dev"), "prod/a.yaml": api, "db.yaml": db }, "dev,prod", "db.yaml,prod/a.yaml"],
   [{ "a.pre-prod.yaml": api, "a.prod.yaml": api, "db.yaml": db }, "pre-prod,prod", "db.yaml,a.prod.yaml"],
   [{ "eu/a.yaml": api, "us/a.yaml": api, "us/db.yaml": db }, "eu,us", "us/a.yaml,us/db.yaml"],
-  [{ "all.yaml": `${api}\n---\n${db}`, "k8s/a.yaml": api, "k8s/db.yaml": db }, "all.yaml,k8s", "k8s/a.yaml,k8s/db.yaml"],
+  [
+    { "all.yaml": `${api}\n---\n${db}`, "k8s/a.yaml": api, "k8s/db.yaml": db },
+    "all.yaml,k8s",
+    "k8s/a.yaml,k8s/db.yaml",
+  ],
   [{ "a/db.yaml": app("db", "a"), "b/db.yaml": db }, undefined, "a/db.yaml,b/db.yaml"],
   [{ "dev-portal/a.yaml": api, "live-chat/db.yaml": db }, undefined, "dev-portal/a.yaml,live-chat/db.yaml"],
   [{ ...service("api"), ...service("web") }, "dev,prod", "api/base/a.yaml,web/base/a.yaml"],
-  [{ ...service("api"), "clusters/prod/kustomization.yaml": "resources: [../../api/prod]" }, "dev,prod", "api/base/a.yaml"],
+  [
+    { ...service("api"), "clusters/prod/kustomization.yaml": "resources: [../../api/prod]" },
+    "dev,prod",
+    "api/base/a.yaml",
+  ],
 ])("finds the environments of layout %#", (texts, names, files) => {
   const { pages, nodes } = read(texts);
   expect([pages?.names.join(), nodes.map(({ at }) => at.file).join()]).toEqual([names, files]);

@@ -111,7 +111,11 @@ export function applyReplacement(resources: readonly BuildResource[], entry: Yam
 }
 
 /** @param owners the resource that each entry of `vars` refers to */
-export function expandVars(resources: readonly BuildResource[], owners: ReadonlyMap<YamlNode, BuildResource>, budget: ReadBudget): void {
+export function expandVars(
+  resources: readonly BuildResource[],
+  owners: ReadonlyMap<YamlNode, BuildResource>,
+  budget: ReadBudget,
+): void {
   if (owners.size === 0) return;
   const values = new Map<string, string | undefined>();
   for (const [entry, { node }] of owners) {
