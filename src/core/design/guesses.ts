@@ -72,11 +72,3 @@ export const scenarioRule = "scenario";
 export function isExplicitlyDisplayOnly(edge: DesignEdge): boolean {
   return edge.drawnOnly === true && !isGuessed(edge, "drawnOnly");
 }
-
-/** Returns the IDs of the imported components that are on no request path by design, such as an image registry. */
-export function displayOnlyNodeIds({ edges }: Design): ReadonlySet<string> {
-  const isShown = (edge: DesignEdge): boolean => edge.from !== undefined && isExplicitlyDisplayOnly(edge);
-  const ids = new Set([...edges.values()].filter(isShown).flatMap(({ source, target }) => [source, target]));
-  for (const edge of edges.values()) if (!isShown(edge)) for (const id of [edge.source, edge.target]) ids.delete(id);
-  return ids;
-}

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { displayOnlyNodeIds, isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
+import { isExplicitlyDisplayOnly } from "#src/core/design/guesses.ts";
 import { ascending, minBy } from "#src/core/util/collections.ts";
 import { tierOf } from "./orient-lines.ts";
 import { labeledOperation } from "./rules/guess-from-labels.ts";
@@ -37,11 +37,16 @@ export function proposeConnections(design: Design): readonly Proposal[] {
   const sketch = createSketch(design, [...design.journeys.values()], { keepsGuesses: true });
   const nodes = [...sketch.nodes.values()].sort(ascending(({ kind }) => tierOf(kind) || 0));
   const starts = nodes.filter(({ hasJourney }) => hasJourney);
-  const displayOnly = displayOnlyNodeIds(design);
+  // A component that has only display-only connections, such as an image registry, is idle on purpose.
+  const displayOnly = new Set(
+    sketch.edges
+      .flatMap(({ record, source, target }) => (isExplicitlyDisplayOnly(record) ? [source, target] : []))
+      .filter(({ incoming, outgoing }) => incoming.length + outgoing.length === 0),
+  );
   const proposals: Proposal[] = [];
   while (starts.length > 0) {
     const reached = depthsFrom([...starts, ...proposals.map(({ target }) => target)]);
-    const idle = nodes.filter((node) => !reached.has(node) && needsTraffic(node) && !displayOnly.has(node.record.id));
+    const idle = nodes.filter((node) => !reached.has(node) && needsTraffic(node) && !displayOnly.has(node));
     const reversals = sketch.edges.flatMap((edge) =>
       reached.has(edge.target) && idle.includes(edge.source) ? (proposeReversal(edge) ?? []) : [],
     );
@@ -100,7 +105,7 @@ function proposeReversal(edge: SketchEdge): Proposal | null {
       ? propose(`${nameOf(idle)} probably consumes from ${nameOf(caller)}`)
       : null;
   }
-  const isServed = isFront(caller) && tierOf(idle.kind) > tierOf(caller.kind) && (isFront(idle) || isCode(idle));
+  const isServed = isFront(caller) && tierOf(idle.kind) >= tierOf(caller.kind) && (isFront(idle) || isCode(idle));
   return isServed && (isDeadEnd(caller) || (caller.role === "source" && isFront(idle)))
     ? propose(`${nameOf(idle)} probably responds to ${nameOf(caller)}`)
     : null;
@@ -140,7 +145,9 @@ function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Propos
     const neighbors = backends.filter(({ record }) => record.parent === target.record.parent);
     const candidates = neighbors.length > 0 ? neighbors : backends;
     const source = minBy(candidates, (node) => distance(node, target) ?? Number(!isDeadEnd(node)));
-    const isEssential = target.kind !== "object-storage" && (holdsData(target) || !isDeadEnd(target));
+    // Buckets and topics also serve logs, schedules, and alarms.
+    const isEssential =
+      !["object-storage", "pub-sub"].includes(target.kind) && (holdsData(target) || !isDeadEnd(target));
     return namesakeIn(backends) ?? propose(source, `Nothing uses ${name}`, candidates.length === 1 && isEssential);
   }
   const fronts = callers.filter((node) => isFront(node) || node.kind === "web-server");

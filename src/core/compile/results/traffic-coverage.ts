@@ -1,4 +1,3 @@
-import { displayOnlyNodeIds } from "#src/core/design/guesses.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { CompiledDesign } from "../compile-design.ts";
@@ -9,10 +8,8 @@ const maxUnreachedFraction = 1 / 3;
 
 export function trafficCoverage(compiled: CompiledDesign): Coverage {
   const visited = reachedNodes(compiled);
-  const displayOnly = displayOnlyNodeIds(compiled.resolved.design);
   const components = compiled.resolved.nodes.filter(
-    (node) =>
-      isComponent(node) && (visited.has(node.index) || !(isControlPlane(node) || displayOnly.has(node.node.id))),
+    (node) => isComponent(node) && (visited.has(node.index) || !isControlPlane(node)),
   );
   const unreached = components.filter(({ index }) => !visited.has(index)).map(({ node }) => node.id);
   const total = components.length;
