@@ -4,6 +4,8 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { namedKind } from "#src/core/inference/rules/node-types.ts";
+import { isBackingKind } from "#src/core/inference/sketch.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { formatCount, inSentence } from "#src/core/util/format.ts";
@@ -49,7 +51,6 @@ function typeGuess(design: Design, node: DesignNode, kind: ComponentKind): Guess
           : kind.role === "external"
             ? `${caller} calls ${subject}, which is named as an API and calls nothing`
             : `${subject} serves requests from ${caller}`;
-  const others = kind.role === "source" ? ["service"] : ["service", "worker", "external-api"];
   return {
     type: "type",
     record: node.id,
@@ -60,10 +61,18 @@ function typeGuess(design: Design, node: DesignNode, kind: ComponentKind): Guess
     rules: ["position"],
     reason: `Guessed because ${because}.`,
     effect: `Uses the ${inSentence(kind.title)} defaults`,
-    alternatives: others
-      .filter((id) => id !== kind.id)
-      .map((id) => ({ label: inSentence(catalog.get(id)?.title ?? id), values: { kind: id } })),
+    alternatives: typeAlternatives(kind.id, namedKind(node)),
   };
+}
+
+/** Lists the types that a component of a guessed type could have instead, starting with `likeliest`. */
+export function typeAlternatives(kind: string, likeliest?: string | null): readonly Alternative[] {
+  const usual = isBackingKind(kind)
+    ? ["service", "relational-database", "document-store", "cache", "queue"]
+    : ["service", ...(kind === "client" ? [] : ["worker", "external-api"])];
+  return unique([likeliest === "client" || kind === "client" ? kind : (likeliest ?? kind), ...usual])
+    .filter((id) => id !== kind)
+    .map((id) => ({ label: inSentence(catalog.get(id)?.title ?? id), values: { kind: id } }));
 }
 
 type GuessText = Pick<Guess, "question" | "label" | "reason" | "effect" | "alternatives">;
@@ -148,7 +157,7 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
     return {
       question: `Does ${name} run application code?`,
       label: "dynamic pages",
-      reason: `Guessed because ${name} queries a database or cache.`,
+      reason: `Guessed because ${name} calls a database, cache, or broker.`,
       effect: formatSettings(kind, values),
       alternatives: [{ label: "static files", values: Object.fromEntries(defaults) }],
     };

@@ -159,6 +159,12 @@ export function isStore({ role }: SketchNode): boolean {
   return role === "store" || role === "replica";
 }
 
+/** Returns true for a database, cache, or broker. Only application code calls one, whereas any server has files and logs. */
+export function isBackingKind(kind: string): boolean {
+  if (/^(?:(?:object|file|block)-storage|log-pipeline)$/.test(kind)) return false;
+  return /^(?:store|replica|broker)$/.test(roleOf(kind)) || /^(?:connection-pooler|shard-router|cache)$/.test(kind);
+}
+
 /** Returns true if calls to the node are queries: it's a data store, or a pooler in front of one. */
 export function takesQueries(node: SketchNode): boolean {
   return isStore(node) || node.kind === "connection-pooler";

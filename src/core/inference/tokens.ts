@@ -1,3 +1,4 @@
+import { splitJoined } from "#src/core/component-api/names/name-table.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
 import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
@@ -17,19 +18,12 @@ export function tokenize(text: string): Tokens {
   // Include both the split and unsplit forms, because "PagerDuty" is one word but "OrderService" is two.
   const tokens = new Set(
     toTokens(spaced === text ? text : `${text} ${spaced}`)
-      .map(singular)
-      .flatMap(splitJoined),
+      .flatMap(splitJoined)
+      .map(singular),
   );
   if (cache.size >= maxCacheSize) cache.clear();
   cache.set(text, tokens);
   return tokens;
-}
-
-/** Splits a name such as "paymentservice", so that it means the same as "payment-service". */
-function splitJoined(token: string): readonly string[] {
-  const [, head, noun] =
-    /^(?!micro|fastapi|openapi)(.{3,})(service|svc|server|worker|api|queue|gateway)$/.exec(token) ?? [];
-  return head === undefined || noun === undefined ? [token] : [singular(head), noun];
 }
 
 export function hasAny(tokens: Tokens, vocabulary: Tokens): boolean {

@@ -89,7 +89,7 @@ export function buildImport(
   // Traces and sequence diagrams list every call.
   const listsCalls = graphs.some((each) => isMeasuredGraph(each) || each.sequence !== undefined);
   if (!listsCalls && current === undefined) design = guessCdnHits(connectUnreached(design, added, rows), rows);
-  design = reviewGuesses(design, { isNew, locate, rows });
+  design = reviewGuesses(design, { isNew, locate, components, rows });
   const isMeasured = graphs.some(({ journeys = [] }) =>
     journeys.some(({ ratePerSecond }) => ratePerSecond !== undefined),
   );

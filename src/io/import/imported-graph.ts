@@ -76,6 +76,13 @@ export interface Measured {
   readonly errorRate: number;
 }
 
+/** Explains a type that depends on a word, or that contradicts one. */
+export interface KindGuess {
+  readonly reason: string;
+  /** The next most likely type. */
+  readonly alternative?: string;
+}
+
 export interface ImportedComponent extends ImportedItem {
   readonly name: string;
   /** The key of the enclosing group. */
@@ -83,6 +90,8 @@ export interface ImportedComponent extends ImportedItem {
   readonly isGroup?: boolean;
   /** The component type, if the source states it. It overrides the name and the hints. */
   readonly kind?: string;
+  /** Set if the reader only guessed `kind`. */
+  readonly kindGuess?: KindGuess;
   /** Words to look up in the name table, most reliable first: an image, resource type, technology, or icon name. */
   readonly hints?: readonly string[];
   /** The type to use if neither the hints nor the name give one. */

@@ -12,7 +12,7 @@ const fillerWord = /^(?:service|svc|api|server|app|application|backend)$/;
 
 const plainName = (name: string): string => splitWords(name).join("");
 const stemOf = (name: string): string =>
-  splitWords(name.replace(/(?<=\p{L}{3})service$/u, ""))
+  splitWords(name)
     .filter((word) => !fillerWord.test(word))
     .map(singular)
     .join("");

@@ -1,10 +1,11 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { productsOfKind } from "#src/core/appearance/products-of.ts";
-import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
+import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
+import { matchNames } from "#src/core/inference/names/match-names.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import type { ImportedComponent } from "./imported-graph.ts";
+import type { ImportedComponent, KindGuess } from "./imported-graph.ts";
 
 export interface ResolvedKind {
   readonly kind: string;
@@ -35,8 +36,37 @@ export function resolveKind(component: ImportedComponent): ResolvedKind {
   const fallback = componentKind(component.fallbackKind);
   const kind = declared ?? chooseKind(hints, named, fallback, component.name) ?? "undecided";
   const product = hints.flatMap(({ products }) => products).find((entry) => runs(kind, entry))?.spelling;
-  const isGuessed = declared === null && fallback === null && hints.length === 0;
+  // A server icon or a language doesn't say whether the code serves requests.
+  const isNamedWorker = kind === "worker" && named === kind && hints.every((hint) => hint.kind !== kind);
+  const isGuessed = declared === null && ((fallback === null && hints.length === 0) || isNamedWorker);
   return { kind, ...definedFields({ product }), isGuessed };
+}
+
+/** Returns the reason to confirm a component's type, or undefined if its source, icon, or name states that type. */
+export function findKindGuess(component: ImportedComponent, kind: string): KindGuess | undefined {
+  const { name, hints = [], fallbackKind, isGroup, kindGuess } = component;
+  if (component.kind !== undefined || isGroup === true) return kindGuess;
+  if ([fallbackKind, "service", "undecided"].includes(kind)) return undefined;
+  if (hints.map(parseHint).some((hint) => hint?.kind === kind && !hint.isCustomImage)) return undefined;
+  const alternative = parseName(name).entries.find(
+    (entry) => entry.scope !== "preset-only" && (componentKind(entry.kind) ?? kind) !== kind,
+  )?.kind;
+  return name.split(/[()[\]:\n]/).some((phrase) => statesKind(phrase, kind))
+    ? undefined
+    : { reason: "Only a word in its name suggests this type", ...definedFields({ alternative }) };
+}
+
+/** "Orders DB" and "Redis 2" state their types, but "relay", "image proxy", and "Postgres schema" only suggest one. */
+function statesKind(phrase: string, kind: string): boolean {
+  const [last, other] = matchNames(
+    splitWords(phrase).filter((word) => !/^(?:[a-z]|v?\d+|cluster|primary)$/.test(word)),
+  );
+  const entry = last?.entries.find((candidate) => candidate.kind === kind);
+  if (entry === undefined) return false;
+  if (kind === "client") return !/^(?:app|web|front|UI)/.test(entry.spelling);
+  const spelling = splitWords(entry.spelling).join("-");
+  const isPlain = other === undefined && entry.scope === "last-word" && roleOf(kind) !== "server";
+  return isPlain || isProduct(entry) || [kind, "db", "database", "replica"].includes(spelling);
 }
 
 function componentKind(kind: string | null | undefined): string | null {

@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { typeAlternatives } from "#src/core/assumptions/component-guesses.ts";
 import { type Decision, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import type { Guess } from "#src/core/assumptions/guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
@@ -7,9 +8,10 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { appendTo } from "#src/core/util/collections.ts";
-import { capitalize } from "#src/core/util/format.ts";
+import { capitalize, inSentence } from "#src/core/util/format.ts";
 import type { ImportRows } from "./import-rows.ts";
-import type { SourceLocation } from "./imported-graph.ts";
+import type { ImportedComponent, SourceLocation } from "./imported-graph.ts";
+import { findKindGuess } from "./resolve-kind.ts";
 
 /** A guess of "on cache miss" needs an analysis, which takes too long for a larger design. */
 const maxAnalyzedNodes = 60;
@@ -18,11 +20,13 @@ interface Review {
   /** Returns true if the import added the node or edge. The guesses about other records aren't its concern. */
   readonly isNew: (recordId: string) => boolean;
   readonly locate: (recordId: string) => SourceLocation | undefined;
+  /** The source of each node, by ID. */
+  readonly components: ReadonlyMap<string, ImportedComponent>;
   readonly rows: ImportRows;
 }
 
 /** Lists the types and connection meanings that inference guessed, and applies the user's answers to them. */
-export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): Design {
+export function reviewGuesses(design: Design, { isNew, locate, components, rows }: Review): Design {
   const hasCache = [...design.nodes.values()].some(({ kind }) => catalog.get(kind)?.role === "cache");
   const isAnalyzed = hasCache && design.journeys.size > 0 && design.nodes.size <= maxAnalyzedNodes;
   const prepared = isAnalyzed ? prepareAnalysis(design, catalog) : null;
@@ -32,8 +36,8 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
     const replaced = replaceGuess(reviewed, decision);
     if (replaced.ok) reviewed = replaced.value;
   };
-  const splits = new Map<string, Guess[]>();
-  for (const guess of listGuesses(design, report)) {
+  const splits = new Map<string, ListedGuess[]>();
+  for (const guess of [...listWordGuesses(design, components), ...listGuesses(design, report)]) {
     const { type, record, label, alternatives, rules } = guess;
     if ((type !== "connection" && type !== "type") || alternatives.length === 0 || !isNew(record)) continue;
     if (rules.join() === "split") {
@@ -72,7 +76,21 @@ export function reviewGuesses(design: Design, { isNew, locate, rows }: Review): 
   return reviewed;
 }
 
-function titleOf({ type, record, subject }: Guess, design: Design): string {
+type ListedGuess = Omit<Guess, "question" | "effect">;
+
+/** Lists the types that depend on a word. Inference lists those that it chose from connections. */
+function listWordGuesses(design: Design, components: Review["components"]): readonly ListedGuess[] {
+  return [...design.nodes.values()].flatMap(({ id, name = id, kind, guessed }) => {
+    const component = components.get(id);
+    const guess = component && guessed?.["kind"] !== "position" ? findKindGuess(component, kind) : undefined;
+    if (guess === undefined) return [];
+    const label = inSentence(catalog.get(kind)?.title ?? kind);
+    const alternatives = typeAlternatives(kind, guess.alternative);
+    return { ...guess, type: "type", record: id, subject: name, label, values: { kind }, rules: [], alternatives };
+  });
+}
+
+function titleOf({ type, record, subject }: ListedGuess, design: Design): string {
   const edge = type === "connection" ? design.edges.get(record) : undefined;
   return edge === undefined
     ? `Type of ${subject}`

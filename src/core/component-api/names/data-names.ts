@@ -200,7 +200,7 @@ export const dataNames: NameRows = {
     products("(Amazon) EBS, =EBS volume", "Amazon EBS gp3"),
   ],
   cache: [
-    nouns("cache, caching, LRU, in-memory store"),
+    nouns("cache, caching, LRU, in-memory store, in-memory database, in-memory DB"),
     generic("session store"),
     products("Redis", "Redis, one shard"),
     products("KeyDB, Dragonfly, =DragonflyDB, Garnet", "Redis, one shard", "dragonfly"),

@@ -1,5 +1,5 @@
 import { appendTo, groupBy } from "#src/core/util/collections.ts";
-import { separateCamelCase, toTokens } from "#src/core/util/words.ts";
+import { separateCamelCase, singular, toTokens } from "#src/core/util/words.ts";
 import { computeNames } from "./compute-names.ts";
 import { dataNames } from "./data-names.ts";
 import { externalNames } from "./external-names.ts";
@@ -77,8 +77,24 @@ const unspacedChar = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー
  */
 export function splitWords(text: string): string[] {
   return toTokens(separateCamelCase(text))
+    .flatMap(splitJoined)
     .flatMap((word) => (unspacedChar.test(word) ? word.normalize("NFC").split(unspacedChar).filter(Boolean) : word))
     .map((word) => vendorAliases.get(word) ?? word);
+}
+
+const joinedEnding =
+  /^(.{3,}?)((?:(?:micro)?service|svc|srv|server|api|backend|frontend|worker|consumer|processor|handler|sender|scheduler|provider|queue|topic|gateway|proxy|db|database|cache|replica|redis|postgres|mysql)s?)(v?\d*)$/;
+const joinedProduct = /^(redis(?!t|cov|p[al])|postgres(?!q)|mysql|kafka)([a-z]{4,})$/;
+let knownWords: ReadonlySet<string> | undefined;
+
+/** Splits a word such as "paymentservice", so that it means the same as "payment-service". "MongoDB" stays whole. */
+export function splitJoined(word: string): readonly string[] {
+  const [, head, noun = "", version = ""] =
+    (word.length < 64 && (joinedEnding.exec(word) ?? joinedProduct.exec(word))) || [];
+  if (head === undefined) return [word];
+  knownWords ??= new Set(toTokens(`OpenAPI ${nameEntries.flatMap(({ forms }) => forms).join(" ")}`));
+  const isKnown = [word, head + noun, singular(word)].some((form) => knownWords?.has(form));
+  return isKnown ? [word] : [...splitJoined(head), noun, version].filter(Boolean);
 }
 
 let index: Map<string, NameEntry[]> | undefined;

@@ -39,13 +39,9 @@ function matchPhrase(text: string): NameMatch {
   return { text, entries, isPlural: false };
 }
 
-const compoundEnding =
-  /(?<=\p{L}{3})(?:db|svc|api|service|server|cache|queue|worker|gateway|proxy|datenbank|dienst|speicher|warteschlange)$/u;
+const compoundEnding = /(?<=\p{L}{3})(?:datenbank|dienst|speicher|warteschlange)$/u;
 
-/**
- * Strips trailing digits ("redis01" matches "redis"), and matches compounds such as "userdb" and "Bestelldienst" by
- * suffix.
- */
+/** Strips trailing digits ("redis01" matches "redis"), and matches compounds such as "Bestelldienst" by suffix. */
 function matchCompound(text: string): NameMatch {
   const stem = text.replace(/(?<=\p{L}{2})\d+[a-z]?$/u, "");
   const match = matchPhrase(stem);

@@ -6,7 +6,7 @@ import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
-import { areInDifferentRegions, isReplication, isStore, type SketchNode } from "../sketch.ts";
+import { areInDifferentRegions, isBackingKind, isReplication, type SketchNode } from "../sketch.ts";
 import { guessFromConnections, guessFromName, isApiProxy } from "./product-guesses.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
 
@@ -100,18 +100,9 @@ function assumedTokens(kind: string, settings: Settings): Settings {
   return { inputTokens: Number(inputTokens), ...(outputTokens !== 0 && { outputTokens: Number(outputTokens) }) };
 }
 
-const fileStores: ReadonlySet<string> = new Set(["object-storage", "file-storage", "block-storage"]);
-
 /** A web server that queries a database runs application code, so its defaults for static files don't apply. */
 function isDynamicWebServer({ kind, outgoing }: SketchNode): boolean {
-  return (
-    kind === "web-server" &&
-    outgoing.some(({ target }) =>
-      isStore(target)
-        ? !fileStores.has(target.kind)
-        : ["connection-pooler", "shard-router", "cache"].includes(target.kind),
-    )
-  );
+  return kind === "web-server" && outgoing.some(({ target }) => isBackingKind(target.kind));
 }
 
 function replicationSettings(node: SketchNode): Settings {

@@ -6,6 +6,7 @@ import { recognizeName } from "../names/recognize-name.ts";
 import {
   depthsFrom,
   forwards,
+  isBackingKind,
   isService,
   isStore,
   isTelemetrySink,
@@ -73,6 +74,7 @@ export function guessTypesByPosition({ nodes }: Sketch): void {
       if (!(isFed && setType(node, "worker", true))) setType(node, "service", true);
     }
   }
+  for (const node of new Set([...guessable, ...imported])) if (servesRequests(node)) setType(node, "service", true);
   for (const node of guessable) if (isExternalApi(node)) setType(node, "external-api", true);
   for (const node of guessable) if (isEventBus(node)) setType(node, "pub-sub", true);
 }
@@ -206,7 +208,7 @@ function isCoordinator({ kind, record, outgoing }: SketchNode): boolean {
  * forwards calls.
  */
 function isServing(node: SketchNode): boolean {
-  if (node.incoming.length === 0) return false;
+  if (node.incoming.length === 0) return isWebApplication(node);
   if (node.incoming.some(({ source }) => isRouterTo(source, node))) return true;
   // An edge from a downstream node is a reply or a push, not a call, unless that node is a client with a journey.
   const downstream = depthsFrom([node]);
@@ -217,6 +219,13 @@ function isServing(node: SketchNode): boolean {
   const isDelivery = ({ source }: SketchEdge): boolean =>
     source.kind === "cdn" && !source.hasJourney && source.incoming.every((edge) => isStore(edge.source));
   return isCalled && node.outgoing.length > 0 && !node.incoming.every(isDelivery);
+}
+
+const webNames = tokenize("web webapp app frontend front end");
+
+/** A browser can't open a connection to a database, cache, or broker. */
+function isWebApplication({ name, outgoing }: SketchNode): boolean {
+  return [...name].every((word) => webNames.has(word)) && outgoing.some(({ target }) => isBackingKind(target.kind));
 }
 
 const replicas = tokenize("replica standby follower secondary");
@@ -246,6 +255,26 @@ function isApplicationServer({ kind, name, incoming, outgoing }: SketchNode): bo
     ["id-generator", "queue", "file-storage", "worker"].includes(kind) &&
     incoming.some(({ source }) => source.role === "source" || source.role === "router") &&
     outgoing.some(({ target }) => isStore(target) || target.role === "cache")
+  );
+}
+
+const backgroundNouns = tokenize("worker consumer");
+
+/** Detects a service that's named like a worker ("relay") or after a product that it uses ("S3 API"). */
+function servesRequests(node: SketchNode): boolean {
+  const { kind, role, name, incoming, outgoing } = node;
+  if (incoming.length === 0 || incoming.some(({ source }) => source.role === "broker" || isStore(source))) return false;
+  if (kind === "worker")
+    return (
+      parseName(node.record.name ?? "").entries[0]?.nameClass !== "product" &&
+      !hasAny(name, backgroundNouns) &&
+      incoming.some(({ source }) => isRouterTo(source, node))
+    );
+  return (
+    (role === "store" || isBackingKind(kind)) &&
+    /^(?:api|service|svc|backend)$/.test([...name].at(-1) ?? "") &&
+    parseName(node.record.name ?? "").entries[0]?.nameClass === "generic" &&
+    outgoing.some(({ target }) => target.role === "store" || target.kind === kind)
   );
 }
 

@@ -198,7 +198,7 @@ describe("connections", () => {
     const { calls, kinds } = read(text);
     expect([calls, kinds]).toEqual([
       ["jobs -> redis", "web -> redis"],
-      { web: "web-server", jobs: "worker", redis: "queue" },
+      { web: "service", jobs: "worker", redis: "queue" },
     ]);
   });
 

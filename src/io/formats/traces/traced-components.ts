@@ -1,6 +1,8 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, SourceLocation } from "#src/io/import/imported-graph.ts";
+import { findKindGuess } from "#src/io/import/resolve-kind.ts";
 import type { SpanNode } from "./link-spans.ts";
 import { databaseOf, hostOf, type Peer } from "./peers.ts";
 import { attributeOf, type Span } from "./span.ts";
@@ -101,10 +103,14 @@ const namedKinds: ReadonlySet<string> = new Set([
 const loadGenerator = /load.?(?:gen|test)|locust|\bk6\b|jmeter|gatling/i;
 
 /** Returns the component type of a service, from its name if that agrees with its behavior. */
-export function describeService(name: string, facts: ServiceFacts): Pick<ImportedComponent, "kind" | "hints"> {
+export function describeService(
+  name: string,
+  facts: ServiceFacts,
+): Pick<ImportedComponent, "kind" | "hints" | "kindGuess"> {
   const { entries, isCalled, makesCalls, forwards } = facts;
   const named = recognizeName(name).kind ?? "service";
   const role = roleOf(named);
+  const byName = { kind: named, ...definedFields({ kindGuess: findKindGuess({ key: name, name }, named) }) };
   const [first] = entries;
   const serves = entries.some(({ kind }) => kind === "server" || kind === "consumer");
   const resource = first?.resource ?? new Map<string, string>();
@@ -124,9 +130,9 @@ export function describeService(name: string, facts: ServiceFacts): Pick<Importe
   const isApplication = entries.some(
     ({ attributes }) => attributeOf(attributes, "http.route", "rpc.method") !== undefined,
   );
-  if (role === "broker" && isCalled && !isApplication) return { kind: named };
-  if ((role === "store" || role === "cache") && isCalled && !makesCalls && !isApplication) return { kind: named };
+  if (role === "broker" && isCalled && !isApplication) return byName;
+  if ((role === "store" || role === "cache") && isCalled && !makesCalls && !isApplication) return byName;
   if (resource.has("faas.name")) return { kind: "serverless-function" };
   if (first !== undefined && entries.every(({ kind }) => kind === "consumer")) return { kind: "worker" };
-  return { kind: namedKinds.has(named) || (role === "router" && forwards) ? named : "service" };
+  return namedKinds.has(named) || (role === "router" && forwards) ? byName : { kind: "service" };
 }

@@ -12,6 +12,7 @@ import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
 import { type LimitedMember, readLimits } from "./read-limits.ts";
 import { reviewCalls } from "./review-calls.ts";
+import { reviewTypes, reviewWebServers } from "./review-types.ts";
 import type { AddressResolver, Workload } from "./workload.ts";
 import { activeCallers, activeTargets, hasTier, isActive, type Member, updateCall } from "./workload-graph.ts";
 
@@ -30,7 +31,9 @@ export function buildGraph(
   for (const workload of workloads)
     byWorkload.set(workload, { workload, ...classifyWorkload(workload), calls: new Map(), callers: new Set() });
   const defined = [...byWorkload.values()];
-  const unresolved = findCalls(byWorkload, resolve, budget);
+  const found = findCalls(byWorkload, resolve, budget);
+  // A workload's type decides which of its variables count, so a new type needs another search.
+  const unresolved = [...found, ...findCalls(byWorkload, resolve, budget, reviewTypes(defined))];
   reviewCalls(defined);
   const members = [...defined, ...findExternals(defined, unresolved)];
   guessCalls(members);
@@ -38,6 +41,7 @@ export function buildGraph(
   guessBackends(members);
   const clusters = groupClusters(defined);
   const entries = findEntryPoints(defined);
+  reviewWebServers(defined);
   const limited = readLimits(members, resolve, budget);
   return {
     components: [...clusters, ...limited.map((item) => toComponent(item, entries.get(item.member)))],
@@ -62,8 +66,18 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
   if (exposed.length === 0) {
     const isExternal = (member: Member): boolean =>
       !member.workload.isExported && !activeCallers(member).some(({ tier }) => tier === "router");
-    const frontends = serving.filter((member) => member.kind === "web-server" && isExternal(member));
-    return new Map(frontends.map((member) => [member, `${member.workload.name} is a web frontend`]));
+    // Services can also call each other through the router in front of them.
+    const isFront = (member: Member): boolean =>
+      member.tier === "router"
+        ? activeTargets(member).length > 0 && (member.callers.size === 0 || member.kind === "api-gateway")
+        : member.kind === "web-server" || member.tier === "frontend";
+    const fronts = serving.filter((member) => isFront(member) && isExternal(member));
+    return new Map(
+      fronts.map((member) => [
+        member,
+        `${member.workload.name} is a ${member.tier === "router" ? "proxy" : "web frontend"}`,
+      ]),
+    );
   }
   // Files for development publish the port of every service. If a router fronts some of them, only it takes traffic.
   const isOuter = (member: Member): boolean => activeCallers(member).every(({ tier }) => tier === "client");
@@ -94,6 +108,7 @@ function toComponent(
       skipped,
       caption: workload.caption ?? (image === undefined ? undefined : parseImageName(image).caption || undefined),
       entryPoint,
+      kindGuess: member.kindGuess,
     }),
   };
 }

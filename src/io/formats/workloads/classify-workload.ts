@@ -2,8 +2,10 @@ import { catalog } from "#library/catalog.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
+import type { KindGuess } from "#src/io/import/imported-graph.ts";
 import { type ResolvedKind, resolveKind } from "#src/io/import/resolve-kind.ts";
-import { parseImageName, productOfImage } from "./image-name.ts";
+import { findProgram, type Program } from "./find-program.ts";
+import { isProductImage, parseImageName, productOfImage } from "./image-name.ts";
 import { joinCommand, type SourceText, type Workload } from "./workload.ts";
 
 /** The position of a workload on a request path, which decides the connections that make sense for it. */
@@ -12,12 +14,17 @@ export type Tier = "client" | "router" | "frontend" | "app" | "worker" | "broker
 export interface Classification {
   kind: string;
   tier: Tier;
+  kindGuess?: KindGuess;
   readonly product?: string;
+  /** True for a static file server or an HTTP proxy, which can't query a database. */
+  readonly isHttpOnly?: boolean;
   readonly hints: readonly string[];
   /** Set if the workload takes messages from a broker. */
   consumerEvidence?: SourceText;
   readonly skipped?: string;
 }
+
+type Choice = Pick<Classification, "kind" | "hints" | "kindGuess">;
 
 const kindsByTier: readonly (readonly [Tier, RegExp])[] = [
   ["client", /^client$/],
@@ -33,23 +40,6 @@ export function tierOfKind(kind: string): Tier {
   if (tier !== undefined || role === "broker") return tier ?? "broker";
   return category === "data" || kind === "cache" ? "store" : "platform";
 }
-
-type BackgroundCommand = readonly [pattern: RegExp, kind: string, description: string, product?: string];
-
-/** Commands that run a background process from the same image as the application. */
-const backgroundCommands: readonly BackgroundCommand[] = [
-  [/\bcelery\b.* worker\b|celery-?worker/, "worker", "a Celery worker", "Celery"],
-  [/\bcelery\b.* beat\b|celery-?beat/, "task-scheduler", "Celery beat", "Celery beat"],
-  [/\bsidekiq\b/, "worker", "Sidekiq", "Sidekiq"],
-  [/\b(?:rq ?worker|dramatiq|huey|arq|taskiq|resque|good_job|solid_queue)\b/, "worker", "a job worker"],
-  [/\b(?:queue:(?:work|listen)|horizon|messenger:consume|jobs:work)\b/, "worker", "a queue worker"],
-  [
-    /(?:^|[ /:])(?:schedule:(?:work|run)|scheduler|crond?|supercronic)(?:\.\w+)?(?: |$)/,
-    "task-scheduler",
-    "a scheduler",
-  ],
-  [/(?:^|[ /:._])(?:worker|consumer?)(?:\.\w+)?(?: |$)/, "worker", "a worker command"],
-];
 
 const loadGenerators =
   /\b(?:load ?(?:gen|generator|test|tester|testing)|traffic(?: gen| generator)?$|locust|k6|jmeter|gatling|vegeta|artillery|fortio|wrk|(?:virtual|synthetic|simulated|fake) (?:customer|user|worker|client)s?|(?:user|traffic|client) sim(?:ulator)?)\b|^load$/;
@@ -96,23 +86,16 @@ function resolve({ key, name }: Workload, hints: readonly string[], kind?: strin
   return resolveKind({ key, name, hints, fallbackKind: "service", ...definedFields({ kind }) });
 }
 
-/** Chooses a workload's type. Its command and its role in a deployment can override its image and name. */
-function chooseKind(
-  workload: Workload,
-  spacedName: string,
-  background: BackgroundCommand | undefined,
-): Pick<Classification, "kind" | "hints"> {
-  const hints = hintsOf(workload);
-  const { kind, product } = resolve(workload, hints, workload.kind);
-  if (workload.kind === kind) return { kind, hints };
+/** Chooses a type from a workload's image, name, and ports. */
+function chooseKind(workload: Workload, spacedName: string, hints: readonly string[]): Choice {
+  const { kind, product } = resolve(workload, hints);
   const spacedImage = splitWords(parseImageName(workload.image ?? "").name).join(" ");
   if (loadGenerators.test(spacedName) || loadGenerators.test(spacedImage)) return { kind: "client", hints };
   if (/^(?:smtp(?: relay)?|exim\d?(?: relay)?|msmtpd)$/.test(spacedImage))
     return { kind: "notification-provider", hints };
   const tier = tierOfKind(kind);
-  const isCode = product === undefined || tier === "app" || tier === "worker";
-  if (background !== undefined && isCode && kind !== "stream-processor")
-    return { kind: background[1], hints: [...hints, background[3] ?? []].flat() };
+  // The files deploy it, so it's the self-hosted edition of a hosted product.
+  if (kind === "external-api" || (kind === "cdn" && product !== undefined)) return { kind: "service", hints };
   if (kind === "service" && workload.consumerEvidence !== undefined && workload.ports.length === 0)
     return { kind: "worker", hints };
   const isPlainService = kind === "service" && product === undefined;
@@ -128,17 +111,51 @@ function chooseKind(
   return { kind: storeNames.test(spacedName) ? kind : "service", hints };
 }
 
+const findHttpServer = (workload: Workload, hints: readonly string[]): string | undefined =>
+  /^(?:NGINX|Caddy)$/.exec(resolve(workload, hints).product ?? "")?.[0];
+
+/** A command outranks the image, unless that's a known product. Any other type depends on a word, so it's a guess. */
+function weighEvidence(workload: Workload, spacedName: string, program: Program): Choice {
+  const { name, image, buildName, ports } = workload;
+  const own = hintsOf(workload);
+  const hints = [program.product ?? [], own].flat();
+  if (catalog.get(workload.kind ?? "") !== undefined)
+    return { kind: resolve(workload, hints, workload.kind).kind, hints };
+  const named = chooseKind(workload, spacedName, program.kind === undefined ? [own, hints].flat() : own);
+  const product = resolve(workload, named.hints, named.kind).product ?? findHttpServer(workload, named.hints);
+  const tier = tierOfKind(named.kind);
+  const isRuntime = parseName(product ?? "").kind === "service";
+  const isKnown =
+    product !== undefined &&
+    !isRuntime &&
+    (product === workload.product ||
+      product === program.product ||
+      isProductImage(parseImageName(image ?? (buildName || name))) ||
+      ports.some((port) => productOfPort(port) === product));
+  const isCode = !isKnown || /app|worker|telemetry/.test(tier) || program.kind === "service";
+  if (program.kind !== undefined && isCode && tier !== "client" && named.kind !== "stream-processor") {
+    const kindGuess = program.isVague && { reason: `${name} runs ${program.description}` };
+    return { kind: program.kind, hints, ...definedFields({ kindGuess }) };
+  }
+  if (isKnown || named.kind === "service" || (tier === "worker" && workload.consumerEvidence !== undefined))
+    return named;
+  // A package script can also start a frontend's development server.
+  const mayBeStatic = tier === "app" && /npm|yarn/.test(joinCommand(workload));
+  const isContradicted = named.kind === "web-server" || /store|broker|telemetry/.test(tier);
+  if (program.product !== undefined && isContradicted && !mayBeStatic) return { kind: "service", hints };
+  return { ...named, kindGuess: { reason: `Only a word in the name or image of ${name} suggests this type` } };
+}
+
 export function classifyWorkload(workload: Workload): Classification {
   const { name, at, command, variables } = workload;
   const spacedName = splitWords(name.slice(0, 200)).join(" ");
-  const commandLine = joinCommand(workload).slice(0, 1000);
-  const background = backgroundCommands.find(([pattern]) => pattern.test(commandLine));
-  const { kind, hints } = chooseKind(workload, spacedName, background);
+  const program = findProgram(workload);
+  const { kind, hints, kindGuess } = weighEvidence(workload, spacedName, program);
   const tier = tierOfKind(kind);
   const findConsumerEvidence = (): SourceText | undefined => {
     if (kind === "task-scheduler" || /produc[ei]|publish|outbox|crawl|scrap/.test(spacedName)) return undefined;
-    if (tier === "worker" && background !== undefined)
-      return { text: `${name} runs ${background[2]}`, at: command[0]?.at ?? at };
+    if (tier === "worker" && program.description !== undefined)
+      return { text: `${name} runs ${program.description}`, at: command[0]?.at ?? at };
     if (tier === "worker") return { text: `The name or image of ${name} suggests a background process`, at };
     const group = tier === "app" ? variables.find((variable) => consumerVariables.test(variable.name)) : undefined;
     return group && { text: `${name} has a variable named ${group.name}`, at: group.at };
@@ -148,7 +165,11 @@ export function classifyWorkload(workload: Workload): Classification {
     tier: tier === "app" && frontends.test(spacedName) ? "frontend" : tier,
     hints,
     ...definedFields({
+      kindGuess,
       product: resolve(workload, hints, kind).product,
+      isHttpOnly:
+        kindGuess === undefined &&
+        (program.isStatic ?? (/web-server|proxy/.test(kind) && findHttpServer(workload, hints) !== undefined)),
       consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
       skipped: findSkipReason(workload),
     }),

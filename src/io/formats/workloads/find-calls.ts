@@ -10,7 +10,15 @@ import {
   type Variable,
   type Workload,
 } from "./workload.ts";
-import { addCall, type Call, hasTier, isApplication, isBackingService, type Member } from "./workload-graph.ts";
+import {
+  addCall,
+  type Call,
+  hasTier,
+  isApplication,
+  isBackingService,
+  type Member,
+  maxGeneralWorkers,
+} from "./workload-graph.ts";
 
 /** An address that leads to no workload in the files. */
 export interface UnresolvedAddress {
@@ -24,19 +32,21 @@ const valuesPerCall = 5;
 
 const localHosts = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|host\.docker\.internal)$/;
 /** Build tools expose variables with these prefixes to the browser. */
-const browserVariables = /^(?:VITE|NEXT_PUBLIC|NUXT_PUBLIC|REACT_APP|VUE_APP|GATSBY)_/;
+export const browserVariables = /^(?:VITE|NEXT_PUBLIC|NUXT_PUBLIC|REACT_APP|VUE_APP|GATSBY)_/;
 
 /** Adds the calls that links, variables, commands, and configuration files give. */
 export function findCalls(
   members: ReadonlyMap<Workload, Member>,
   resolve: AddressResolver,
   budget: ReadBudget,
+  callers: Iterable<Member> = members.values(),
 ): UnresolvedAddress[] {
   const unresolved: UnresolvedAddress[] = [];
   const usersOf = indexBy(members.values(), ({ workload }) => workload.variables.map(({ at }) => at));
   const isShared = ({ at }: Variable): boolean => (usersOf.get(at)?.length ?? 0) > 1;
 
-  for (const [workload, caller] of members) {
+  for (const caller of callers) {
+    const { workload } = caller;
     // Searching text costs more than storing it.
     const spend = (text: string, calls: number): void =>
       budget.spend(valuesPerCall * calls, 5 * text.length, workload.at);
@@ -96,13 +106,15 @@ export function findCalls(
         const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address).filter(isReachable);
         if (targets.length === 0 && !isLocal && address === addresses[0])
           unresolved.push({ caller, variable, address });
+        const users = usersOf.get(at) ?? [];
         const isListedOnly = (target: Member): boolean =>
           hasTier(target, "app", "frontend", "router", "worker") &&
           isShared(variable) &&
-          (hasDirectory || (caller.tier === "worker" && usersOf.get(at)?.includes(target) === true));
+          (hasDirectory ||
+            (caller.tier === "worker" && (users.includes(target) || users.length > 2 * maxGeneralWorkers)));
         const guess = isLocal ? `${name} points to a published port` : undefined;
         const used = targets.filter((target) => !isListedOnly(target));
-        connect(used, { ...call, ...definedFields({ guess }) });
+        connect(used, { ...call, address, ...definedFields({ guess }) });
       }
       // A value such as CACHE_DRIVER=redis is good evidence only for a backing service.
       if (addresses.length === 0 && isApplication(caller) && /^[\w-]{1,63}$/.test(text) && !isIdentityName(name))
@@ -118,7 +130,7 @@ export function findCalls(
     ];
     for (const { text, at, evidence } of sources) {
       for (const address of findAddresses("", text))
-        if (!localHosts.test(address.host)) connect(targetsOf(address), { evidence, at });
+        if (!localHosts.test(address.host)) connect(targetsOf(address), { evidence, at, address });
     }
   }
   return unresolved;

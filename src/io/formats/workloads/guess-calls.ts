@@ -14,6 +14,7 @@ import {
   isBackingService,
   isReplica,
   type Member,
+  maxGeneralWorkers,
   updateCall,
 } from "./workload-graph.ts";
 
@@ -37,6 +38,9 @@ function subjectOf(name: string, product = ""): string {
 export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
   isUnset === true && text === "" && /[a-z]_[a-z]/i.test(name) && isAddressName(name);
 
+/** Keeps the number of guesses linear in the size of the files. */
+const maxGuessedCallers = 20;
+
 /** Adds the calls that the source implies but doesn't state, such as those that are set in the application's code. */
 export function guessCalls(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
@@ -46,14 +50,29 @@ export function guessCalls(all: readonly Member[]): void {
 
   const bySubject = indexBy(applications, ({ workload }) => [subjectOf(workload.name)]);
   const servers = applications.filter(({ tier }) => tier === "app");
+  const byVariable = indexBy(applications, ({ workload, calls }) => {
+    const resolved = new Set([...calls.values()].flatMap(({ variables = [] }) => variables));
+    return workload.variables.flatMap(({ name }) =>
+      resolved.has(name) ? [] : subjectOf(name.split("_")[0] ?? "") || [],
+    );
+  });
+  const byKind = indexBy(backing, ({ kind }) => [kind]);
+  // If the files state no use of a data store, the addresses are in the code, and a small system shares its stores.
+  const isSmall = backing.length <= 3 && backing.every((store) => activeCallers(store).length === 0);
+  const sharing = applications.filter(
+    (member) => isSmall && member.tier !== "frontend" && activeTargets(member).length === 0,
+  );
   for (const store of backing) {
     if (activeCallers(store).length > 0) continue;
     const { name, at } = store.workload;
     const subject = subjectOf(name, store.product);
     const namesake = subject === "" ? undefined : onlyItem(bySubject.get(subject) ?? []);
-    const caller = namesake ?? onlyItem(servers.length > 0 ? servers : applications);
+    const only = namesake ?? onlyItem(servers.length > 0 ? servers : applications);
     const guess = namesake ? `${name} is named after ${namesake.workload.name}` : `Nothing else uses ${name}`;
-    if (caller !== undefined && isNear(caller, store)) addCall(caller, store, { at, guess });
+    const isShared = subject === "" && byKind.get(store.kind)?.length === 1;
+    const callers = only ? [only] : (byVariable.get(subject || subjectOf(name)) ?? (isShared ? sharing : []));
+    for (const caller of callers.slice(0, maxGuessedCallers))
+      if (isNear(caller, store) && caller.isHttpOnly !== true) addCall(caller, store, { at, guess });
   }
 
   const primaries = indexBy(
@@ -70,22 +89,25 @@ export function guessCalls(all: readonly Member[]): void {
   guessRoutes(members, applications);
 }
 
-/** With more candidates than this, some of them probably call each other. */
-const maxGuessedBackends = 3;
-
 /** A frontend's backends are often built into its image. They're the services that nothing else gives work. */
 export function guessBackends(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
-  const frontend = onlyItem(members.filter(({ tier }) => tier === "frontend"));
-  if (frontend === undefined || activeTargets(frontend).length > 0) return;
-  const servers = members.filter(({ tier }) => tier === "app");
+  const frontends = members.filter(({ tier, kind }) => tier === "frontend" || kind === "web-server");
+  const exposed = members.filter((member) => isApplication(member) && member.workload.exposure !== undefined);
+  const frontend = onlyItem(frontends) ?? onlyItem(exposed);
+  if (frontend === undefined || activeTargets(frontend).some((target) => hasTier(target, "app", "router"))) return;
+  const servers = members.filter((member) => member.tier === "app" && member !== frontend);
+  // A frontend with its own data can work without a backend, so it needs more evidence.
+  const needsBackend = frontend.tier === "frontend" && activeTargets(frontend).length === 0;
+  const hasPorts = !needsBackend || servers.some(({ workload }) => workload.ports.length > 0);
   const backends = servers.filter(
     (server) =>
-      (servers.length === 1 || (server.workload.exposure === undefined && server.workload.ports.length > 0)) &&
+      ((needsBackend && servers.length === 1) ||
+        (server.workload.exposure === undefined && (!hasPorts || server.workload.ports.length > 0))) &&
       activeCallers(server).every(({ tier }) => tier === "client") &&
       ![...server.calls].some(([target, call]) => target === frontend || call.consumerEvidence !== undefined),
   );
-  for (const backend of backends.length > maxGuessedBackends ? [] : backends) {
+  for (const backend of backends) {
     const guess = `${frontend.workload.name} is a frontend, and no other service calls ${backend.workload.name}`;
     addCall(frontend, backend, { at: frontend.workload.at, guess });
   }
@@ -94,19 +116,20 @@ export function guessBackends(all: readonly Member[]): void {
 /** A proxy's routes are often built into its image. */
 function guessRoutes(members: readonly Member[], applications: readonly Member[]): void {
   const routers = members.filter((member) => member.tier === "router");
-  const idle = onlyItem(
-    routers.filter((router) =>
-      activeTargets(router).every(
-        (target) =>
-          hasTier(target, "platform", "telemetry") || (target.kind === "cache" && router.kind === "api-gateway"),
-      ),
-    ),
-  );
+  const lacksRoutes = (router: Member): boolean => {
+    const targets = activeTargets(router).filter((target) => !hasTier(target, "platform", "telemetry"));
+    if (router.kind !== "api-gateway") return targets.length === 0;
+    // A gateway has its own data stores, and leads to more than the one service that it waits for.
+    const [first, second] = targets.filter((target) => !isBackingService(target));
+    return first === undefined || (second === undefined && router.calls.get(first)?.isDependency === true);
+  };
+  const idle = onlyItem(routers.filter(lacksRoutes));
   if (idle === undefined || idle.workload.kind !== undefined) return;
   const uncalled = applications.filter(
     (member) =>
       member.tier !== "worker" &&
-      !member.calls.has(idle) &&
+      (!member.calls.has(idle) ||
+        (idle.kind === "api-gateway" && member.tier === "app" && !member.workload.exposure)) &&
       activeCallers(member).every(({ tier }) => tier === "client"),
   );
   const frontends = uncalled.filter(({ tier }) => tier === "frontend");
@@ -152,6 +175,7 @@ export function guessConsumers(all: readonly Member[]): void {
       const { name, at } = user.workload;
       Object.assign(user, { kind: "worker", tier: "worker" });
       user.consumerEvidence ??= { text: `${name} has no ports, and nothing calls it`, at };
+      user.kindGuess = { reason: user.consumerEvidence.text };
     }
   }
   for (const member of members) {
@@ -163,6 +187,7 @@ export function guessConsumers(all: readonly Member[]): void {
     for (const broker of targets.filter(({ tier }) => tier === "broker"))
       updateCall(member, broker, { consumerEvidence });
   }
+  for (const stream of members.filter(({ kind }) => kind === "stream")) divideTopics(stream);
   for (const broker of members.filter(({ kind }) => kind === "queue")) {
     const users = activeCallers(broker).filter(isApplication);
     const isIdle = (user: Member): boolean => user.workload.exposure === undefined && activeCallers(user).length === 0;
@@ -175,6 +200,18 @@ export function guessConsumers(all: readonly Member[]): void {
     const { name, at } = consumer.workload;
     const text = `Of the two services that use ${broker.workload.name}, only ${name} has a database`;
     updateCall(consumer, broker, { consumerEvidence: { text, at } });
+  }
+}
+
+/** Many consumers of one application read different topics, so they don't each get every message. */
+function divideTopics(stream: Member): void {
+  const consumers = activeCallers(stream).filter(({ consumerEvidence }) => consumerEvidence !== undefined);
+  const byImage = indexBy(consumers, ({ workload: { image } }) => (image ? [image] : []));
+  if ([...byImage.values()].every(({ length }) => length <= maxGeneralWorkers)) return;
+  for (const consumer of consumers) {
+    const { name, at } = consumer.workload;
+    const text = `${name} is one of ${consumers.length} consumers that are assumed to share the messages equally`;
+    updateCall(consumer, stream, { fraction: 1 / consumers.length, consumerEvidence: { text, at } });
   }
 }
 

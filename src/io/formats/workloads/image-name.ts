@@ -1,3 +1,5 @@
+import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
+
 export interface ImageName {
   /** The last path segment, such as "server" in "mcr.microsoft.com/mssql/server:2022". */
   readonly name: string;
@@ -41,6 +43,18 @@ const imageProducts: readonly (readonly [RegExp, string])[] = [
   [/^vllm\//, "vLLM"],
   [/^tensorflow\/serving$/, "TensorFlow Serving"],
 ];
+
+const packaging =
+  /^(?:\d+|server|oss|[ce]e|enterprise|community|alpine|cp|eclipse|percona|docker|local|cluster|ha|standalone|primary|master|replica|slave)$/;
+
+/** Returns true if the image is a product, and isn't only named after one, as "postgres-schema" is. */
+export function isProductImage(image: ImageName): boolean {
+  const words = splitWords(image.name);
+  const names = [words, words.filter((word) => !packaging.test(word))];
+  return (
+    productOfImage(image) !== undefined || names.flatMap(findEntries).some(({ nameClass }) => nameClass === "product")
+  );
+}
 
 export function productOfImage({ path }: ImageName): string | undefined {
   return imageProducts.find(([pattern]) => pattern.test(path))?.[1];

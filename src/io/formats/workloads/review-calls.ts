@@ -1,3 +1,4 @@
+import { isBackingKind } from "#src/core/inference/sketch.ts";
 import {
   activeCallers,
   activeTargets,
@@ -82,8 +83,14 @@ function judgeCall(
     if (isPeer) return source.tier === "store" && isReplica(target) && !isReplica(source) ? "keep" : "remove";
     return isBackingService(target) || hasTier(target, "platform", "telemetry") ? "keep" : "remove";
   }
+  const isHttpOnly = source.isHttpOnly === true && isBackingKind(target.kind);
+  if (call.isDependency === true && (isHttpOnly || (source.tier === "router" && target.tier === "worker")))
+    return "start-order";
   if (source.tier === "client" || source.tier === "router") return "keep";
   if (call.isDependency !== true) {
+    const isOwnUrl =
+      call.evidence === "URLs" && call.variables?.every((name) => /(?:EXTERNAL|PUBLIC|SITE)_URL/i.test(name));
+    if (isOwnUrl && target.tier === "router" && source.tier !== "frontend") return "remove";
     // A backend has its frontend's URL for links and CORS.
     const isBackLink = target.calls.has(source) || call.variables?.every((name) => /FRONT|CLIENT|APP_URL/i.test(name));
     return target.tier === "frontend" && source.tier === "app" && call.evidence === "URLs" && isBackLink

@@ -1,6 +1,6 @@
 import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import type { Classification, Tier } from "./classify-workload.ts";
-import type { Backend, SourceText, Workload } from "./workload.ts";
+import type { Address, Backend, SourceText, Workload } from "./workload.ts";
 
 /** A classified workload with its calls, by target. */
 export interface Member extends Classification {
@@ -24,8 +24,12 @@ export interface Call {
   readonly fraction?: number;
   /** Set if an address leads to the target. */
   readonly backend?: Backend;
+  readonly address?: Address;
   readonly consumerEvidence?: SourceText;
 }
+
+/** If an application has more workers than this, each does one kind of job. */
+export const maxGeneralWorkers = 3;
 
 export const hasTier = (member: Member, ...tiers: readonly Tier[]): boolean => tiers.includes(member.tier);
 
@@ -48,6 +52,7 @@ export function addCall(source: Member, target: Member, call: Call): void {
   const isDependency = call.isDependency === true && existing?.isDependency !== false;
   source.calls.set(target, {
     ...(call.backend && { backend: call.backend }),
+    ...(call.address && { address: call.address }),
     ...(isBetter ? call : existing),
     variables,
     isDependency,

@@ -1,0 +1,74 @@
+import { joinCommand, type Workload } from "./workload.ts";
+
+export interface Program {
+  /** Absent for a language runtime, which can run a server or a worker. */
+  readonly kind?: string;
+  readonly product?: string;
+  /** Names a background process, as in "indexer runs a Celery worker". */
+  readonly description?: string;
+  /** True if the command only has a word such as "worker". */
+  readonly isVague?: true;
+  readonly isStatic?: true;
+}
+
+/** Matches an executable with any path, but not a flag or a file that's named after it. */
+const runs = (names: string): RegExp => new RegExp(`(?:^|[\\s/"';&])(?:${names})(?:[\\s"';]|$)`);
+const server = (product: string): Program => ({ kind: "service", product });
+
+/** The first match wins, so servers precede the runtimes that start them. */
+const programs: readonly (readonly [RegExp, Program])[] = [
+  [/\bcelery\b.* worker\b|celery-?worker/, { kind: "worker", description: "a Celery worker", product: "Celery" }],
+  [/\bcelery\b.* beat\b|celery-?beat/, { kind: "task-scheduler", product: "Celery beat" }],
+  [/\bsidekiq\b/, { kind: "worker", description: "Sidekiq", product: "Sidekiq" }],
+  [runs("uvicorn|hypercorn|daphne|fastapi (?:run|dev)|\\S{0,40}Uvicorn\\w*Worker"), server("Uvicorn")],
+  [runs("gunicorn"), server("Gunicorn")],
+  [runs("uwsgi"), server("uWSGI")],
+  [runs("runserver(?:_plus)?"), server("Django")],
+  [runs("flask (?:\\S+ ){0,4}run"), server("Flask")],
+  [runs("waitress-serve"), server("Python")],
+  [runs("puma"), server("Puma")],
+  [runs("unicorn(?:_rails)?"), server("Unicorn")],
+  [runs("rails s(?:erver)?|rackup|passenger start"), server("Ruby")],
+  [runs("php-fpm[\\d.]*"), { kind: "web-server", product: "PHP-FPM" }],
+  [runs("artisan (?:serve|octane:\\w+)"), server("Laravel")],
+  [runs("catalina\\.sh"), { kind: "web-server", product: "Tomcat" }],
+  [runs("next (?:start|dev)"), server("Next.js")],
+  [runs("phx\\.server"), server("Phoenix")],
+  [
+    /\b(?:rq ?worker|dramatiq|huey|arq|taskiq|resque|good_job|solid_queue|queue:(?:work|listen)|horizon|messenger:consume|jobs:work)\b/,
+    { kind: "worker", description: "a job worker" },
+  ],
+  [
+    /(?:^|[ /:])(?:schedule:(?:work|run)|(?:\w+-)?scheduler|crond?|supercronic)(?:\.\w+)?(?: |$)/,
+    { kind: "task-scheduler" },
+  ],
+  [
+    /(?:^|[ /:._])(?:(?:task|\w+-)?worker|(?:\w+-)?consumer?)(?:\.\w+)?(?: |$)/,
+    { kind: "worker", description: "a worker command", isVague: true },
+  ],
+  [
+    runs("http[-.]server|serve -s|(?:npx|ng) serve|vite|react-scripts start|file-server"),
+    { kind: "web-server", isStatic: true },
+  ],
+  [runs("nginx -g"), { product: "NGINX" }],
+  [runs("node|nodemon|pm2-runtime|tsx|ts-node|npm|yarn|pnpm"), { product: "Node.js" }],
+  [runs("java|mvnw?|gradlew?"), { product: "Java" }],
+  [runs("dotnet"), { product: "ASP.NET" }],
+  [runs("python[\\d.]*"), { product: "Python" }],
+  [runs("ruby"), { product: "Ruby" }],
+  [runs("go run"), { product: "Go" }],
+];
+
+/** Identifies what a workload's command runs. */
+export function findProgram(workload: Workload): Program {
+  const command = joinCommand(workload)
+    .slice(0, 1000)
+    .replace(/\binstall [^&;\n]*/g, "");
+  // A runtime in an earlier step only runs a setup script.
+  const lastStep =
+    command
+      .trim()
+      .split(/&&|;(?=\s+\w)|\n/)
+      .at(-1) ?? "";
+  return programs.find(([pattern, { kind }]) => pattern.test(kind === undefined ? lastStep : command))?.[1] ?? {};
+}

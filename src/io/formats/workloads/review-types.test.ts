@@ -1,0 +1,157 @@
+import { describe, expect, test } from "vitest";
+import { callRates } from "#tests/support/call-rates.ts";
+import { graphOf, importGraph } from "#tests/support/io/import-graph.ts";
+import { readDeployment } from "#tests/support/io/read-deployment.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import type { BuiltImport } from "../../import/build-import.ts";
+import { readGraph } from "../compose/read-graph.ts";
+
+const read = (...lines: readonly string[]) => readDeployment(readGraph, `services:\n  ${lines.join("\n  ")}\n`);
+const build = (...lines: readonly string[]) => importGraph(read(...lines).graph, { ratePerSecond: 500 });
+const guessedTypes = ({ preview }: BuiltImport) =>
+  preview.guessed.flatMap(({ id, nodeId }) => (id.startsWith("type:") ? [nodeId] : []));
+const db = "db: {image: postgres}";
+
+describe("commands", () => {
+  test.each([
+    ["gunicorn shop.wsgi --workers 2", "Gunicorn"],
+    ["python manage.py migrate && /venv/bin/gunicorn -k uvicorn.workers.UvicornWorker app", "Uvicorn"],
+    ["pip install uvicorn && flask --app shop run", "Flask"],
+    ["bundle exec puma -C config/puma.rb", "Puma"],
+    ["bin/rails s", "Ruby"],
+    ["php-fpm8.3 -F", "PHP-FPM"],
+    ["node server.js", "Node.js"],
+    ["java -jar shop.jar", "Java"],
+  ])("%s selects the preset of %s under any name", (command, product) => {
+    const [first, ...others] = ["app", "web", "frontend", "redis-stats"].map((name) => {
+      const built = importGraph(read(`${name}: {build: ., command: "${command}", depends_on: [db]}`, db).graph);
+      const { kind, product, settings } = built.design.nodes.get(name) ?? {};
+      return { kind, product, settings, guessed: guessedTypes(built) };
+    });
+    expect(first).toMatchObject({ product, settings: { productId: expect.any(String) }, guessed: [] });
+    expect(others).toEqual([first, first, first]);
+  });
+
+  test.each(["image: nginx", "build: ., command: npx serve -s dist"])("a frontend with %s stays static", (fields) => {
+    const node = build(
+      `frontend: {${fields}, ports: [80], depends_on: [api, db]}`,
+      "api: {build: .}",
+      db,
+    ).design.nodes.get("frontend");
+    expect(node?.kind).toBe("web-server");
+    expect(node?.settings?.["productId"]).not.toBe("application");
+  });
+});
+
+describe("callers and targets", () => {
+  test("a proxy's target serves requests and publishes", () => {
+    const built = build(
+      "nginx: {image: nginx, ports: [80], depends_on: [relay]}",
+      "relay: {image: acme/relay, expose: [3000], depends_on: [kafka]}",
+      "kafka: {image: apache/kafka}",
+      "events-consumer: {image: acme/events, depends_on: [kafka, db]}",
+      db,
+    );
+    const rates = callRates(built.design);
+    expect(rates["relay-to-kafka"]).toBeGreaterThan(0);
+    expect(rates).toMatchObject({ "nginx-to-relay": 500, "events-consumer-to-db": rates["relay-to-kafka"] });
+    expect(guessedTypes(built)).toEqual(["relay", "events-consumer"]);
+  });
+
+  test.each(["postgres-schema", "imgproxy", "s3-api", "kafka-rest", "redis-stats", "resizer", "grafana-reports"])(
+    "the image acme/%s is a service if it takes HTTP requests and calls a database",
+    (image) => {
+      const { design } = build(
+        "api: {image: acme/api, ports: [8080], environment: [SCHEMA_URL=http://schema:8080]}",
+        `schema: {image: acme/${image}, environment: [DATABASE_URL=postgres://db:5432/app]}`,
+        db,
+      );
+      expect(design.nodes.get("schema")?.kind).toBe("service");
+      expect(callRates(design)).toEqual({ "users-to-api": 500, "api-to-schema": 500, "schema-to-db": 500 });
+    },
+  );
+
+  test.each([
+    ["acme/postgres-tuned", "postgres://main/app", "relational-database"],
+    ["acme/base", "redis://main", "cache"],
+    ["acme/elasticsearch-icu", "http://main:9200", "search-index"],
+    ["darthsim/imgproxy", "http://main:5001", "service"],
+  ])("%s at %s is a %s", (image, url, kind) => {
+    expect(read(`api: {build: ., environment: [MAIN_URL=${url}]}`, `main: {image: ${image}}`).kinds["main"]).toBe(kind);
+  });
+
+  test("a worker stays a consumer if a proxy only waits for it", () => {
+    const { kinds, calls } = read(
+      "nginx: {image: nginx, depends_on: [api, worker]}",
+      "api: {build: .}",
+      "worker: {build: .}",
+    );
+    expect([kinds["worker"], calls]).toEqual(["worker", ["nginx -> api"]]);
+  });
+
+  test("a self-hosted monitoring product is an application whose consumers share its messages", () => {
+    const { design } = build(
+      "web: {image: getsentry/sentry, ports: [9000], depends_on: [kafka, db]}",
+      ...[..."abcd"].map(
+        (name) => `${name}: {image: getsentry/sentry, command: run consumer, depends_on: [kafka, db]}`,
+      ),
+      "kafka: {image: apache/kafka}",
+      db,
+    );
+    expect(callRates(design)).toMatchObject({ "web-to-db": 500, "web-to-kafka": 50, "kafka-to-a": 12.5 });
+  });
+
+  test("a frontend gets every backend that nothing else calls", () => {
+    const names = ["accounts", "basket", "catalog", "orders"];
+    const { calls } = read(
+      "storefront: {build: ., ports: [80]}",
+      ...names.map((name) => `${name}: {build: ., expose: [80]}`),
+    );
+    expect(calls).toEqual(names.map((name) => `storefront -> ${name}?`));
+  });
+
+  test("a diagram's connections outweigh a word in a label", () => {
+    const graph = graphOf(
+      { web: {}, lb: {}, "ECS Task": { fallbackKind: "service" }, "s3 api": {}, postgres: {} },
+      ...["web > postgres", "web > lb", "lb > ECS Task", "ECS Task > s3 api", "s3 api > postgres"],
+    );
+    const { nodes } = importGraph(graph, { ratePerSecond: 500 }).design;
+    expect(["web", "ecs-task", "s3-api"].map((id) => nodes.get(id)?.kind)).toEqual(["service", "service", "service"]);
+  });
+
+  test.each(["web -> postgres", "frontend -> redis", "web server -> kafka", "website -> postgres"])(
+    "%s runs application code in a sketch",
+    (text) => {
+      const [, node] = sketchFrom(`users 500/s -> ${text}`).nodes.values();
+      expect(node?.settings?.["productId"] ?? node?.kind).toMatch(/^(?:application|service)$/);
+    },
+  );
+});
+
+test("lists the types that depend on a word, and applies the user's choice", () => {
+  const stated = ["Users", "Load balancer", "Orders API", "Orders DB", "Redis 2", "Job queue", "Events (Kafka)"];
+  const graph = graphOf(
+    Object.fromEntries([...stated, "relay", "Redis auth", "image proxy"].map((name) => [name, {}])),
+  );
+  const built = importGraph(graph, { answers: { "type:redis-auth": "cache" } });
+  expect(guessedTypes(built)).toEqual(["relay", "redis-auth", "image-proxy"]);
+  expect(built.design.nodes.get("redis-auth")?.kind).toBe("cache");
+});
+
+test.each([
+  "payment-service",
+  "payment-service-v2",
+  "email-sender",
+  "events-consumer",
+  "session-cache",
+  "redis-cart",
+  "orders-db",
+  "billing-backend",
+])("%s means the same if it's joined or in camel case", (hyphenated) => {
+  const camel = hyphenated.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  const [first, ...others] = [hyphenated, camel, camel.toLowerCase()].map((name) => {
+    const { design } = build(`shop: {build: ., ports: [80], depends_on: [db, ${name}]}`, `${name}: {build: .}`, db);
+    return [[...design.nodes.values()].map(({ kind }) => kind), Object.values(callRates(design))];
+  });
+  expect(others).toEqual([first, first]);
+});
