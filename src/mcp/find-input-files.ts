@@ -92,8 +92,7 @@ export function findInputFiles(
 function isCandidate(name: string): boolean {
   if (otherSourceFile.test(name)) return true;
   const lowercase = name.toLowerCase();
-  // Terraform source isn't readable, but it gets an error that says what to run.
-  return [...readableFileTypes, ".tf"].some((type) => lowercase.endsWith(type)) && !plainMedia.test(name);
+  return readableFileTypes.some((type) => lowercase.endsWith(type)) && !plainMedia.test(name);
 }
 
 export function isFolder(path: string): boolean {

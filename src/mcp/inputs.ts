@@ -13,7 +13,7 @@ export const inputs = {
   file: {
     type: "string",
     description:
-      "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform JSON, traces, or a diagram). For save_design, the file to write.",
+      "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform, traces, or a diagram). For save_design, the file to write.",
   },
   rate: { type: "number", description: "Peak requests per second for an imported file" },
   samplingRate: { type: "number", description: "Fraction of requests that imported traces contain (default: 1)" },

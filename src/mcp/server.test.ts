@@ -192,7 +192,7 @@ test.each([
 });
 
 test("explains input that it can't use instead of ignoring it", async () => {
-  expect(await callTool("analyze_design", { design: 'resource "aws_instance" "web" {\n}' })).toMatch(
+  expect(await callTool("analyze_design", { design: 'module "web" {\n  source = "acme/web/aws"\n}' })).toMatch(
     /^Rejected: .*terraform show -json/,
   );
   expect(await callTool("analyze_design", { design, file: "other.yaml" })).toContain(`"file" wasn't read`);

@@ -64,8 +64,8 @@ const nearMisses: readonly NearMiss[] = [
   },
   {
     patterns: [/^[ \t]*(?:(?:resource|data) +"[\w-]+" +"|(?:module|provider|variable) +"[\w-]+" *\{|terraform *\{)/m],
-    description: "Terraform source code, whose values aren't resolved yet",
-    expected: 'the output of "terraform show -json", for the state or a saved plan',
+    description: "Terraform source inside other text",
+    expected: "only the source, or its .tf file or folder",
   },
   {
     patterns: [/AWSTemplateFormatVersion|\bType"?: *["']?AWS::\w+::/],

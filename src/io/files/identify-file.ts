@@ -11,7 +11,7 @@ import { isKustomization } from "../formats/kustomize/kustomization-file.ts";
 import { reader as pngReader } from "../formats/png/reader.ts";
 import { reader as svgReader } from "../formats/svg/reader.ts";
 import type { SourceFile } from "../import/graph-reader.ts";
-import { baseName } from "../import/paths.ts";
+import { baseName, isTerraformPath } from "../import/paths.ts";
 import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
 import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
@@ -175,6 +175,7 @@ const detectors = import.meta.glob<(text: string) => boolean>("../formats/*/dete
  * @param fileName identifies a D2 file that has only plain arrows, which the text syntax has too
  */
 export function detectFormat(text: string, fileName = ""): ReadableFormat | null {
+  if (isTerraformPath(fileName)) return readableFormats.find(({ folder }) => folder === "hcl") ?? null;
   if (isDesignText(text) || (isLookalike(text) && !/\.d2$/i.test(fileName))) return null;
   const matches = ({ folder }: ReadableFormat) =>
     detectors[`../formats/${folder}/detect.ts`]?.(text) || (folder === "d2" && /\.d2$/i.test(fileName));

@@ -20,7 +20,7 @@ test.each([
   ['{"name": "app", "version": "1.0.0"}', /isn't in a supported format/],
   ["apiVersion: apps/v1\nkind: Deployment\nspec:\n  replicas: {{ .Values.replicas }}", /helm template/],
   ['{"resources": [{"password": hunter2', /^The JSON is incomplete or invalid here/],
-  ['resource "aws_instance" "web" {\n}', /terraform show -json/],
+  ['module "web" {\n  source = "acme/web/aws"\n}', /terraform show -json/],
   ["Resources:\n  Web:\n    Type: AWS::EC2::Instance", /CloudFormation/],
   ['{"format": "plimsoll", "version": 1, "nodes": [{"id": "a", "kind": "cahce"}]}', /cahce/],
 ])("says what to do about %j", (text, advice) => {

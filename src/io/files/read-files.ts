@@ -179,7 +179,9 @@ function readSafely(readGraph: GraphReader | undefined, input: ReadInput): Graph
 }
 
 /** The formats from most to least exact. A folder is read in the first one that it has. */
-const preference = "compose kubernetes terraform structurizr drawio excalidraw d2 plantuml mermaid traces".split(" ");
+const preference = "compose kubernetes terraform hcl structurizr drawio excalidraw d2 plantuml mermaid traces".split(
+  " ",
+);
 
 const defaultComposeName = /^(?:docker-)?compose(?:\.override)?\.ya?ml$/;
 
@@ -220,7 +222,8 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
   }
   const alike = sources.filter(({ format }) => format === best.format);
   const traces = isTraces(best) ? [] : sources.filter(isTraces);
-  if (best.format?.folder === "kubernetes" || isTraces(best)) return [...alike, ...traces];
+  if (best.format?.folder === "kubernetes" || best.format?.folder === "hcl" || isTraces(best))
+    return [...alike, ...traces];
   // As in Docker Compose, a variant such as "compose.prod.yaml" applies only if it's named.
   const defaults = alike.filter(({ path }) => defaultComposeName.test(baseName(path)));
   const main = defaults.filter((file) => depthOf(file) === depthOf(defaults[0] ?? file));

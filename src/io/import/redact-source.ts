@@ -1,3 +1,6 @@
+import { isTerraformPath } from "./paths.ts";
+import { redactHcl } from "./redact-hcl.ts";
+
 const hidden = "•••";
 /** Longer lines are cut off, which also bounds the time that each pattern takes. */
 const maxLineLength = 400;
@@ -26,6 +29,9 @@ export function redactSource(text: string, path = ""): string {
     segment.split("\n").map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line));
   // Code can have a secret anywhere.
   if (/\.(?:py|rb|c?js)$|server\.xml$/.test(path)) return redactLines(linesOf(text), true, false);
+  // Pasted source has no file name.
+  if (isTerraformPath(path) || /^[ \t]*(?:resource +"?\w+"?|module|variable) +"[\w-]+" *\{/m.test(text))
+    return redactHcl(linesOf(text), hidden).map(hideRandomText).join("\n");
   if (/^\s*[{[]/.test(text)) return linesOf(text).map(redactJsonLine).join("\n");
   // Compose's `env_file` can have any name.
   const firstStatement = /^[^#\s].*/m.exec(text)?.[0] ?? "";

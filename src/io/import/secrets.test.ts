@@ -283,7 +283,7 @@ const broken: readonly Files[] = [
   { "settings.json": '{ "password": hunter1 }' },
   { "settings.json": '{ "password": "a" "hunter1" }' },
   { ".env": "PASSWORD=hunter1\n" },
-  { "main.tf": 'resource "aws_db_instance" "db" {\n  password = "hunter1"\n}\n' },
+  { "main.tf": 'resource "aws_db_instance" "db" {\n  password = "hunter1\n}\n' },
   { "shop.drawio": drawio.replace("hunter1", '"hunter1') },
   { "shop.d2": `direction: right\na -> b\napi -> db: "${name}\n` },
 ];

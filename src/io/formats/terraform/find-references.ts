@@ -19,13 +19,18 @@ const maxPrefixes = 8;
 const maxSharers = 20;
 
 /** Returns each resource's references, from its values, the plan's configuration, and its dependencies. */
-export function findReferences(resources: readonly Resource[], configurations: readonly unknown[]): References {
+export function findReferences(
+  resources: readonly Resource[],
+  configurations: readonly unknown[],
+  fromSource?: References,
+): References {
   const values = new ValueIndex(resources);
   const configs = configurations.map((configuration) => new ConfigReferences(configuration, resources));
   const dependenciesOf = indexDependencies(resources);
   return new Map(
     resources.map((resource) => {
       const found = [
+        ...(fromSource?.get(resource) ?? []),
         ...resource.attributes.flatMap((attribute) =>
           values.find(attribute, resource).map((target) => ({ target, path: attribute.path, block: attribute.block })),
         ),

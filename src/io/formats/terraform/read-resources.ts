@@ -1,7 +1,8 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { definedFields, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { SourceFile } from "#src/io/import/graph-reader.ts";
-import type { ImportWarning } from "#src/io/import/imported-graph.ts";
+import type { ImportWarning, SourceLocation } from "#src/io/import/imported-graph.ts";
 import {
   asList,
   asNumber,
@@ -15,7 +16,7 @@ import { type Attribute, type Resource, withoutIndexes } from "./resource.ts";
 import { isMachineType } from "./resource-types.ts";
 
 /** A resource instance as any of the file formats stores it. */
-interface Instance {
+export interface Instance {
   readonly module: string;
   /** Has the instance's `mode`, `type`, and `name`. */
   readonly resource: JsonRecord;
@@ -24,6 +25,8 @@ interface Instance {
   /** Mirrors `values`, with true for each sensitive value. */
   readonly sensitive?: unknown;
   readonly dependsOn?: unknown;
+  readonly at?: SourceLocation;
+  readonly guess?: string;
 }
 
 const maxResources = 20_000;
@@ -58,10 +61,20 @@ export function readResources(file: SourceFile, root: JsonRecord): Result<readon
   const addressLines = indexLines(file, /"address"\s*:\s*"((?:[^"\\]|\\.){1,500})"/g, (match) =>
     (match[1] ?? "").replaceAll('\\"', '"'),
   );
+  const resources = toResources(instances, (address, block) => addressLines.get(address) ?? lines.get(block));
+  return succeed(unique(resources).filter((resource) => resource !== undefined));
+}
+
+/** Returns each instance's resource. Interchangeable machines share one. */
+export function toResources(
+  instances: readonly Instance[],
+  locate?: (address: string, block: string) => SourceLocation | undefined,
+): (Resource | undefined)[] {
   const resources = new Map<string, Resource>();
-  for (const { module, resource, index: key, values, sensitive, dependsOn } of instances) {
+  return instances.map(({ module, resource, index: key, values, sensitive, dependsOn, at, guess }) => {
     const [baseType, name] = [asText(resource["type"]), asText(resource["name"])];
-    if (baseType === undefined || name === undefined || baseType.length + name.length + module.length > 1000) continue;
+    if (baseType === undefined || name === undefined || baseType.length + name.length + module.length > 1000)
+      return undefined;
     const type = resource["mode"] === "data" ? `data.${baseType}` : baseType;
     const modulePrefix = module === "" ? "" : `${module}.`;
     const index = typeof key === "string" || typeof key === "number" ? String(key).slice(0, 200) : "";
@@ -80,14 +93,15 @@ export function readResources(file: SourceFile, root: JsonRecord): Result<readon
         copies: 1,
         attributes,
         dependsOn: asList(dependsOn).flatMap((dependency) => withoutIndexes(asText(dependency) ?? "") || []),
-        at: addressLines.get(fullAddress) ?? lines.get(`${baseType}.${name}`),
+        at: at ?? locate?.(fullAddress, `${baseType}.${name}`),
+        ...definedFields({ guess }),
       });
     } else if (isCopy) {
       known.copies++;
       for (const attribute of attributes) known.attributes.push(attribute);
     }
-  }
-  return succeed([...resources.values()]);
+    return resources.get(address);
+  });
 }
 
 /** Reads the output of `terraform show -json`. A plan keeps the data sources that it has read in its prior state. */

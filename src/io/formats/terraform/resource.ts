@@ -26,6 +26,10 @@ export interface Resource {
   readonly attributes: Attribute[];
   readonly dependsOn: readonly string[];
   readonly at: SourceLocation | undefined;
+  /** Attributes that source code sets to a value that isn't known, including "count" and "for_each". */
+  unresolved?: readonly { readonly path: string; readonly reason: string }[];
+  /** Set if the resource stands in for a remote module. It gives the evidence. */
+  readonly guess?: string;
 }
 
 export interface Reference {

@@ -1,0 +1,251 @@
+import { addWarning, type ImportedComponent, type ImportWarning } from "#src/io/import/imported-graph.ts";
+import { joinPath } from "#src/io/import/paths.ts";
+import type { Instance } from "../terraform/read-resources.ts";
+import { Evaluator, iterate, withIterator } from "./evaluator.ts";
+import { callFunction } from "./functions.ts";
+import { type Block, parseHcl, SourceError } from "./parse-hcl.ts";
+import { calledFolder, type Environment, type Project, sourceOf } from "./project.ts";
+import { declareRegistryModule, findRegistryModule } from "./registry-modules.ts";
+import {
+  type Fields,
+  invalid,
+  isTrue,
+  isUnknown,
+  type Lookup,
+  marksOf,
+  reasonOf,
+  referenceTo,
+  toJson,
+  toPlainText,
+  toSet,
+  unknown,
+  type Value,
+} from "./values.ts";
+
+/** One instance of a resource or module block. */
+interface Repetition {
+  readonly scope: Lookup;
+  readonly index?: string | number;
+  /** The unknown `count` or `for_each` of the block or of a module around it. */
+  readonly gaps: Fields;
+}
+
+/** One instance of a module. */
+interface Call {
+  readonly address: string;
+  /** Relative to the root module. */
+  readonly path: string;
+  /** The folders of the modules that lead here. */
+  readonly callers: readonly string[];
+  readonly gaps: Fields;
+  readonly inputOf: (name: string) => Value | undefined;
+}
+
+/** Inputs that turn a registry module off. */
+const switches = ["", "_db_instance", "_bucket", "_table", "_function", "_lb", "_distribution"].map(
+  (end) => `create${end}`,
+);
+const maxCount = 2000;
+const maxModuleDepth = 16;
+const stepsPerInstance = 200;
+/** Copying one of these from a resource refers to it. Copying its size or engine doesn't. */
+const identifyingAttribute = /(?:^|_)(?:name|id|identifier|bucket|family|domain|ip|address)$/;
+
+/** Computes each name once. A name that depends on itself is unknown. */
+function memoize(compute: Lookup): Lookup {
+  const values: Fields = new Map();
+  return (name) => {
+    if (!values.has(name)) values.set(name, unknown("It depends on itself")).set(name, compute(name));
+    return values.get(name) ?? null;
+  };
+}
+
+/** The resources of an environment. A reference in their values is an index into `instances`. */
+export class Expansion {
+  readonly instances: Instance[] = [];
+  readonly skippedModules: ImportedComponent[] = [];
+  readonly warnings: ImportWarning[] = [];
+  private readonly project: Project;
+  private readonly evaluator: Evaluator;
+  /** Work is deferred, so that only values that need each other form a cycle. */
+  private readonly pending: (() => unknown)[] = [];
+
+  constructor(project: Project, { folder, variableFiles }: Environment) {
+    this.project = project;
+    this.evaluator = new Evaluator((path) => project.findFile(folder, path));
+    const inputs: Fields = new Map(
+      variableFiles.flatMap((file) => {
+        const values = file.path.endsWith(".json")
+          ? callFunction("jsondecode", [file.text])
+          : this.evaluator.fieldsOf(parseHcl(file), () => invalid, true);
+        if (values instanceof Map) return [...values];
+        throw new SourceError("The variable file isn't a valid JSON object.", { file: file.path, line: 1 });
+      }),
+    );
+    this.addModule(folder, {
+      address: "",
+      path: ".",
+      callers: [],
+      gaps: new Map(),
+      inputOf: (name) => inputs.get(name),
+    });
+    for (const task of this.pending) task();
+  }
+
+  /** Returns the module's outputs. */
+  private addModule(folder: string, call: Call): Lookup {
+    const module = this.project.moduleAt(folder);
+    this.evaluator.spend(module.size);
+    const resolve = memoize((address) => {
+      const block = module.get(address);
+      const name = address.slice(address.indexOf(".") + 1);
+      if (block === undefined) {
+        if (/^(?:resource\.[a-z]+_|module\.)/.test(address))
+          addWarning(this.warnings, {
+            message: "The source refers to blocks that it doesn't declare. Import its whole folder.",
+          });
+        return unknown(`${address.replace(/^(var|local)\w+/, "$1").slice(0, 100)} isn't declared`);
+      }
+      const read = (attribute: string): Value => this.evaluator.evaluate(block.attributes.get(attribute), scope);
+      if (block.type === "locals") return read(name);
+      if (block.type === "module")
+        return this.repeat(block, scope, call, (each) => this.callModule(block, folder, call, each));
+      if (!/^(?:variable|output)$/.test(block.type))
+        return this.repeat(block, scope, call, (each) => this.addResource(block, call, each));
+      const label = `${block.type === "output" ? "Output " : "var."}${name.slice(0, 100)}`;
+      let value = block.type === "output" ? read("value") : call.inputOf(name);
+      if (value === undefined || (value === null && read("nullable") === false))
+        value = block.attributes.has("default") ? read("default") : unknown(`${label} has no value`);
+      this.evaluator.charge(value);
+      // A sensitive value is dropped here, so nothing that's computed from it can contain it.
+      if (value !== null && (isTrue(read("sensitive")) || isTrue(read("ephemeral"))))
+        return unknown(`${label} is sensitive`) + marksOf(value);
+      return this.evaluator.convert(value, block.attributes.get("type"));
+    });
+    const within =
+      (prefix: string): Lookup =>
+      (name) =>
+        resolve(`${prefix}.${name}`);
+    const roots: Fields = new Map(
+      Object.entries<Value>({
+        var: within("variable"),
+        local: within("locals"),
+        module: within("module"),
+        data: (type) => within(`data.${type}`),
+        resource: (type) => within(`resource.${type}`),
+        path: (name) => (name === "module" ? call.path : "."),
+        terraform: unknown("terraform.workspace has no value"),
+      }),
+    );
+    const scope: Lookup = (name) => roots.get(name) ?? (name.includes("_") ? within(`resource.${name}`) : invalid);
+    for (const [address, { type }] of module)
+      if (/^(?:resource|data|module)$/.test(type)) this.pending.push(() => resolve(address));
+    return within("output");
+  }
+
+  /** Applies `count` or `for_each`. If it's unknown, the block has one instance. */
+  private repeat({ attributes }: Block, scope: Lookup, { gaps }: Call, add: (repetition: Repetition) => Value): Value {
+    const [argument, iterator] = attributes.has("count") ? ["count", "count"] : ["for_each", "each"];
+    if (!attributes.has(argument)) return add({ scope, gaps });
+    let source = this.evaluator.charge(this.evaluator.evaluate(attributes.get(argument), scope));
+    if (argument === "count" && !isUnknown(source)) {
+      const length = typeof source === "object" ? Number.NaN : Number(source);
+      if (length >= 0 && length <= maxCount)
+        return Array.from({ length }, (_, index) =>
+          add({ scope: withIterator(scope, iterator, [index, index]), index, gaps }),
+        );
+      source = unknown("It isn't a number from 0 to 2,000");
+    }
+    const entries = iterate(Array.isArray(source) ? toSet(source) : source);
+    if (!entries.some(([key]) => isUnknown(key)))
+      return new Map(
+        entries.map((entry) => {
+          const index = toPlainText(entry[0]);
+          return [index, add({ scope: withIterator(scope, iterator, entry), index, gaps })];
+        }),
+      );
+    const [marks, gap] = [marksOf(source), unknown(reasonOf(source) ?? "")];
+    const only = add({
+      scope: withIterator(scope, iterator, [marks, marks]),
+      gaps: new Map([...gaps, [argument, gap]]),
+    });
+    // Any index selects the one instance. As a whole, the collection is unknown.
+    return (key) => (key === "id" ? gap + marksOf(only) : only);
+  }
+
+  private addResource(block: Block, call: Call, { scope, index, gaps }: Repetition): Lookup {
+    const {
+      type: mode,
+      labels: [type = "", name = ""],
+      attributes,
+      at,
+    } = block;
+    const reference = this.declare({ module: call.address, resource: { mode, type, name }, index, at }, () => {
+      const dependencies = this.evaluator.evaluate(attributes.get("depends_on"), scope);
+      return new Map([
+        ...this.evaluator.fieldsOf(block, scope),
+        ...gaps,
+        ["depends_on", this.evaluator.charge(dependencies)],
+      ]);
+    });
+    return memoize((attribute) => {
+      const value = attribute === "id" ? null : this.evaluator.evaluate(attributes.get(attribute), scope);
+      if (value === null)
+        return reference + unknown(`It comes from ${mode === "data" ? "data." : ""}${type}.${name}`.slice(0, 200));
+      return typeof value === "string" && identifyingAttribute.test(attribute) ? value + reference : value;
+    });
+  }
+
+  private declare(header: Omit<Instance, "values">, read: () => Fields): string {
+    this.evaluator.spend(stepsPerInstance);
+    const id = this.instances.push({ ...header, values: null }) - 1;
+    this.pending.push(() => this.instances.splice(id, 1, { ...header, values: toJson(read()) }));
+    return referenceTo(id);
+  }
+
+  private callModule(block: Block, from: string, caller: Call, { scope, index, gaps }: Repetition): Value {
+    this.evaluator.spend(stepsPerInstance);
+    const {
+      labels: [name = ""],
+      attributes,
+      at,
+    } = block;
+    const key = `${caller.address}${caller.address && "."}module.${name}`;
+    const address = index === undefined ? key : `${key}[${JSON.stringify(index)}]`;
+    const inputOf = (input: string) =>
+      attributes.has(input) ? this.evaluator.evaluate(attributes.get(input), scope) : undefined;
+    const [folder, known, callers] = [
+      calledFolder(block),
+      findRegistryModule(sourceOf(block)),
+      [...caller.callers, from],
+    ];
+    const gap = unknown(`It comes from module.${name.slice(0, 100)}`);
+    const inputs = (): Fields => new Map([...this.evaluator.fieldsOf(block, scope), ...gaps]);
+    const skip = (skipped: string): Value => {
+      this.skippedModules.push({ key, name: `module.${name}`, skipped, at });
+      // A helper module, such as one that builds a container definition, passes its inputs on.
+      return memoize((output) => gap + (/json|definition|rendered/.test(output) ? marksOf(inputs()) : ""));
+    };
+    if (folder !== undefined) {
+      if (callers.includes(folder) || callers.length > maxModuleDepth)
+        return skip("Calls itself or is nested too deeply");
+      if (this.project.moduleAt(folder).size === 0)
+        return skip("Its source is outside the import. Import a folder that contains it");
+      if (this.project.partialFolders.has(folder))
+        addWarning(this.warnings, {
+          message: "Only the standard files of local modules were read. Import the folder to read the rest.",
+          at,
+        });
+      return this.addModule(folder, { address, path: joinPath(caller.path, sourceOf(block)), callers, gaps, inputOf });
+    }
+    if (known === undefined) return skip("A remote module, which Plimsoll doesn't download");
+    if (switches.some((input) => inputOf(input) === false) || inputOf("create_layer") === true) return gap;
+    const guess = `Based on the inputs of terraform-aws-modules/${known}, which Plimsoll doesn't download`;
+    return declareRegistryModule(
+      known,
+      inputs,
+      (type, part, read) =>
+        gap + this.declare({ module: address, resource: { type, name: part }, index: undefined, at, guess }, read),
+    );
+  }
+}

@@ -1,0 +1,265 @@
+import type { SourceFile } from "#src/io/import/graph-reader.ts";
+import type { SourceLocation } from "#src/io/import/imported-graph.ts";
+import { createLineCounter } from "#src/io/import/line-counter.ts";
+
+/** Operators, indexes ("."), tuples ("[]"), objects ("{}"), and templates ("$") are calls. A splat is a loop. */
+export type Expression =
+  | { readonly type: "literal"; readonly value: string | number | boolean | null }
+  | { readonly type: "name"; readonly name: string }
+  | { readonly type: "call"; readonly name: string; readonly args: readonly Expression[]; readonly spreads?: boolean }
+  | Loop;
+
+export interface Loop {
+  readonly type: "loop";
+  readonly names: readonly [key: string, value: string];
+  readonly source: Expression;
+  readonly value: Expression;
+  readonly key?: Expression | undefined;
+  readonly filter?: Expression | undefined;
+  readonly groups?: boolean;
+}
+
+export interface Block {
+  readonly type: string;
+  readonly labels: readonly string[];
+  readonly attributes: ReadonlyMap<string, Expression>;
+  readonly blocks: readonly Block[];
+  readonly at: SourceLocation;
+}
+
+/** Ends the import. The message never quotes the source, which might be a secret. */
+export class SourceError extends Error {
+  readonly at: SourceLocation | undefined;
+
+  constructor(message: string, at?: SourceLocation) {
+    super(message);
+    this.at = at;
+  }
+}
+
+const maxDepth = 100;
+const blanks = /[^\S\n]+|(?:#|\/\/)[^\n]*|\/\*[\s\S]*?\*\//y;
+const blankLines = new RegExp(`\\s+|${blanks.source}`, "y");
+const identifier = /[\p{L}_][\p{L}\p{N}_-]*(?:::[\w-]+)*/uy;
+/** From lowest to highest precedence. */
+const operators = [/\|\|/y, /&&/y, /[=!]=/y, /[<>]=?/y, /[+-]/y, /[*/%]/y];
+const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
+
+const literal = (value: string | number | boolean | null): Expression => ({ type: "literal", value });
+const call = (name: string, ...args: Expression[]): Expression => ({ type: "call", name, args });
+
+/** Parses HCL's native syntax, or throws a `SourceError`. */
+export const parseHcl = (file: SourceFile): Block => new Parser(file).body("", [], /$/y);
+
+export const parseTemplate = (file: SourceFile): Expression => new Parser(file).template(/$/y, false);
+
+class Parser {
+  private readonly file: SourceFile;
+  private readonly lineAt: (offset: number) => number;
+  private offset = 0;
+  private depth = 0;
+  /** A line break ends an expression, except in parentheses and brackets. */
+  private spansLines = false;
+
+  constructor(file: SourceFile) {
+    this.file = file;
+    this.lineAt = createLineCounter(file.text);
+  }
+
+  body(type: string, labels: readonly string[], end: RegExp): Block {
+    const line = this.lineAt(this.offset);
+    const attributes = new Map<string, Expression>();
+    const blocks: Block[] = [];
+    const label = (): string | undefined =>
+      this.take(identifier, false) ?? this.take(/"[^"\n]*"/y, false)?.slice(1, -1);
+    while (this.take(end) === undefined) {
+      const name = label() ?? this.fail(type === "" ? "a block or an attribute" : "an attribute or “}”");
+      if (this.take(/=/y, false)) attributes.set(name, this.expression(false));
+      else {
+        const names: string[] = [];
+        for (let next = label(); next !== undefined; next = label()) names.push(next);
+        if (!this.take(/\{/y, false)) this.fail("“=” or “{”");
+        blocks.push(this.nested(() => this.body(name, names, /\}/y)));
+      }
+      // Terraform 0.11 allows commas here.
+      this.take(/,/y);
+    }
+    return { type, labels, attributes, blocks, at: { file: this.file.path, line, endLine: this.lineAt(this.offset) } };
+  }
+
+  /** Reads up to `end`, or up to a directive that ends the enclosing one. */
+  template(end: RegExp, isQuoted: boolean): Expression {
+    const parts: Expression[] = [];
+    const close = (): unknown => this.take(/~\}[ \t]*\n?/y) ?? this.expect(/\}/y);
+    const directive = (word: string): unknown => this.match(new RegExp(`%\\{~?\\s*${word}`, "y"));
+    const section = (): Expression => {
+      close();
+      return this.nested(() => this.template(end, isQuoted));
+    };
+    for (let text = ""; ; ) {
+      const isEnd = this.sees(end) || this.sees(/%\{~?\s*(?:else|end)/y);
+      if (!isEnd && !this.sees(/[$%]\{/y)) {
+        text += this.characters(isQuoted);
+        continue;
+      }
+      if (text !== "") parts.push(literal(this.sees(/[$%]\{~/y) ? text.trimEnd() : text));
+      text = "";
+      if (isEnd) return parts.length < 2 ? (parts[0] ?? literal("")) : { type: "call", name: "$", args: parts };
+      if (this.match(/\$\{~?/y)) parts.push(this.expression());
+      else {
+        const isLoop = directive("for");
+        if (isLoop) parts.push(call("join", literal(""), { ...this.loopHead(), value: section() }));
+        else if (!directive("if")) this.fail("“if” or “for”");
+        else parts.push(call("?", this.expression(), section(), directive("else") ? section() : literal("")));
+        if (!directive(isLoop ? "endfor" : "endif")) this.fail("the end of a directive");
+      }
+      close();
+    }
+  }
+
+  private characters(isQuoted: boolean): string {
+    const escaped = this.match(
+      isQuoted ? /\$\$\{|%%\{|\\(?:u[\da-fA-F]{4}|U000[\da-fA-F]{5}|.)/y : /\$\$\{|%%\{/y,
+    )?.slice(1);
+    if (escaped === undefined)
+      return this.match(isQuoted ? /[^"\\$%\n]+|[$%]/y : /[^$%\n]+|[$%\n]/y) ?? this.fail("the end of a string");
+    return escaped.length > 2
+      ? String.fromCodePoint(Number.parseInt(escaped.slice(1), 16))
+      : (escapes[escaped] ?? escaped);
+  }
+
+  private expression(spansLines = true): Expression {
+    const outer = this.spansLines;
+    this.spansLines = spansLines;
+    const result = this.nested(() => {
+      const condition = this.binary(0);
+      if (!this.take(/\?/y, spansLines)) return condition;
+      return call("?", condition, this.expressionBefore(/:/y), this.expression(spansLines));
+    });
+    this.spansLines = outer;
+    return result;
+  }
+
+  private expressionBefore(end: RegExp): Expression {
+    const result = this.expression();
+    this.expect(end);
+    return result;
+  }
+
+  private binary(level: number): Expression {
+    const pattern = operators[level];
+    if (pattern === undefined) {
+      const sign = this.take(/[!-]/y, this.spansLines);
+      if (sign === undefined) return this.accessors(this.term());
+      const operand = this.nested(() => this.binary(level));
+      return sign === "!" ? call("!", operand) : call("-", literal(0), operand);
+    }
+    for (let left = this.binary(level + 1); ; ) {
+      const operator = this.take(pattern, this.spansLines);
+      if (operator === undefined) return left;
+      left = call(operator, left, this.binary(level + 1));
+    }
+  }
+
+  /** An index after the older splat, ".*", applies to the whole list instead of each item. */
+  private accessors(start: Expression, takesIndexes = true): Expression {
+    for (let target = start; ; ) {
+      const token = this.take(takesIndexes ? /\.\*|\[ *\* *\]|\.(?!\.)|\[/y : /\.(?![.*])/y, this.spansLines);
+      if (token === undefined) return target;
+      if (token === "[") target = call(".", target, this.expressionBefore(/\]/y));
+      else if (token === ".") target = call(".", target, literal(this.match(/\d+/y) ?? this.name()));
+      else {
+        const value = this.nested(() => this.accessors({ type: "name", name: "*" }, token !== ".*"));
+        target = { type: "loop", names: ["", "*"], source: call("[*]", target), value };
+      }
+    }
+  }
+
+  private term(): Expression {
+    const token =
+      this.match(/["([{]|<<-?[\w-]{1,100}[ \t]*\n|\d+(?:\.\d+)?(?:e[+-]?\d+)?/iy) ??
+      this.match(identifier) ??
+      this.fail("a value");
+    if (/^\d/.test(token)) return literal(Number(token));
+    if (/^(?:true|false|null)$/.test(token)) return literal(token === "null" ? null : token === "true");
+    if (token === "(") return this.expressionBefore(/\)/y);
+    if (token === '"' || token.startsWith("<<")) {
+      const end = token === '"' ? /"/y : new RegExp(`^[ \\t]*${token.replace(/^<<-?/, "").trim()}[ \\t]*$`, "my");
+      const template = this.template(end, token === '"');
+      return this.match(end) ? template : this.fail("the end of a string");
+    }
+    if (token !== "[" && token !== "{")
+      return this.take(/\(/y, false) ? this.items(token, /\)/y) : { type: "name", name: token };
+    const end = token === "[" ? /\]/y : /\}/y;
+    if (!this.take(/for\s+(?=\w)/y)) return this.items(token === "[" ? "[]" : "{}", end);
+    const head = this.loopHead();
+    this.expect(/:/y);
+    const key = token === "{" ? this.expressionBefore(/=>/y) : undefined;
+    const value = this.expression();
+    const groups = this.take(/\.{3}/y) !== undefined;
+    const filter = this.take(/if\b/y) ? this.expression() : undefined;
+    this.expect(end);
+    return { ...head, key, value, groups, filter };
+  }
+
+  private items(name: string, end: RegExp): Expression {
+    const args: Expression[] = [];
+    let spreads = false;
+    while (!this.take(end)) {
+      const isComputed = this.sees(/[("]/y);
+      const item = this.expression();
+      if (name !== "{}") args.push(item);
+      else if (!this.take(/[=:]/y)) this.fail("“=”");
+      else
+        args.push(call("[]", item.type === "name" && !isComputed ? literal(item.name) : item, this.expression(false)));
+      spreads = this.take(/\.{3}/y) !== undefined;
+      if (!this.take(/,/y) && name !== "{}" && !this.sees(end)) this.fail("a comma or a closing bracket");
+    }
+    return { type: "call", name, args, spreads };
+  }
+
+  private loopHead(): Omit<Loop, "value"> {
+    const first = this.name();
+    const names: Loop["names"] = this.take(/,/y) ? [first, this.name()] : ["", first];
+    this.expect(/in/y);
+    return { type: "loop", names, source: this.expression() };
+  }
+
+  private nested<Node>(parse: () => Node): Node {
+    if (++this.depth > maxDepth) this.fail(`at most ${maxDepth} levels of nesting`);
+    const node = parse();
+    this.depth--;
+    return node;
+  }
+
+  private name(): string {
+    return this.take(identifier) ?? this.fail("a name");
+  }
+
+  private expect(token: RegExp): string {
+    return this.take(token) ?? this.fail(`“${token.source.replace("\\", "")}”`);
+  }
+
+  /** Matches after any spaces and comments. */
+  private take(pattern: RegExp, skipsLines = true): string | undefined {
+    while (this.match(skipsLines ? blankLines : blanks));
+    return this.match(pattern);
+  }
+
+  private match(pattern: RegExp): string | undefined {
+    if (!this.sees(pattern)) return undefined;
+    const text = this.file.text.slice(this.offset, pattern.lastIndex);
+    this.offset = pattern.lastIndex;
+    return text;
+  }
+
+  private sees(pattern: RegExp): boolean {
+    pattern.lastIndex = this.offset;
+    return pattern.test(this.file.text);
+  }
+
+  private fail(expected: string): never {
+    const at = { file: this.file.path, line: this.lineAt(this.offset) };
+    throw new SourceError(`The Terraform source needs ${expected} here.`, at);
+  }
+}

@@ -1,0 +1,142 @@
+import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
+import type { ReadInput, SourceFile } from "#src/io/import/graph-reader.ts";
+import { baseName, folderOf, isRelativePath, isTerraformPath, joinPath } from "#src/io/import/paths.ts";
+import { findResourceType } from "../terraform/resource-types.ts";
+import { type Block, parseHcl } from "./parse-hcl.ts";
+
+/** A folder's blocks by address, such as "variable.size", "locals.name", or "resource.aws_instance.web". */
+export type Module = ReadonlyMap<string, Block>;
+
+/** A root module with one set of values. */
+export interface Environment {
+  readonly name: string;
+  readonly folder: string;
+  /** Later files override earlier ones. */
+  readonly variableFiles: readonly SourceFile[];
+  /** Estimates the number of components. */
+  readonly size: number;
+}
+
+const isVariableFile = ({ path }: SourceFile): boolean => /\.tfvars(?:\.json)?$/i.test(path);
+const isOverride = ({ path }: SourceFile): boolean => /(?:^|[/_])override\.\w+$/.test(path);
+const isAutomatic = ({ path }: SourceFile): boolean => /\.auto\.tfvars/.test(path);
+/** These apply to every environment. */
+const isShared = ({ path }: SourceFile): boolean => /^(?:common|shared|globals?|secrets?)\.tfvars/.test(baseName(path));
+
+export function sourceOf({ attributes }: Block): string {
+  const source = attributes.get("source");
+  return source?.type === "literal" ? String(source.value) : "";
+}
+
+/** Returns the folder of the module that a block calls, or undefined if it isn't local. */
+export function calledFolder(block: Block): string | undefined {
+  const isLocal = block.type === "module" && /^\.\.?(?:[/\\]|$)/.test(sourceOf(block));
+  return isLocal ? joinPath(folderOf(block.at.file), sourceOf(block)) : undefined;
+}
+
+export class Project {
+  /** Folders that weren't provided, so only their files with standard names were found. */
+  readonly partialFolders = new Set<string>();
+  private readonly input: ReadInput;
+  private readonly sources: ReadonlyMap<string, SourceFile[]>;
+  private readonly modules = new Map<string, { readonly blocks: Module; readonly error: unknown }>();
+
+  constructor(input: ReadInput) {
+    this.input = input;
+    this.sources = groupBy(
+      input.files.filter((file) => !isVariableFile(file)),
+      ({ path }) => folderOf(path),
+    );
+  }
+
+  findFile(folder: string, path: string): SourceFile | undefined {
+    const joined = joinPath(folder, path);
+    return isRelativePath(path) && !/^\.\.(?:\/|$)/.test(joined)
+      ? this.input.findFile(joined, !isTerraformPath(joined))
+      : undefined;
+  }
+
+  /** Throws if a file is invalid. An error in a module that the environment doesn't use has no effect. */
+  moduleAt(folder: string): Module {
+    const { blocks, error } = this.load(folder);
+    if (error !== undefined) throw error;
+    return blocks;
+  }
+
+  listEnvironments(): Environment[] {
+    const blocksIn = (folder: string): Block[] => [...this.load(folder).blocks.values()];
+    const callsIn = (folder: string): string[] => blocksIn(folder).flatMap((block) => calledFolder(block) ?? []);
+    const folders = [...this.sources.keys()].sort();
+    const called = new Set(folders.flatMap(callsIn));
+    const uncalled = folders.filter((folder) => !called.has(folder));
+    const deployed = uncalled.filter((folder) => !/(?:^|\/)modules\//.test(folder));
+    const roots = [deployed, uncalled].find(({ length }) => length > 0) ?? folders;
+    const variableFiles = this.input.files.filter(isVariableFile).sort((a, b) => (a.path < b.path ? -1 : 1));
+    const ownerOf = ({ path }: SourceFile) =>
+      folders.findLast((folder) => folder === "" || path.startsWith(`${folder}/`));
+    const byOwner = groupBy(variableFiles, ownerOf);
+    return roots.flatMap((folder) => {
+      const reached = new Set([folder]);
+      for (const each of reached) for (const next of callsIn(each)) reached.add(next);
+      const size = sumBy([...reached].flatMap(blocksIn), ({ type, labels: [label = ""] }) =>
+        Number(type === "module" || (type === "resource" && findResourceType(label)?.depth === 0)),
+      );
+      const own = [...(byOwner.get(folder) ?? []), ...(byOwner.get(undefined) ?? [])];
+      const base = [
+        ...["terraform.tfvars", "terraform.tfvars.json"].flatMap((name) => this.findFile(folder, name) ?? []),
+        ...own.filter((file) => isAutomatic(file) && folderOf(file.path) === folder),
+        ...own.filter(isShared),
+      ];
+      // Backend settings use the same extension, but they set no variable.
+      const setsVariable = ({ path, text }: SourceFile): boolean =>
+        !/backend[^/]*$/.test(path) &&
+        (text.match(/[\w-]+/g) ?? []).some((word) => this.load(folder).blocks.has(`variable.${word}`));
+      const variants = groupBy(
+        own.filter((file) => !base.some(({ path }) => path === file.path) && setsVariable(file)),
+        (file) =>
+          isAutomatic(file) || baseName(file.path).startsWith("terraform.tfvars")
+            ? folderOf(file.path)
+            : file.path.replace(/\.tfvars(?:\.json)?$/, ""),
+      );
+      const named = [...variants].map(([path, files]) => {
+        const name = roots.length === 1 || path.startsWith(folder) ? path : `${folder} with ${path}`;
+        return { name, folder, size, variableFiles: [...base, ...files] };
+      });
+      return [
+        ...(base.every(isShared) && named.length > 0
+          ? []
+          : [{ name: folder || "Root module", folder, size, variableFiles: base }]),
+        ...named,
+      ];
+    });
+  }
+
+  private load(folder: string): { readonly blocks: Module; readonly error: unknown } {
+    return getOrCreate(this.modules, folder, () => {
+      const given = this.sources.get(folder) ?? [];
+      const names = given.length === 0 ? ["main", "variables", "locals", "outputs"] : ["variables", "locals"];
+      const files = [...new Set([...names.flatMap((name) => this.findFile(folder, `${name}.tf`) ?? []), ...given])];
+      if (given.length === 0) this.partialFolders.add(folder);
+      const blocks = new Map<string, Block>();
+      let error: unknown;
+      for (const file of files.sort((a, b) => Number(isOverride(a)) - Number(isOverride(b))))
+        try {
+          for (const block of parseHcl(file).blocks)
+            for (const name of block.type === "locals" ? block.attributes.keys() : [block.labels.join(".")]) {
+              const address = `${block.type}.${name}`;
+              const base = isOverride(file) && block.type !== "locals" ? blocks.get(address) : undefined;
+              blocks.set(address, base === undefined ? block : override(base, block));
+            }
+        } catch (thrown) {
+          error ??= thrown;
+        }
+      return { blocks, error };
+    });
+  }
+}
+
+function override(base: Block, { attributes, blocks }: Block): Block {
+  const replaced = new Set(blocks.map(({ type }) => type));
+  const kept = base.blocks.filter(({ type }) => !replaced.has(type));
+  return { ...base, attributes: new Map([...base.attributes, ...attributes]), blocks: [...kept, ...blocks] };
+}

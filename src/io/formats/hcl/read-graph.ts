@@ -1,0 +1,88 @@
+import { definedFields, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { fail, succeed } from "#src/core/util/result.ts";
+import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
+import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
+import { findPage, rankEnvironment } from "#src/io/import/pages.ts";
+import { buildGraph } from "../terraform/build-graph.ts";
+import { callPath, findReferences } from "../terraform/find-references.ts";
+import { type Instance, toResources } from "../terraform/read-resources.ts";
+import type { Reference, References, Resource } from "../terraform/resource.ts";
+import { Expansion } from "./expansion.ts";
+import { SourceError } from "./parse-hcl.ts";
+import { type Environment, Project } from "./project.ts";
+import { reasonOf, referencesIn, toPlainText } from "./values.ts";
+
+const maxLength = 5_000_000;
+
+/** Reads one environment of Terraform source. The others are pages. */
+export const readGraph: GraphReader = (input) => {
+  try {
+    return succeed(readEnvironment(input));
+  } catch (error) {
+    if (!(error instanceof SourceError))
+      return fail({ message: "The Terraform source has a value that's too large to read." });
+    return fail({ message: error.message, ...definedFields({ at: error.at }) });
+  }
+};
+
+function readEnvironment(input: ReadInput): ImportedGraph {
+  if (sumBy(input.files, ({ text }) => text.length) > maxLength)
+    throw new SourceError("The Terraform source is larger than 5 MB, so import a subfolder.");
+  const project = new Project(input);
+  const environments = project.listEnvironments();
+  const names = environments.map(({ name }) => name);
+  const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
+  const environment = environments[page ?? -1] ?? maxBy(environments, rank);
+  if (environment === undefined)
+    throw new SourceError("A variable file has no resources, so import its folder instead.");
+  const { instances, skippedModules, warnings } = new Expansion(project, environment);
+  const graph = buildGraph(resolveMarks(instances));
+  const skipped = new Map(skippedModules.map((module) => [module.key, module]));
+  if (graph.components.every(({ isGroup }) => isGroup) && environments.length === 1)
+    throw new SourceError(
+      skipped.size === 0
+        ? "The Terraform source has no servers, data stores, or other resources that serve requests."
+        : "The resources are in modules outside the import, so import a folder that contains them or the output of “terraform show -json”.",
+      skippedModules[0]?.at,
+    );
+  const pages = { names, selected: environments.indexOf(environment) };
+  return {
+    ...graph,
+    components: [...graph.components, ...skipped.values()],
+    warnings: [...warnings, ...graph.warnings],
+    ...(environments.length > 1 && { pages }),
+  };
+}
+
+/** Prefers production, then anything but an example, then the largest. */
+function rank({ name, size }: Environment): number {
+  return (
+    size && 2 * Number(rankEnvironment(name) < 0) + Number(!/example|sample|\btests?\b/.test(name)) + size / (size + 1)
+  );
+}
+
+/** Turns the marks in attributes into references and unresolved values. */
+function resolveMarks(instances: readonly Instance[]): References {
+  const byId = toResources(instances);
+  const stated = new Map<Resource, Reference[]>();
+  for (const resource of unique(byId).filter((each) => each !== undefined)) {
+    const references: Reference[] = [];
+    const unresolved = new Map<string, string>();
+    for (const attribute of resource.attributes.splice(0)) {
+      const { path, block, value } = attribute;
+      // A name that's built from another resource's name is no connection.
+      for (const target of path === "name" && !resource.type.includes("_iam_")
+        ? []
+        : referencesIn(value).flatMap((id) => byId[id] ?? []))
+        references.push({ target, path: path === "depends_on" ? null : path, block });
+      const [reason, text] = [reasonOf(value), toPlainText(value)];
+      if (reason !== undefined) unresolved.set(path, reason);
+      // Part of a script or a JSON document is still useful, but part of a name or a size is wrong.
+      const isDocument = /^\s*[[{]/.test(text) || (callPath.test(path) && /\s/.test(text));
+      if (text !== "" && (reason === undefined || isDocument)) resource.attributes.push({ ...attribute, value: text });
+    }
+    resource.unresolved = [...unresolved].map(([path, reason]) => ({ path, reason }));
+    stated.set(resource, references);
+  }
+  return findReferences([...stated.keys()], [], stated);
+}

@@ -1,0 +1,171 @@
+import { iterate } from "./evaluator.ts";
+import { type Fields, fromJson, type Lookup, marksOf, toPlainText, type Value } from "./values.ts";
+
+/** The resource that a module creates. Most inputs have the names of its attributes. */
+interface StandIn {
+  readonly type: string;
+  readonly defaults?: Readonly<Record<string, unknown>>;
+  /** Attributes by the input that sets them. */
+  readonly renames?: Readonly<Record<string, string>>;
+  /** Supporting resources by the input that lists them, each with its attribute that refers to this resource. */
+  readonly parts?: Readonly<Record<string, readonly [StandIn | string, string]>>;
+  /** Adds the resources that depend on several inputs. */
+  readonly extend?: (fields: Fields, add: (type: string, name: string, fields: object) => string, self: string) => void;
+}
+
+const ecsService: StandIn = {
+  type: "aws_ecs_service",
+  defaults: { launch_type: "FARGATE", cpu: 1024, memory: 2048, desired_count: 1 },
+  parts: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
+  extend: (fields, add, self) => {
+    const limits = {
+      min_capacity: take(fields, "autoscaling_min_capacity") ?? 1,
+      max_capacity: take(fields, "autoscaling_max_capacity") ?? 10,
+    };
+    if (take(fields, "enable_autoscaling") !== false)
+      add("aws_appautoscaling_target", "this", { ...limits, resource_id: self });
+  },
+};
+const nodeGroup: StandIn = {
+  type: "aws_eks_node_group",
+  renames: Object.fromEntries(["min_size", "max_size", "desired_size"].map((name) => [name, `scaling_config.${name}`])),
+};
+
+/** The modules of the terraform-aws-modules organization. */
+const standIns: Readonly<Record<string, StandIn | string>> = {
+  alb: { type: "aws_lb", parts: { target_groups: ["aws_lb_target_group", "load_balancer_arns"] } },
+  "apigateway-v2": "aws_apigatewayv2_api",
+  "app-runner": "aws_apprunner_service",
+  appsync: "aws_appsync_graphql_api",
+  autoscaling: {
+    type: "aws_autoscaling_group",
+    parts: { scaling_policies: ["aws_autoscaling_policy", "autoscaling_group_name"] },
+  },
+  cloudfront: "aws_cloudfront_distribution",
+  "dynamodb-table": { type: "aws_dynamodb_table", defaults: { billing_mode: "PAY_PER_REQUEST" } },
+  "ec2-instance": { type: "aws_instance", defaults: { instance_type: "t3.micro" } },
+  ecs: { type: "aws_ecs_cluster", parts: { services: [ecsService, "cluster"] } },
+  "ecs/cluster": "aws_ecs_cluster",
+  "ecs/service": ecsService,
+  efs: "aws_efs_file_system",
+  eks: {
+    type: "aws_eks_cluster",
+    parts: {
+      eks_managed_node_groups: [nodeGroup, "cluster_name"],
+      self_managed_node_groups: [nodeGroup, "cluster_name"],
+    },
+  },
+  elasticache: { type: "aws_elasticache_replication_group", defaults: { engine: "redis" } },
+  elb: "aws_elb",
+  eventbridge: "aws_cloudwatch_event_bus",
+  lambda: {
+    type: "aws_lambda_function",
+    defaults: { memory_size: 128, timeout: 3 },
+    renames: { s3_existing_package: "code", dead_letter_target_arn: "dead_letter_config.target_arn" },
+    parts: {
+      event_source_mapping: ["aws_lambda_event_source_mapping", "function_name"],
+      allowed_triggers: ["aws_lambda_permission", "function_name"],
+    },
+    extend: (fields, add, self) => {
+      if (fields.get("create_lambda_function_url") === true)
+        add("aws_lambda_function_url", "this", { function_name: self });
+    },
+  },
+  "memory-db": "aws_memorydb_cluster",
+  "msk-kafka-cluster": {
+    type: "aws_msk_cluster",
+    renames: { broker_node_instance_type: "broker_node_group_info.instance_type" },
+  },
+  opensearch: "aws_opensearch_domain",
+  rds: { type: "aws_db_instance", defaults: { multi_az: false } },
+  "rds-aurora": {
+    type: "aws_rds_cluster",
+    renames: { cluster_instance_class: "instance_class" },
+    parts: { instances: ["aws_rds_cluster_instance", "cluster_identifier"] },
+  },
+  "rds-proxy": "aws_db_proxy",
+  redshift: "aws_redshift_cluster",
+  "s3-bucket": "aws_s3_bucket",
+  "s3-bucket/notification": "aws_s3_bucket_notification",
+  "security-group": "aws_security_group",
+  sns: { type: "aws_sns_topic", parts: { subscriptions: ["aws_sns_topic_subscription", "topic_arn"] } },
+  sqs: {
+    type: "aws_sqs_queue",
+    extend: (fields, add) => {
+      if (fields.get("create_dlq") === true)
+        fields.set("redrive_policy.deadLetterTargetArn", add("aws_sqs_queue", "dlq", {}));
+    },
+  },
+  "step-functions": "aws_sfn_state_machine",
+  vpc: "aws_vpc",
+};
+
+const ruleInput = /security_group_(?:\w+_)?rules$|^(?:computed_)?(?:in|e)gress_with_|^allowed_security_groups$/;
+const policyInput = /^policy_statements$|_iam_(?:role_)?statements$/;
+
+function take(fields: Fields, name: string): Value {
+  const value = fields.get(name) ?? null;
+  fields.delete(name);
+  return value;
+}
+
+/** Returns the name of a known module in a registry or Git address, such as "ecs/service". */
+export function findRegistryModule(source: string): string | undefined {
+  const [, main, inner] =
+    /(?:^|[/:])terraform-aws-modules\/(?:terraform-aws-)?([\w-]+)(?:\/aws|\.git)?(?:\/+modules\/([\w-]+))?/.exec(
+      source,
+    ) ?? [];
+  const name = inner === undefined || main === "security-group" ? main : `${main}/${inner}`;
+  return name !== undefined && Object.hasOwn(standIns, name) ? name : undefined;
+}
+
+/** Declares a resource, and returns an unknown value that refers to it. */
+type Declare = (type: string, name: string, fields: () => Fields) => string;
+
+/** Declares a known module's resources and returns its outputs. The inputs are read later, because they can use them. */
+export function declareRegistryModule(module: string, inputs: () => Fields, declare: Declare): Lookup {
+  const create = (row: StandIn | string, name: string, read: () => Fields, group?: string): string => {
+    const {
+      type,
+      defaults = {},
+      renames = {},
+      parts = {},
+      extend,
+    }: StandIn = typeof row === "string" ? { type: row } : row;
+    const add = (partType: string, partName: string, values: object): string =>
+      declare(partType, name === "this" ? partName : `${name}_${partName}`, () => new Map(Object.entries(values)));
+    const self = declare(type, name, () => {
+      const fields: Fields = new Map([...(fromJson(defaults) as Fields), ...read()]);
+      const entriesAt = (input: string): [string, Fields][] =>
+        iterate(take(fields, input)).map(([key, item]) => [
+          toPlainText(key) || "this",
+          item instanceof Map
+            ? item
+            : new Map([[ruleInput.test(input) ? "source_security_group_id" : "for_each", item]]),
+        ]);
+      for (const [input, path] of Object.entries(renames)) if (fields.has(input)) fields.set(path, take(fields, input));
+      for (const [input, [part, path]] of Object.entries(parts))
+        for (const [key, item] of entriesAt(input))
+          create(part, name === "this" ? key : `${name}_${key}`, () => new Map([...item, [path, self]]));
+      const ownGroup = type === "aws_security_group" ? self : (group ?? add("aws_security_group", type, {}));
+      for (const input of [...fields.keys()])
+        if (policyInput.test(input))
+          add("aws_iam_role_policy", input, { role: self, policy: marksOf(take(fields, input)) });
+        else if (ruleInput.test(input))
+          for (const [key, rule] of entriesAt(input)) {
+            const direction = input.includes("egress") ? "egress" : "ingress";
+            add("aws_security_group_rule", `${input}_${key}`, {
+              type: direction,
+              ...Object.fromEntries(rule),
+              security_group_id: ownGroup,
+            });
+          }
+      extend?.(fields, add, self);
+      return fields.set("security_group", ownGroup);
+    });
+    return self;
+  };
+  const group = module === "security-group" ? undefined : declare("aws_security_group", "this", () => new Map());
+  const main = create(standIns[module] ?? "", "this", inputs, group);
+  return (output) => (output.includes("security_group") ? (group ?? main) : main);
+}
