@@ -1,4 +1,5 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
+import type { Settings } from "#src/core/design/document.ts";
 import { appendTo, definedFields, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
@@ -6,11 +7,14 @@ import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.t
 import { callPath } from "./find-references.ts";
 import { addFirewallLinks } from "./firewall-rules.ts";
 import { type Component, type FoldedResources, foldResources, isPermission } from "./fold-resources.ts";
+import { LimitReader } from "./limit-reader.ts";
 import { nameResources } from "./name-components.ts";
-import { readSizes } from "./read-sizes.ts";
+import { readRoutes } from "./read-routes.ts";
+import { countGoogleZones, readSizes } from "./read-sizes.ts";
 import { readVendorUnits } from "./read-vendor-units.ts";
-import { type References, type Resource, textOf, valuesOf } from "./resource.ts";
+import { type Attribute, type References, type Resource, textOf, valuesOf, withoutIndexes } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
+import { listUnreadLimits } from "./unread-limits.ts";
 
 type NameOf = (component: Component) => string;
 
@@ -37,11 +41,21 @@ export function buildGraph(references: References): ImportedGraph {
   const nameOf: NameOf = ({ resource }) => names.get(resource) ?? resource.address;
 
   const groups = new Map<string, ImportedComponent>();
-  const components = folded.components.map((component): ImportedComponent => {
+  const [used, routeSettings] = [new Set<Attribute>(), new Map<Link | undefined, Settings>()];
+  const components = folded.components.map((component): readonly [ImportedComponent, LimitReader] => {
     const { resource, type } = component;
     const callers = incoming.get(component) ?? [];
-    const sizes = readSizes(component);
-    const parent = addGroups(component, folded, (sizes.standbys ?? 0) > 0, groups);
+    const read = new LimitReader(sizingResources(component, folded), used);
+    const { zones: statedZones = countGoogleZones(read), ...stated } = readSizes(component, read);
+    const location = locateComponent(component, folded, (statedZones ?? 0) > 1);
+    const parent = addGroups(location, groups);
+    const hasMachines = component.tier >= tiers.compute && (stated.instances ?? stated.readReplicas) !== undefined;
+    const zones = statedZones ?? (hasMachines ? location.zoneCount : undefined);
+    const sizes = { ...stated, ...(location.zone === undefined && definedFields({ zones })) };
+    const routes = component.tier < tiers.compute ? (outgoing.get(component) ?? []) : [];
+    if (routes.length > 0)
+      for (const [index, each] of readRoutes(routes, read, folded).entries()) routeSettings.set(routes[index], each);
+    const kind = kindOf(component, callers);
     const skipped = callers.length > 0 || outgoing.has(component) ? undefined : skipReason(component);
     const entryPoint =
       skipped === undefined && callers.length === 0 ? describeEntry(component, exposed.has(component)) : undefined;
@@ -49,19 +63,19 @@ export function buildGraph(references: References): ImportedGraph {
       textOf([resource], "engine", "database_version") ?? "",
     );
     const product =
-      resource.type === "aws_lb" && textOf([resource], "load_balancer_type") === "network"
+      textOf([resource], "load_balancer_type") === "network"
         ? "NLB"
         : textOf([resource], "fifo_queue") === "true"
           ? "SQS FIFO"
           : type.product;
     const settings = {
-      ...readVendorUnits(component),
+      ...readVendorUnits(resource.type, kind, read, callers.length),
       ...(callsInOrder(outgoing.get(component) ?? []) && { passesTo: "in-order" }),
     };
-    return {
+    const imported = {
       key: resource.address,
       name: nameOf(component),
-      kind: kindOf(component, callers),
+      kind,
       hints: [product, engine?.[0] ?? ""].filter((hint) => hint !== ""),
       caption: sizes.instanceClass ?? resource.type,
       sizes,
@@ -70,18 +84,24 @@ export function buildGraph(references: References): ImportedGraph {
       ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
       ...(resource.at && { at: resource.at }),
     };
+    return [imported, read];
   });
+  const sized = new Set(components.flatMap(([, read]) => read.resources));
   const unread = resources.filter(
-    (resource) => !resource.type.startsWith("data.") && folded.ownersOf(resource).length === 0,
+    (resource) => !resource.type.startsWith("data.") && folded.ownersOf(resource).length === 0 && !sized.has(resource),
   );
   const unreadTypes = unique(unread.map(({ type }) => type)).filter(
     (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
   );
   const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
   return {
-    components: [...groups.values(), ...components],
+    // Components share resources, so an attribute is unread only after all of them have been read.
+    components: [
+      ...groups.values(),
+      ...components.map(([each, read]) => ({ ...each, unread: listUnreadLimits(read) })),
+    ],
     connections: [
-      ...links.map((link) => toConnection(link, nameOf)),
+      ...links.map((link) => toConnection(link, nameOf, routeSettings.get(link))),
       ...guessConnections(folded.components, incoming, outgoing, nameOf),
       ...guessOrigin(folded.components, outgoing, nameOf),
     ],
@@ -97,6 +117,18 @@ export function buildGraph(references: References): ImportedGraph {
 /** Resources that architecture diagrams rarely show, so leaving them out needs no warning. */
 const plumbingType =
   /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health|backend|attach/;
+
+/** Resources that only configure the one that they're attached to. */
+const configurationType =
+  /^(?!data\.).*(?:scal|concurrency|usage_plan$|parameter_group|configuration|cosmosdb|source_mapping|subscription|redrive|health_check|elasticpool|cognitive_deployment)/;
+
+function sizingResources({ resources }: Component, { neighborsOf, ownersOf }: FoldedResources): readonly Resource[] {
+  const found = new Set(resources.filter((resource) => !isPermission(resource)));
+  for (const resource of found)
+    for (const other of neighborsOf(resource))
+      if (configurationType.test(other.type) && ownersOf(other).length === 0) found.add(other);
+  return [...found];
+}
 
 /** Some types depend on how the resource is used. */
 function kindOf({ resource, type }: Component, callers: readonly Link[]): string {
@@ -137,13 +169,7 @@ function describeEntry({ resource, resources, tier }: Component, isExposed: bool
 }
 
 /** Adds the component's network and zone to `groups`, and returns the key of the inner one. */
-function addGroups(
-  component: Component,
-  folded: FoldedResources,
-  isReplicated: boolean,
-  groups: Map<string, ImportedComponent>,
-): string | undefined {
-  const { network, zone } = locateComponent(component, folded, isReplicated);
+function addGroups({ network, zone }: Location, groups: Map<string, ImportedComponent>): string | undefined {
   if (network !== undefined && !groups.has(network.address)) {
     const name = nameResources([network]).get(network) ?? network.name;
     const group = { key: network.address, name, kind: "network", isGroup: true };
@@ -156,7 +182,11 @@ function addGroups(
   return key;
 }
 
-function toConnection({ source, target, evidence, via, role }: Link, nameOf: NameOf): ImportedConnection {
+function toConnection(
+  { source, target, evidence, via, role }: Link,
+  nameOf: NameOf,
+  settings: Settings = {},
+): ImportedConnection {
   const isGuess = evidence === "permissions" || (evidence === "dependencies" && source.tier === tiers.compute);
   const reason =
     evidence === "permissions"
@@ -166,6 +196,7 @@ function toConnection({ source, target, evidence, via, role }: Link, nameOf: Nam
   return {
     ...endsOf(source, target),
     evidence,
+    ...(Object.keys(settings).length > 0 && { settings }),
     ...(isGuess && { guess: reason }),
     ...(role === "administration" && { skipped: "Only SSH or remote desktop is allowed" }),
     ...(role === "replication" && { settings: { mode: "replication" } }),
@@ -217,12 +248,21 @@ export interface Location {
   readonly network: Resource | undefined;
   /** Set only if all instances are in one zone. */
   readonly zone: string | undefined;
+  readonly zoneCount: number | undefined;
 }
 
 const networkType = /^(?:aws_(?:default_)?vpc|google_compute_network|azurerm_virtual_network)$/;
 /** Resources that lead from a component to its network. */
 const networkLinkType = /_(?:subnet|subnetwork|subnet_group|security_group|compute_router)$/;
-const zonePaths = ["availability_zone", "availability_zones", "zone", "zones", "location_id"];
+const zonePaths = [
+  "availability_zone",
+  "availability_zones",
+  "zone",
+  "zones",
+  "location_id",
+  "preferred_cache_cluster_azs",
+  "default_node_pool.zones",
+];
 
 /** Returns the network and the zone that a component runs in. */
 function locateComponent({ resources }: Component, { references }: FoldedResources, isReplicated: boolean): Location {
@@ -248,7 +288,10 @@ function locateComponent({ resources }: Component, { references }: FoldedResourc
   const isKnown = subnets.every((subnet) => zonesOf([subnet]).size > 0);
   const zones = [...(explicit.size > 0 ? explicit : isKnown ? zonesOf(subnets) : [])];
   const [zone = ""] = zones;
+  // Source code usually looks up the zones' names, and creates one subnet in each with `count`.
+  const isOnePerZone = subnets.length > 1 && new Set(subnets.map(({ address }) => withoutIndexes(address))).size === 1;
   return {
+    zoneCount: zones.length || (isOnePerZone && type.startsWith("aws") ? subnets.length : undefined),
     network: networks.size === 1 ? [...networks][0] : undefined,
     zone: zones.length === 1 && !isReplicated && /^[\w-]{1,40}$/.test(zone) ? zone : undefined,
   };

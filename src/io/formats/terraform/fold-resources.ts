@@ -18,6 +18,8 @@ export interface FoldedResources {
   typeOf(resource: Resource): ResourceType | undefined;
   /** Returns the components that a resource is or serves. */
   ownersOf(resource: Resource): readonly Component[];
+  /** Returns the resources that a resource's attributes name, and those that name it. */
+  neighborsOf(resource: Resource): readonly Resource[];
 }
 
 /** Attributes that refer to a resource for some reason other than traffic, such as logs, code, or encryption. */
@@ -49,9 +51,14 @@ export function foldResources(resources: readonly Resource[], references: Refere
   const types = new Map(unique(resources.map(({ type }) => type)).map((type) => [type, findResourceType(type)]));
   const typeOf = ({ type }: Resource): ResourceType | undefined => types.get(type);
   const [byAttribute, byDependency] = [new Map<Resource, Resource[]>(), new Map<Resource, Resource[]>()];
+  const adjacent = new Map<Resource, Resource[]>();
   for (const [from, list] of references)
     for (const reference of list) {
       const { target, path } = reference;
+      if (path !== null && !callPath.test(path)) {
+        appendTo(adjacent, from, target);
+        appendTo(adjacent, target, from);
+      }
       const [a, b] = [typeOf(from), typeOf(target)];
       if (a === undefined || b === undefined || a.tier !== b.tier || a.depth === b.depth) continue;
       const isCall = path !== null && callPath.test(path) && !target.type.startsWith("data.");
@@ -83,5 +90,5 @@ export function foldResources(resources: readonly Resource[], references: Refere
   }
   const ownersOf = (resource: Resource): readonly Component[] => owners.get(resource) ?? [];
   const components = resources.flatMap((resource) => ownersOf(resource).filter((owner) => owner.resource === resource));
-  return { components, references, typeOf, ownersOf };
+  return { components, references, typeOf, ownersOf, neighborsOf: (resource) => adjacent.get(resource) ?? [] };
 }

@@ -2,10 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildImport } from "#src/io/import/build-import.ts";
 import { damagedJson } from "#tests/support/io/damaged-json.ts";
+import { state, type Values } from "#tests/support/io/terraform-state.ts";
 import { detect } from "./detect.ts";
 import { readGraph } from "./read-graph.ts";
-
-type Values = Readonly<Record<string, unknown>>;
 
 const read = (text: string) => readGraph({ files: [{ path: "main.json", text }], findFile: () => undefined });
 
@@ -22,21 +21,6 @@ function importDocument(document: object, indent = 0) {
     byName: Object.fromEntries(components.map((each) => [each.name, { ...each, parent: nameOf(each.parent) }])),
     kinds: Object.fromEntries(components.map(({ name, kind }) => [name, kind])),
     links: connections.map((each) => `${nameOf(each.source)} > ${nameOf(each.target)}${mark(each)}`).sort(),
-  };
-}
-
-/** Returns a version 4 state. A list of attributes stands for `count`. */
-function state(resources: Readonly<Record<string, Values | readonly Values[]>>, more: Values = {}): object {
-  return {
-    version: 4,
-    terraform_version: "1.9.0",
-    resources: Object.entries(resources).map(([address, values]) => {
-      const [type, name] = address.split(".");
-      const instances = Array.isArray(values)
-        ? values.map((attributes, index) => ({ index_key: index, attributes }))
-        : [{ attributes: values, ...more }];
-      return { mode: "managed", type, name, instances };
-    }),
   };
 }
 
@@ -138,6 +122,7 @@ describe("state", () => {
       hosting: "rds",
       instanceClass: "db.r6g.large",
       standbys: 1,
+      zones: 2,
       storageBytes: 100 * 2 ** 30,
     });
   });

@@ -1,30 +1,33 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import { asNumber } from "#src/io/import/json-source.ts";
 import type { Component } from "./fold-resources.ts";
-import { numberOf, type Resource, textOf, valuesOf } from "./resource.ts";
-import { tiers } from "./resource-types.ts";
+import { gibibyte, type LimitReader, mebibyte } from "./limit-reader.ts";
+import { valuesOf } from "./resource.ts";
+import { isMachineType, tiers } from "./resource-types.ts";
 
-const paths = (text: string): readonly string[] => text.split(/\s+/);
-
-const classPaths = paths(`instance_class node_type instance_type machine_type instance_types vm_size settings.tier
-  node_config.machine_type default_node_pool.vm_size cluster_config.instance_type broker_node_group_info.instance_type
-  host_instance_type flavor_name server_type size sku sku.name sku_name`);
-const countPaths =
-  paths(`desired_count desired_capacity scaling_config.desired_size target_size instances num_cache_nodes
-  num_cache_clusters number_cache_clusters number_of_broker_nodes number_of_nodes cluster_config.instance_count node_count
-  default_node_pool.node_count initial_node_count num_nodes cluster.num_nodes worker_count sku.capacity replica_count`);
-const minPaths =
-  paths(`min_size min_capacity scaling_config.min_size autoscaling_policy.min_replicas autoscaling.min_node_count
-  default_node_pool.min_count min_count profile.capacity.minimum template.min_replicas autoscale_configuration.min_capacity`);
-const maxPaths =
-  paths(`max_size max_capacity scaling_config.max_size autoscaling_policy.max_replicas autoscaling.max_node_count
-  default_node_pool.max_count max_count profile.capacity.maximum template.max_replicas autoscale_configuration.max_capacity`);
-const timeoutPaths = paths(
-  "timeout idle_timeout timeout_sec service_config.timeout_seconds template.spec.timeout_seconds backend_http_settings.request_timeout",
-);
-const diskPaths = paths(`allocated_storage settings.disk_size max_size_gb disk_size_gb size ebs_options.volume_size
-  broker_node_group_info.ebs_volume_size broker_node_group_info.storage_info.ebs_storage_info.volume_size`);
-const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];
+const classPaths = `instance_class db_cluster_instance_class node_type mixed_instances_policy.launch_template.override.instance_type
+  instance_type machine_type instance_types InstanceTypes InstanceType vm_size settings.tier node_config.machine_type
+  node_pool.node_config.machine_type default_node_pool.vm_size cluster_config.instance_type host_instance_type flavor_name
+  broker_node_group_info.instance_type production_variants.instance_type server_type size sku sku.size sku.name sku_name`;
+const countPaths = `desired_count desired_capacity scaling_config.desired_size target_size instances num_cache_nodes
+  number_of_broker_nodes number_of_nodes cluster_config.instance_count node_count default_node_pool.node_count
+  node_pool.node_count initial_node_count cluster.num_nodes cluster.autoscaling_config.max_nodes worker_count sku.capacity
+  replica_count replication_factor number_of_workers manual_scaling.instances production_variants.initial_instance_count`;
+/** The paths of the maximum have "max" in place of "min". */
+const minPaths = `min_size MinSize min_capacity scaling_config.min_size autoscaling_policy.min_replicas min_workers
+  autoscaling.min_node_count autoscaling.total_min_node_count default_node_pool.min_count min_count profile.capacity.minimum
+  template.min_replicas automatic_scaling.min_total_instances automatic_scaling.standard_scheduler_settings.min_instances
+  basic_scaling.min_instances`;
+const maxPaths = minPaths.replace(/(m)in/gi, "$1ax");
+const timeoutPaths = `timeout idle_timeout service_config.timeout_seconds template.spec.timeout_seconds template.timeout
+  backend_http_settings.request_timeout`;
+const diskPaths = `allocated_storage settings.disk_size max_size_gb disk_size_gb size storage.size_gb
+  storage_size_in_gb storage_capacity file_shares.capacity_gb ebs_options.volume_size broker_node_group_info.ebs_volume_size
+  broker_node_group_info.storage_info.ebs_storage_info.volume_size`;
+const memoryPaths = `memory_size memory available_memory_mb service_config.available_memory instance_memory_in_mb
+  instance_configuration.memory node_config.memory_size_mb template.containers.resources.limits.memory
+  template.spec.containers.resources.limits.memory template.container.memory`;
 
 const hostingTypes: Readonly<Record<string, RegExp>> = {
   rds: /^aws_db_instance/,
@@ -49,146 +52,169 @@ const hostingTypes: Readonly<Record<string, RegExp>> = {
 type OptionalSizes = { readonly [Key in keyof ImportedSizes]?: ImportedSizes[Key] | undefined };
 
 /** Returns the sizes that a component's resources state. */
-export function readSizes(component: Component): ImportedSizes {
-  const { resource, resources, tier, type } = component;
-  const scales = numberOf(resources, ...maxPaths) !== undefined;
-  const min = countNodes(resources, [...minPaths, ...countPaths]) ?? numberOf(resources, ...minPaths) ?? 1;
-  const max = scales
-    ? (countNodes(resources, [...maxPaths, ...countPaths]) ?? numberOf(resources, ...maxPaths))
-    : undefined;
+export function readSizes(component: Component, read: LimitReader): ImportedSizes {
+  const { resource, tier, type } = component;
   const isFunction = type.kind === "serverless-function";
-  const count = resource.copies > 1 ? resource.copies : countInstances(component);
-  const isMachine = /_(?:instance|virtual_machine|droplet)$/.test(resource.type) && tier === tiers.compute;
-  const targetUtilization = readTargetUtilization(resources);
+  // Only an Application Load Balancer has an idle timeout, although the provider stores one for each type.
+  const hasTimeout = (isFunction || tier < tiers.compute) && !read.text("load_balancer_type", /network|gateway/);
   const sizes: OptionalSizes = {
-    instances: isFunction ? undefined : (count ?? (max === undefined ? (isMachine ? 1 : undefined) : min)),
-    ...readMachine(component),
-    autoscaling:
-      max === undefined || max <= min ? undefined : { min, max, ...(targetUtilization && { targetUtilization }) },
-    storageBytes:
-      tier === tiers.data
-        ? (scaled(numberOf([resource], ...diskPaths), gibibyte) ?? scaled(numberOf([resource], "storage_mb"), mebibyte))
-        : undefined,
-    timeoutMs: numberOf(resources, "timeout_milliseconds") ?? scaled(numberOf(resources, ...timeoutPaths), 1000),
-    healthCheck: tier === tiers.balancer ? readHealthCheck(resources) : undefined,
-    ...readTopology(component),
+    ...(!isFunction && type.kind !== "relational-database" && readCounts(component, read)),
+    ...(!isFunction && tier >= tiers.compute && readMachine(component, read)),
+    ...(isFunction && { memoryBytes: read.bytes(memoryPaths, mebibyte) }),
+    ...(tier === tiers.data && readTopology(component, read)),
+    timeoutMs: hasTimeout ? (readRouteTimeout(read) ?? read.ms(timeoutPaths)) : undefined,
+    healthCheck: type.kind === "load-balancer" || tier === tiers.dns ? readHealthCheck(read) : undefined,
   };
-  return Object.fromEntries(Object.entries(sizes).filter(([, value]) => value !== undefined));
+  // Aurora's volume grows with its data.
+  const hasDisk = tier === tiers.data && (resource.type !== "aws_rds_cluster" || sizes.hosting === "rds");
+  const storageBytes = hasDisk ? (read.number(diskPaths, gibibyte) ?? read.number("storage_mb", mebibyte)) : undefined;
+  return definedFields({ ...sizes, storageBytes });
 }
 
-function scaled(value: number | undefined, factor: number): number | undefined {
-  return value === undefined ? undefined : value * factor;
+/** Returns the longest timeout of a router's routes. */
+export function readRouteTimeout(read: LimitReader): number | undefined {
+  const paths = "timeout_sec origin.custom_origin_config.origin_read_timeout response_timeout_seconds";
+  const routes = read.each(/_(?:integration|backend_service|distribution|frontdoor_profile)$/);
+  return Math.max(0, ...routes.map((one) => one.number("timeout_milliseconds") ?? one.ms(paths) ?? 0)) || undefined;
 }
 
-function readMachine(component: Component): OptionalSizes {
-  const { resource, resources } = component;
-  const hosting = readHosting(component);
-  const redisTier = ["sku_name", "family", "capacity"].map((path) => textOf([resource], path));
+const total = (numbers: readonly number[]): number | undefined => sumBy(numbers, (each) => each) || undefined;
+
+function readMachine({ resource }: Component, read: LimitReader): OptionalSizes {
+  const hosting = readHosting(resource.type, read);
+  // A class has a letter and a size, as in "db.t3.micro" or "P1v3". A path such as `sku` can also hold a plan's name.
   const instanceClass =
-    hosting === "azure-cache" && !redisTier.includes(undefined)
-      ? `${redisTier[0]} ${redisTier[1]}${redisTier[2]}`
-      : classPaths.map((path) => textOf(resources, path)).find((text) => text !== undefined && isClassName(text));
-  // DigitalOcean spells out its sizes, as in "s-2vcpu-4gb".
+    hosting === "azure-cache"
+      ? /^\w+ [CP]\d$/.exec(`${read.text("sku_name")} ${read.text("family")}${read.text("capacity")}`)?.[0]
+      : read.find(classPaths, (text) => /^(?=[^,]*\d)[a-z][\w.-]{1,49}(?=,|$)/i.exec(text)?.[0]);
+  // DigitalOcean spells out its sizes, as in "s-2vcpu-4gb". App Service's Basic and Standard plans double at each step.
   const [, cpus, gibibytes] = /(\d+)vcpu-(\d+)gb/.exec(instanceClass ?? "")?.map(Number) ?? [];
+  const planCpus = read
+    .where(/service_plan$/)
+    .find(classPaths, (text) => (/^[BS][123]$/.test(text) ? 2 ** (Number(text[1]) - 1) : undefined));
+  const cpuUnits = (text: string) => Number.parseFloat(text) / (/vcpu/i.test(text) ? 1 : 1024) || undefined;
+  const ofContainers = (key: string, unit: number) =>
+    total(read.numbers(`container_definitions.${key}`).map((amount) => amount * unit));
   const reserved =
-    resource.type === "aws_ecs_service"
-      ? scaled(numberOf(resources, "cpu"), 1 / 1024)
-      : numberOf(resources, "template.container.cpu", "machine_config.cpu_count");
+    read.find("cpu instance_configuration.cpu", cpuUnits) ??
+    total(read.numbers("template.container.cpu container.cpu")) ??
+    read.number("machine_config.cpu_count node_config.cpu_count resources.cpu vcores");
   return {
     hosting,
     instanceClass,
     // A managed service sells the reserved vCPUs as a size. On a shared machine, they're a limit.
-    ...(hosting === undefined ? { cpus, cpuLimit: reserved } : { cpus: reserved }),
+    ...(resource.type === "aws_ecs_service" && hosting === undefined
+      ? { cpuLimit: reserved, cpuRequest: ofContainers("cpu", 1 / 1024) }
+      : { cpus: reserved ?? cpus ?? planCpus }),
     memoryBytes:
-      scaled(numberOf(resources, "memory_size", "memory", "available_memory_mb"), mebibyte) ??
-      scaled(numberOf(resources, "memory_size_gb") ?? gibibytes, gibibyte),
+      read.bytes(memoryPaths, mebibyte) ??
+      read.bytes("memory_size_gb resources.memory_gb container.memory", gibibyte) ??
+      ofContainers("memory", mebibyte) ??
+      (gibibytes && gibibytes * gibibyte),
   };
 }
 
-function readHosting({ resource, resources }: Component): string | undefined {
-  const launchType = textOf(
-    resources,
-    "launch_type",
-    "capacity_provider_strategy.capacity_provider",
-    "requires_compatibilities",
-  );
-  if (launchType?.startsWith("FARGATE"))
-    return textOf(resources, "runtime_platform.cpu_architecture") === "ARM64" ? "fargate-arm" : "fargate";
-  if (textOf([resource], "storage_type") === "aurora-iopt1") return "aurora-io-optimized";
-  if (textOf([resource], "tier") === "STANDARD_HA") return "memorystore-standard";
-  return Object.keys(hostingTypes).find((id) => hostingTypes[id]?.test(resource.type));
+function readHosting(type: string, read: LimitReader): string | undefined {
+  if (
+    read
+      .text("launch_type capacity_provider_strategy.capacity_provider requires_compatibilities")
+      ?.startsWith("FARGATE")
+  )
+    return read.text("runtime_platform.cpu_architecture") === "ARM64" ? "fargate-arm" : "fargate";
+  if (read.text("storage_type") === "aurora-iopt1") return "aurora-io-optimized";
+  if (read.text("db_cluster_instance_class")) return "rds";
+  if (read.text("tier") === "STANDARD_HA") return "memorystore-standard";
+  return Object.keys(hostingTypes).find((id) => hostingTypes[id]?.test(type));
 }
 
-/** A class has a letter and a size, as in "db.t3.micro" or "P1v3". A path such as `sku` can also hold a plan's name. */
-function isClassName(text: string): boolean {
-  return text.length <= 50 && /^[a-z][\w.-]*$/i.test(text) && /\d/.test(text);
-}
-
-function countInstances({ resources, type }: Component): number | undefined {
-  if (type.kind === "relational-database") return undefined;
-  return countNodes(resources, [...countPaths, ...minPaths]) ?? numberOf(resources, ...countPaths);
-}
-
-/** Adds up a count over the node pools of a cluster. Undefined if the component has none. */
-function countNodes(resources: readonly Resource[], countAt: readonly string[]): number | undefined {
-  const pools = resources.filter(({ type }) => /_node_(?:group|pool)$|azurerm_kubernetes_cluster$/.test(type));
-  return sumBy(pools, (pool) => numberOf([pool], ...countAt) ?? 0) || undefined;
-}
-
-function readTargetUtilization(resources: readonly Resource[]): number | undefined {
-  const fraction = numberOf(resources, "autoscaling_policy.cpu_utilization.target");
-  const percentages = ["target_tracking_configuration", "target_tracking_scaling_policy_configuration"].flatMap(
-    (block) =>
-      resources.flatMap((policy) =>
-        /CPU/.test(textOf([policy], `${block}.predefined_metric_specification.predefined_metric_type`) ?? "")
-          ? (numberOf([policy], `${block}.target_value`) ?? [])
-          : [],
-      ),
-  );
-  return fraction ?? percentages.map((percentage) => percentage / 100)[0];
-}
-
-function readHealthCheck(resources: readonly Resource[]): ImportedSizes["healthCheck"] {
-  const seconds = numberOf(
-    resources,
-    "health_check.interval",
-    "check_interval_sec",
-    "interval_in_seconds",
-    "probe.interval",
-  );
-  const failures = numberOf(
-    resources,
-    "health_check.unhealthy_threshold",
-    "unhealthy_threshold",
-    "number_of_probes",
-    "probe.unhealthy_threshold",
-  );
-  return seconds === undefined ? undefined : { intervalMs: 1000 * seconds, failureThreshold: failures ?? 2 };
-}
-
-function readTopology({ resource, resources, type }: Component): OptionalSizes {
-  const has = (path: string, ...values: readonly string[]) =>
-    valuesOf(resource, path).some((value) => values.includes(value));
-  if (type.kind === "cache") {
-    const shards = numberOf([resource], "num_node_groups", "cluster_mode.num_node_groups", "shard_count") ?? 1;
-    const replicas = numberOf(
-      [resource],
-      "replicas_per_node_group",
-      "cluster_mode.replicas_per_node_group",
-      "replica_count",
+function readCounts({ resource, tier, type }: Component, read: LimitReader): OptionalSizes {
+  if (isMachineType(resource.type)) return { instances: resource.copies };
+  if (tier !== tiers.compute) return { instances: read.number(countPaths) };
+  const isSingle = read.text("EnvironmentType") === "SingleInstance";
+  const pools = read.each(/_node_(?:group|pool)$|_(?:kubernetes|container)_cluster$/);
+  const ranges = (pools.length > 0 ? pools : [read]).map((pool) => {
+    const [count, min, max] = [countPaths, minPaths, maxPaths].map((paths) => (isSingle ? 1 : pool.number(paths)));
+    if (pool.text("remove_default_node_pool") === "true") return [];
+    const isPerZone = resource.type === "google_container_cluster" && !pool.number("autoscaling.total_max_node_count");
+    const zones = isPerZone ? (countGoogleZones(pool) ?? countGoogleZones(read) ?? 1) : 1;
+    const least = min ?? (max === undefined ? (count ?? 0) : 1);
+    return [Math.min(Math.max(count ?? 0, least), max ?? Infinity), least, max ?? count ?? 0].map(
+      (each) => each * zones,
     );
-    const copies = replicas === undefined ? (has("tier", "STANDARD_HA") ? 2 : undefined) : replicas + 1;
-    return shards > 1 || copies !== undefined ? { instances: shards * (copies ?? 1) } : {};
+  });
+  const [instances, min = 1, max = 0] = [0, 1, 2].map((index) => total(ranges.map((range) => range[index] ?? 0)));
+  // A group of a fixed size needs its bounds too, or it would scale out to its type's default.
+  const hasBounds = max > min || (max === min && type.kind === "auto-scaling-group");
+  const target = definedFields({ targetUtilization: readTargetUtilization(read) });
+  return { instances, autoscaling: hasBounds ? { min, max, ...target } : undefined };
+}
+
+/** A regional cluster or instance group uses three zones unless it lists them. A zonal cluster adds its own zone. */
+export function countGoogleZones({ resources: [resource] }: LimitReader): number | undefined {
+  if (resource === undefined || !/^google_(?:container_|compute_region_instance_group)/.test(resource.type)) return;
+  const listed = ["node_locations", "distribution_policy_zones"].flatMap((path) => valuesOf(resource, path));
+  const [location = ""] = resource.type.endsWith("cluster") ? valuesOf(resource, "location") : [];
+  const zones = new Set(/-[a-z]$/.test(location) ? [location, ...listed] : listed);
+  return zones.size || (location !== "" || resource.type.includes("region") ? 3 : undefined);
+}
+
+function readTargetUtilization(read: LimitReader): number | undefined {
+  const inPolicy = (path: string) =>
+    `target_tracking_configuration.${path} target_tracking_scaling_policy_configuration.${path}`;
+  const metricPaths = `${inPolicy("predefined_metric_specification.predefined_metric_type")} profile.rule.metric_trigger.metric_name MeasureName`;
+  const byCpu = read.where(
+    /./,
+    (one) => /cpu/i.test(one.text(metricPaths) ?? "") && !one.text(metricPaths, /^(?!.*cpu)/i),
+  );
+  // Of a pair of thresholds, the higher one adds instances.
+  const percentages = byCpu.numbers(`${inPolicy("target_value")} profile.rule.metric_trigger.threshold UpperThreshold`);
+  const fraction =
+    read.number(`autoscaling_policy.cpu_utilization.target automatic_scaling.cpu_utilization.target_utilization
+    automatic_scaling.standard_scheduler_settings.target_cpu_utilization`);
+  return fraction ?? (Math.max(0, ...percentages.slice(0, 100)) / 100 || undefined);
+}
+
+export function readHealthCheck(read: LimitReader): ImportedSizes["healthCheck"] {
+  const intervalMs =
+    read.ms(`health_check.interval check_interval_sec interval_in_seconds probe.interval request_interval
+    health_check_interval_seconds monitor_config.interval_in_seconds`);
+  const failures = read.number(`health_check.unhealthy_threshold unhealthy_threshold number_of_probes probe_threshold
+    probe.unhealthy_threshold failure_threshold threshold_count`);
+  return intervalMs === undefined ? undefined : { intervalMs, failureThreshold: failures ?? 2 };
+}
+
+/** Returns the shards of a Redis service, and the nodes that store each of them. */
+export function readRedisNodes(read: LimitReader): { readonly shards: number; readonly copies: number } {
+  const shards = read.number("num_node_groups cluster_mode.num_node_groups shard_count num_shards") ?? 1;
+  const paths = `replicas_per_node_group cluster_mode.replicas_per_node_group replica_count num_replicas_per_shard
+    replicas_per_primary replicas_per_master`;
+  const nodes = read.number("num_cache_clusters number_cache_clusters") ?? 1;
+  const least = read.text("tier sku_name", /^(?:STANDARD_HA|Standard|Premium)$/) ? 2 : Math.ceil(nodes / shards);
+  return { shards, copies: Math.max(least, 1 + (read.find(paths, asNumber) ?? 0)) };
+}
+
+function readTopology({ resource, resources, type }: Component, read: LimitReader): OptionalSizes {
+  if (/_replication_group$|_redis_(?:instance|cluster|cache)$|memorydb/.test(resource.type)) {
+    const { shards, copies } = readRedisNodes(read);
+    if (type.kind !== "cache") return { instances: shards, standbys: shards * (copies - 1) };
+    return { instances: shards * copies, zones: read.text("multi_az_enabled tier", /true|_HA/) ? 2 : undefined };
   }
+  const brokers =
+    ["SINGLE_INSTANCE", "ACTIVE_STANDBY_MULTI_AZ", "CLUSTER_MULTI_AZ"].indexOf(read.text("deployment_mode") ?? "") + 1;
+  if (brokers > 0) return { instances: brokers, zones: brokers };
+  if (read.text("cluster_config.zone_awareness_enabled") === "true")
+    return { zones: read.number("cluster_config.zone_awareness_config.availability_zone_count") ?? 2 };
+  // A Multi-AZ DB cluster has a writer and two readers.
+  if (read.text("db_cluster_instance_class")) return { readReplicas: 2, zones: 3 };
   const members = sumBy(resources, (member) => (/_cluster_instance$/.test(member.type) ? member.copies : 0));
-  const hasStandby =
-    has("multi_az", "true") ||
-    has("zone_redundant", "true") ||
-    has("settings.availability_type", "REGIONAL") ||
-    has("high_availability.mode", "ZoneRedundant", "SameZone");
-  if (members > 1) return { readReplicas: members - 1 };
+  if (members > 0) return members > 1 ? { readReplicas: members - 1 } : { standbys: 0, zones: 1 };
   if (type.kind !== "relational-database") return {};
+  const mode =
+    read.text("multi_az settings.availability_type availability_type high_availability.mode") ??
+    read.text("zone_redundant", /true/);
+  const zones = /^(?:true|REGIONAL|ZoneRedundant)$/.test(mode ?? "") ? 2 : 1;
   return {
-    standbys: hasStandby ? 1 : has("multi_az", "false") || has("settings.availability_type", "ZONAL") ? 0 : undefined,
+    readReplicas: total(read.numbers("read_pool_config.node_count read_replica_count")),
+    ...(mode !== undefined && { zones, standbys: mode === "SameZone" ? 1 : zones - 1 }),
   };
 }

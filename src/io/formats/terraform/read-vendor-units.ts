@@ -1,61 +1,156 @@
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
-import { definedFields } from "#src/core/util/collections.ts";
-import type { Component } from "./fold-resources.ts";
-import { numberOf, textOf } from "./resource.ts";
+import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { type LimitReader, mebibyte } from "./limit-reader.ts";
+import { readRedisNodes } from "./read-sizes.ts";
+import { numberOf } from "./resource.ts";
+
+type Units = Readonly<Record<string, JsonValue | undefined>>;
 
 /** Returns the units and quotas that a managed service's resources state. */
-export function readVendorUnits(component: Component): Settings {
-  return definedFields(unitsOf(component)) as Settings;
+export function readVendorUnits(type: string, kind: string, read: LimitReader, callers: number): Settings {
+  const units = { ...unitsOfKind(kind, read), ...unitsOfType(type, read, callers) };
+  return definedFields(units) as Settings;
 }
 
-function unitsOf({ resource, resources }: Component): Readonly<Record<string, JsonValue | undefined>> {
-  const text = (path: string): string => textOf(resources, path) ?? "";
-  const number = (...paths: readonly string[]): number | undefined => numberOf(resources, ...paths);
-  const scaled = (path: string, factor: number): number | undefined => (number(path) ?? 0) * factor || undefined;
-  switch (resource.type) {
-    case "aws_dynamodb_table": {
-      const isOnDemand = text("billing_mode") === "PAY_PER_REQUEST";
-      const units = (type: string): number | undefined =>
-        number(isOnDemand ? `on_demand_throughput.max_${type}_request_units` : `${type}_capacity`);
-      return { ...(isOnDemand && { capacityMode: "on-demand" }), readUnits: units("read"), writeUnits: units("write") };
+const inHours = (ms: number | undefined): number | undefined => ms && ms / 3_600_000;
+
+function unitsOfKind(kind: string, read: LimitReader): Units {
+  switch (kind) {
+    case "load-balancer":
+      return {
+        healthCheckTimeoutMs:
+          read.ms("health_check.timeout probe.timeout") ?? read.where(/health_check$/).ms("timeout_sec"),
+        passedChecks: read.number("health_check.healthy_threshold healthy_threshold"),
+        policy: read.text("load_balancing_algorithm_type locality_lb_policy", /^least/i) && "least-connections",
+      };
+    case "cache": {
+      const { copies } = readRedisNodes(read);
+      return copies > 1 ? { copies } : {};
     }
-    case "aws_lambda_function":
+    case "relational-database":
       return {
-        reservedConcurrency: number("reserved_concurrent_executions"),
-        runtime: /^(?:nodejs|python|ruby|java|dotnet|go)/.exec(text("runtime"))?.[0],
-        ...(text("architectures") === "arm64" && { architecture: "arm" }),
+        maxConnections: read.number("max_connections"),
+        diskIops: read.number("iops storage.iops settings.data_disk_provisioned_iops"),
       };
-    case "aws_kinesis_stream":
+    case "search-index":
+      return { diskIops: read.number("ebs_options.iops") };
+    case "block-storage":
+    case "file-storage":
       return {
-        ...(text("stream_mode_details.stream_mode") !== "ON_DEMAND" && { partitions: number("shard_count") }),
-        retentionHours: number("retention_period"),
+        capacityPerSecond: read.number("iops provisioned_iops disk_iops_read_write"),
+        throughputBytesPerSecond: read.number(
+          "throughput provisioned_throughput provisioned_throughput_in_mibps",
+          mebibyte,
+        ),
       };
-    case "aws_sqs_queue":
+    case "dead-letter-queue":
+      return { retentionHours: inHours(read.ms("message_retention_seconds")) };
+    case "queue":
+    case "pub-sub":
       return {
-        ...(text("fifo_throughput_limit") === "perMessageGroupId" && { highThroughput: true }),
-        visibilityTimeoutMs: scaled("visibility_timeout_seconds", 1000),
-        deliveryDelayMs: scaled("delay_seconds", 1000),
-        retentionHours: (number("message_retention_seconds") ?? 0) / 3600 || undefined,
+        ...(read.text("fifo_throughput_limit") === "perMessageGroupId" && { highThroughput: true }),
+        instances: read.where(/servicebus_namespace$/).number("capacity"),
+        visibilityTimeoutMs: read.ms("visibility_timeout_seconds lock_duration ack_deadline_seconds"),
+        deliveryDelayMs: read.ms("delay_seconds"),
+        retentionHours: inHours(read.ms("message_retention_seconds")),
+        maxMessageBytes: read.number("max_message_size") ?? read.number("max_message_size_in_kilobytes", 1024),
+        maxReceives: read.number(`redrive_policy.maxReceiveCount max_delivery_count retry_config.max_attempts
+          dead_letter_policy.max_delivery_attempts`),
+        capacityPerSecond: read.number("rate_limits.max_dispatches_per_second"),
       };
+    default:
+      return {};
+  }
+}
+
+function unitsOfType(type: string, read: LimitReader, callers: number): Units {
+  const runtime = read.find(
+    "runtime build_config.runtime",
+    (text) => /^(?:nodejs|python|ruby|java|dotnet|go)/.exec(text)?.[0],
+  );
+  switch (type) {
+    case "aws_dynamodb_table": {
+      const isOnDemand = read.text("billing_mode") === "PAY_PER_REQUEST";
+      const [readUnits, writeUnits] = ["read", "write"].map((use) => {
+        const scaling = read.where(/target$/, (one) => !!one.text("scalable_dimension", RegExp(`table:${use}`, "i")));
+        const path = isOnDemand ? `on_demand_throughput.max_${use}_request_units` : `${use}_capacity`;
+        return scaling.number("max_capacity") ?? read.number(path);
+      });
+      return { ...(isOnDemand && { capacityMode: "on-demand" }), readUnits, writeUnits };
+    }
+    case "aws_lambda_function": {
+      // An event source's limit is the function's only if nothing else invokes it.
+      const paths = [
+        "reserved_concurrent_executions",
+        ...(callers === 1 ? ["scaling_config.maximum_concurrency"] : []),
+      ];
+      return {
+        reservedConcurrency: paths.flatMap((path) => read.number(path) ?? []).sort((a, b) => a - b)[0],
+        provisionedConcurrency: read.number("provisioned_concurrent_executions"),
+        runtime,
+        ...(read.text("architectures") === "arm64" && { architecture: "arm" }),
+      };
+    }
+    case "aws_kinesis_stream": {
+      const [partitions, isOnDemand] = [
+        read.number("shard_count"),
+        read.text("stream_mode_details.stream_mode", /DEMAND/),
+      ];
+      return { ...(!isOnDemand && { partitions }), retentionHours: read.number("retention_period") };
+    }
     case "aws_api_gateway_rest_api":
     case "aws_apigatewayv2_api": {
       // A throttle on one method doesn't limit the whole API.
-      const stages = resources.filter((each) => (textOf([each], "method_path") ?? "*/*") === "*/*");
+      const stages = read.where(/./, (one) => (one.text("method_path") ?? "*/*") === "*/*");
       const throttle = (type: string): number | undefined =>
-        numberOf(stages, `default_route_settings.throttling_${type}_limit`, `settings.throttling_${type}_limit`);
-      const apiType = /^(?:http|websocket)$/.exec(text("protocol_type").toLowerCase())?.[0];
+        stages.number(`default_route_settings.throttling_${type}_limit settings.throttling_${type}_limit`);
+      const apiType = read.text("protocol_type", /^HTTP$/)?.toLowerCase();
       return { apiType, rateLimitPerSecond: throttle("rate"), burst: throttle("burst") };
     }
-    case "google_spanner_instance":
-      return { instances: number("num_nodes") ?? (Math.ceil((number("processing_units") ?? 0) / 1000) || undefined) };
+    case "google_cloud_run_service":
+    case "google_cloud_run_v2_service":
+    case "google_cloudfunctions_function":
+    case "google_cloudfunctions2_function": {
+      const containerCpus = read.number(`template.containers.resources.limits.cpu service_config.available_cpu
+        template.spec.containers.resources.limits.cpu`);
+      const isService = type.endsWith("service");
+      const requestsPerContainer =
+        read.number(`template.max_instance_request_concurrency template.spec.container_concurrency
+          service_config.max_instance_request_concurrency`) ?? (isService && (containerCpus ?? 1) >= 1 ? 80 : 1);
+      const most =
+        read.number(`template.scaling.max_instance_count scaling.max_instance_count service_config.max_instance_count
+          scaling.manual_instance_count max_instances template.metadata.annotations.autoscaling.knative.dev/maxScale`) ??
+        (isService ? 100 : undefined);
+      return { runtime, containerCpus, requestsPerContainer, reservedConcurrency: most && most * requestsPerContainer };
+    }
+    case "google_spanner_instance": {
+      // The model has whole nodes, so a fraction of one is rounded up and listed as unread.
+      const paths = ["autoscaling_config.autoscaling_limits.max_processing_units", "processing_units"];
+      const units = numberOf(read.resources, ...paths);
+      read.text(paths.join(" "), /000$/);
+      return {
+        instances:
+          read.number("autoscaling_config.autoscaling_limits.max_nodes num_nodes") ??
+          (units && Math.ceil(units / 1000)),
+      };
+    }
+    case "azurerm_api_management":
+      return { instances: read.find("sku_name", (text) => Number(text.split("_")[1]) || undefined) };
+    case "azurerm_function_app_flex_consumption": {
+      const each = read.number("http_concurrency");
+      return { reservedConcurrency: each && read.number("maximum_instance_count", each) };
+    }
     case "azurerm_eventhub":
     case "azurerm_eventhub_namespace": {
-      const most = number("maximum_throughput_units");
-      const units = { throughputUnits: most ?? number("capacity"), ...(most && { capacityMode: "on-demand" }) };
-      return { partitions: number("partition_count"), ...(text("sku") !== "Premium" && units) };
+      const log = { partitions: read.number("partition_count"), retentionHours: read.number("message_retention", 24) };
+      if (read.text("sku") === "Premium") return log;
+      const [least, most] = [read.number("capacity"), read.number("maximum_throughput_units")];
+      return { ...log, throughputUnits: most ?? least, ...(most && { capacityMode: "on-demand" }) };
     }
-    case "azurerm_cosmosdb_account":
-      return { requestUnits: number("throughput", "autoscale_settings.max_throughput") };
+    case "azurerm_cosmosdb_account": {
+      const units = sumBy(read.each(/./), (one) => one.number("autoscale_settings.max_throughput throughput") ?? 0);
+      return { requestUnits: units || undefined };
+    }
     default:
       return {};
   }
