@@ -8,7 +8,7 @@ import { indexBy } from "./collections.ts";
 import type { Backend, Workload } from "./workload.ts";
 import { isActive, isApplication, type Member } from "./workload-graph.ts";
 
-const isValidCallSetting = ([key, value]: readonly [string, unknown]): boolean =>
+export const isValidCallSetting = ([key, value]: readonly [string, unknown]): boolean =>
   v.is(edgeSettingsSchema, { [key]: value });
 
 /** Returns the settings of each call that has some: its share of the requests, its target group, and its limits. */
