@@ -71,7 +71,7 @@ export function today(): string {
 
 /** Converts the import options that the library, the MCP server, and the CLI share. */
 export function toOpenOptions(
-  { rate = 0, reads = 0, writes = 0, samplingRate = 1, page, profiles = [] }: Omit<ImportOptions, "files" | "update">,
+  { rate = 0, reads = 0, writes = 0, samplingRate, page, profiles = [] }: Omit<ImportOptions, "files" | "update">,
   {
     readNearby,
     current,
@@ -81,8 +81,8 @@ export function toOpenOptions(
     ratePerSecond: rate,
     readsPerSecond: reads,
     writesPerSecond: writes,
-    samplingRate,
     profiles,
+    ...(samplingRate !== undefined && { samplingRate }),
     ...(page !== undefined && (/^[1-9]\d*$/.test(`${page}`) ? { page: Number(page) - 1 } : { pageName: `${page}` })),
     ...(readNearby && { readNearby }),
     ...(current && { current }),

@@ -56,7 +56,7 @@ export interface ImportOptions {
   /** Peak reads and writes per second, as an alternative to `rate`. */
   readonly reads?: number;
   readonly writes?: number;
-  /** The fraction of requests that the traces contain. Defaults to 1. */
+  /** The fraction of requests that the traces contain. Defaults to the rate that they record, or 1. */
   readonly samplingRate?: number;
   /** The page, diagram, view, or environment, by name or from 1. Defaults to the architecture, or to production. */
   readonly page?: number | string;

@@ -22,7 +22,7 @@ const createOptions = (): readonly Option[] => [
     .conflicts(["reads", "writes"]),
   new Option("--reads <req/s>", "peak rate of reads").argParser(createNumberParser(numberRules.reads)),
   new Option("--writes <req/s>", "peak rate of writes").argParser(createNumberParser(numberRules.writes)),
-  new Option("--sampling-rate <fraction>", "fraction of requests that the traces contain (default: 1)").argParser(
+  new Option("--sampling-rate <fraction>", "fraction of requests traced (default: as recorded, or 1)").argParser(
     createNumberParser(numberRules.samplingRate),
   ),
   new Option(

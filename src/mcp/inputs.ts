@@ -16,7 +16,7 @@ export const inputs = {
       "Path inside the server's folder to a design file, or to a file or folder to import (Compose, Kubernetes, Terraform, traces, or a diagram). For save_design, the file to write.",
   },
   rate: { type: "number", description: "Peak requests per second for an imported file" },
-  samplingRate: { type: "number", description: "Fraction of requests that imported traces contain (default: 1)" },
+  samplingRate: { type: "number", description: "Fraction of requests traced (default: as recorded, or 1)" },
   page: {
     anyOf: [{ type: "integer" }, { type: "string" }],
     description: "Page or environment to import, by name or from 1",

@@ -91,6 +91,7 @@ export function ImportDialog({ draft, offer, onChooseFiles, onConfirm, onCancel 
             traffic={preview.isMeasured ? "measured" : keepsTraffic ? "kept" : "unknown"}
             choices={choices}
             coverage={preview.coverage}
+            recordedSampling={preview.samplingRate ?? 1}
             onChange={draft.setAmount}
             onSubmit={onConfirm}
           >

@@ -14,6 +14,7 @@ interface TrafficFormProps {
   readonly traffic: "unknown" | "measured" | "kept";
   readonly choices: ImportChoices;
   readonly coverage: ImportPreview["coverage"];
+  readonly recordedSampling: number;
   readonly onChange: ImportDraft["setAmount"];
   readonly onSubmit: () => void;
   /** The dialog's buttons. */
@@ -27,7 +28,15 @@ const labelsByTraffic = { unknown: [rateLabel, writesLabel], measured: [sampling
 const maxRate = 1e9;
 
 /** The dialog's footer. It has the initial focus, so that typing a rate and pressing Enter completes an import. */
-export function TrafficForm({ traffic, choices, coverage, onChange, onSubmit, children }: TrafficFormProps) {
+export function TrafficForm({
+  traffic,
+  choices,
+  coverage,
+  recordedSampling,
+  onChange,
+  onSubmit,
+  children,
+}: TrafficFormProps) {
   const titleId = useId();
   const [hasSplit, setHasSplit] = useState(false);
   const hasInvalidText = useLabelsWithDrafts(labelsByTraffic[traffic]).length > 0;
@@ -87,7 +96,7 @@ export function TrafficForm({ traffic, choices, coverage, onChange, onSubmit, ch
             label={samplingLabel}
             unit="%"
             min={0.0001}
-            placeholder="100"
+            placeholder={String(roundToDigits(recordedSampling * 100, 3))}
             {...percentField("samplingRate")}
           />
         </div>

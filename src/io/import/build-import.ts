@@ -27,6 +27,7 @@ import type { ImportChoices, ImportPreview } from "./import-preview.ts";
 import { ImportRows } from "./import-rows.ts";
 import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
 import { matchComponents } from "./match-components.ts";
+import { realRequestsOf } from "./merge-journeys.ts";
 import { baseName } from "./paths.ts";
 import { reviewGuesses } from "./review-guesses.ts";
 
@@ -90,9 +91,9 @@ export function buildImport(
   const listsCalls = graphs.some((each) => isMeasuredGraph(each) || each.sequence !== undefined);
   if (!listsCalls && current === undefined) design = guessCdnHits(connectUnreached(design, added, rows), rows);
   design = reviewGuesses(design, { isNew, locate, components, rows });
-  const isMeasured = graphs.some(({ journeys = [] }) =>
-    journeys.some(({ ratePerSecond }) => ratePerSecond !== undefined),
-  );
+  const traced = graphs.flatMap(({ journeys = [] }) => journeys);
+  const isMeasured = traced.some(({ ratePerSecond }) => ratePerSecond !== undefined);
+  const samplingRate = sumBy(traced, ({ requests }) => requests) / sumBy(traced, realRequestsOf) || 1;
   if (graphs.some(isMeasuredGraph)) {
     const measured = chooseMeasurements(built, start, rows);
     design = applyMeasurements(design, measured, isMeasured && typedRates(choices).length === 0, rows);
@@ -124,7 +125,13 @@ export function buildImport(
   const preview = describeImport(design, current, components, links, rows);
   return succeed({
     design,
-    preview: { ...preview, isMeasured, ...(coverage && { coverage }), ...(collapseOffer && { collapseOffer }) },
+    preview: {
+      ...preview,
+      isMeasured,
+      samplingRate,
+      ...(coverage && { coverage }),
+      ...(collapseOffer && { collapseOffer }),
+    },
   });
 }
 

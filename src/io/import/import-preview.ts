@@ -12,7 +12,7 @@ export interface ImportChoices {
   readonly ratePerSecond?: number;
   /** The fraction of `ratePerSecond` that is writes, which replaces the inferred split. */
   readonly writeFraction?: number;
-  /** The fraction of requests that were traced, greater than 0 and at most 1. Defaults to 1. */
+  /** The fraction of requests that were traced, greater than 0 and at most 1. It replaces the recorded rates. */
   readonly samplingRate?: number;
 }
 
@@ -80,6 +80,8 @@ export interface ImportPreview {
   readonly warnings: readonly ImportWarning[];
   /** True if the source measures its request rates, so the import needs a sampling rate instead of request rates. */
   readonly isMeasured: boolean;
+  /** The overall sampling rate that traces record. */
+  readonly samplingRate?: number;
   /** The components that traffic reaches. It's set if the design has traffic. */
   readonly coverage?: Coverage;
   /** The number of components in the design, without groups. */

@@ -140,6 +140,8 @@ export interface ImportedConnection extends ImportedItem {
 export interface ImportedJourney extends ImportedItem, Omit<Journey, "id"> {
   /** The number of sampled requests. */
   readonly requests: number;
+  /** Real requests per sampled one, by the sampling rates that the traces record. Defaults to 1. */
+  readonly weight?: number;
 }
 
 export const maxCallsPerRequest = 10_000;

@@ -63,7 +63,7 @@ export function mergeJourneys(
 
   const journeys = new Map(design.journeys);
   for (const journey of measured) {
-    const { key, at, guess, skipped, requests, ratePerSecond, name = key, ...fields } = journey;
+    const { key, at, guess, skipped, requests, weight, ratePerSecond, name = key, ...fields } = journey;
     const id = ids.get(key) ?? key;
     const { latencyTargets, availabilityTarget } = design.journeys.get(id) ?? {};
     const rate = rateOf(journey);
@@ -101,27 +101,21 @@ export function mergeJourneys(
   );
 }
 
-/** Journeys share a typed rate in proportion to their sampled requests. */
+export const realRequestsOf = ({ requests, weight = 1 }: ImportedJourney): number => requests * weight;
+
+/** Journeys share a typed rate in proportion to their requests. */
 function createRateFinder(
   journeys: readonly ImportedJourney[],
   choices: ImportChoices,
 ): (journey: ImportedJourney) => number | undefined {
-  const { samplingRate = 1 } = choices;
+  const { samplingRate } = choices;
   const shares = typedRates(choices).map(({ operation, perSecond, isTotal }) => {
     const matching = isTotal ? [] : journeys.filter((journey) => (journey.operation ?? "read") === operation);
     const peers = new Set(matching.length > 0 ? matching : journeys);
-    return {
-      peers,
-      perRequest:
-        perSecond /
-        Math.max(
-          1,
-          sumBy([...peers], ({ requests }) => requests),
-        ),
-    };
+    return { peers, perRequest: perSecond / Math.max(1, sumBy([...peers], realRequestsOf)) };
   });
   return (journey) =>
     shares.length === 0
-      ? journey.ratePerSecond && journey.ratePerSecond / samplingRate
-      : sumBy(shares, ({ peers, perRequest }) => (peers.has(journey) ? perRequest * journey.requests : 0));
+      ? journey.ratePerSecond && journey.ratePerSecond / (samplingRate ?? 1 / (journey.weight ?? 1))
+      : sumBy(shares, ({ peers, perRequest }) => (peers.has(journey) ? perRequest * realRequestsOf(journey) : 0));
 }

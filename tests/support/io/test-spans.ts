@@ -11,6 +11,7 @@ export interface TestSpan {
   readonly isError?: boolean;
   readonly followsParent?: boolean;
   readonly link?: { readonly trace: string; readonly id: string };
+  readonly traceState?: string;
   readonly tags?: Readonly<Record<string, string | number>>;
 }
 
@@ -35,7 +36,12 @@ export function toJaeger(spans: readonly TestSpan[]): object {
         ],
         startTime: Math.round((epochMs + span.start) * 1000),
         duration: Math.round(span.ms * 1000),
-        tags: Object.entries({ "span.kind": kind, error: span.isError, ...span.tags }).map(([key, value]) => ({
+        tags: Object.entries({
+          "span.kind": kind,
+          error: span.isError,
+          "w3c.tracestate": span.traceState,
+          ...span.tags,
+        }).map(([key, value]) => ({
           key,
           value,
         })),
@@ -55,13 +61,14 @@ export function toOtlp(spans: readonly TestSpan[]): readonly object[] {
       value: typeof value === "number" ? { intValue: String(value) } : { stringValue: value },
     }));
   return spans.map(
-    ({ id, parent = "", trace = "1", service, name = "work", kind, start, ms, isError, link, tags }) => ({
+    ({ id, parent = "", trace = "1", service, name = "work", kind, start, ms, isError, link, tags, traceState }) => ({
       resource: { attributes: attributes({ "service.name": service }) },
       scopeSpans: [
         {
           spans: [
             {
               traceId: trace,
+              traceState,
               spanId: id,
               parentSpanId: parent,
               name,

@@ -1,6 +1,6 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
-import { definedFields } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
+import { definedFields, sum } from "#src/core/util/collections.ts";
+import { formatCount, formatPercent } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
 import type {
   ImportedComponent,
@@ -8,12 +8,12 @@ import type {
   ImportedGraph,
   ImportWarning,
 } from "#src/io/import/imported-graph.ts";
-import { groupJourneys, measureRate, type TracedJourney } from "./group-journeys.ts";
+import { groupJourneys, measureRate, type TracedJourney, weightOf } from "./group-journeys.ts";
 import { linkSpans } from "./link-spans.ts";
-import { measureComponent, measureConnections, roundMeasurement, sumOf, workSetting } from "./measured-settings.ts";
+import { measureComponent, measureConnections, roundMeasurement, workSetting } from "./measured-settings.ts";
 import { isProbe } from "./operations.ts";
 import type { Span } from "./span.ts";
-import { splitVisits } from "./split-visits.ts";
+import { splitVisits, type TracedRequest } from "./split-visits.ts";
 import { type ComponentTally, tallyVisits } from "./tally-visits.ts";
 import { describeService } from "./traced-components.ts";
 import { connectionKey, tracedRoute } from "./traced-route.ts";
@@ -45,14 +45,15 @@ export function graphFromSpans(spans: readonly Span[]): ImportedGraph {
       operation: journey.operation,
       route: tracedRoute(journey),
       requests: journey.requests.length,
+      weight: weightOf(journey.requests) / journey.requests.length,
       ...(rate !== null && { ratePerSecond: roundMeasurement((rate * journey.requests.length) / requests.length) }),
     })),
-    warnings: listWarnings(requests.length, rate, orphanCount, roots.length - requests.length),
+    warnings: listWarnings(requests, rate, orphanCount, roots.length - requests.length),
   };
 }
 
 function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedComponent {
-  const { component, entries, outgoing, visits } = tally;
+  const { component, entries, outgoing, samples } = tally;
   const { key, name, peer, at } = component;
   const type =
     peer === null
@@ -64,10 +65,7 @@ function describeComponent(tally: ComponentTally, isCalled: boolean): ImportedCo
     key,
     name,
     ...type,
-    caption: formatCountOf(
-      sumOf(visits.values(), (count) => count),
-      "request",
-    ),
+    caption: formatCountOf(samples, "request"),
     ...definedFields({ measured, at }),
   };
 }
@@ -78,7 +76,7 @@ function forwards({ outgoing, visits }: ComponentTally): boolean {
   const isOneJourney = visits.size === 1;
   return [...visits].every(([journey, visitCount]) => {
     const counts = targets.flatMap(([, { byJourney }]) => byJourney.get(journey)?.calls ?? []);
-    return counts.length <= 1 || (isOneJourney && sumOf(counts, (count) => count) <= visitCount);
+    return counts.length <= 1 || (isOneJourney && Math.round(sum(counts) - visitCount) <= 0);
   });
 }
 
@@ -112,7 +110,14 @@ function measuredConnection(source: string, target: string): ImportedConnection 
   return { key: connectionKey(source, target), source, target, evidence: "spans", isMeasured: true };
 }
 
-function listWarnings(requests: number, rate: number | null, orphans: number, probes: number): ImportWarning[] {
+function listWarnings(
+  all: readonly TracedRequest[],
+  rate: number | null,
+  orphans: number,
+  probes: number,
+): ImportWarning[] {
+  const [requests, total] = [all.length, weightOf(all)];
+  const isLimited = all.some(([{ span }]) => /ratelimiting|lowerbound/.test(span.attributes.get("sampler.type") ?? ""));
   const sample =
     requests === 1
       ? "A single trace can't"
@@ -120,6 +125,10 @@ function listWarnings(requests: number, rate: number | null, orphans: number, pr
   return [
     rate === null &&
       `${sample} give a request rate. Enter the rate, or import at least 20 traces that cover 10 seconds.`,
+    rate !== null &&
+      total > requests &&
+      `The traces record a sampling rate of ${formatPercent(requests / total)} overall, so they represent ${formatCountOf(Math.round(total), "request")}. A sampling rate that you enter replaces it.`,
+    isLimited && "A rate-limiting sampler chose some traces, so the real rate may be higher. Enter the sampling rate.",
     orphans > 0 && `The parent is missing for ${formatCountOf(orphans, "span")}. Each counts as a separate request.`,
     probes > 0 && `Skipped ${formatCountOf(probes, "trace")} of health checks and metrics scrapes.`,
   ].flatMap((message) => (message === false ? [] : { message }));

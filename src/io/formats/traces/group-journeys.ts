@@ -1,5 +1,5 @@
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { addTo, descending, getOrCreate, sum } from "#src/core/util/collections.ts";
+import { addTo, descending, getOrCreate, sum, sumBy } from "#src/core/util/collections.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { explicitOperation, isGeneric, isPost, operationName } from "./operations.ts";
 import type { TracedRequest } from "./split-visits.ts";
@@ -16,6 +16,8 @@ export interface TracedJourney {
   readonly requests: TracedRequest[];
 }
 
+export const weightOf = (requests: readonly TracedRequest[]): number => sumBy(requests, ([{ weight }]) => weight);
+
 /** More journeys than this are hard to read, and the rarest ones have too few requests to measure. */
 const maxJourneys = 20;
 
@@ -31,7 +33,7 @@ export function groupJourneys(requests: readonly TracedRequest[]): readonly Trac
     group.requests.push(request);
   }
   const journeys = new Map<string, TracedJourney>();
-  const sorted = [...groups.values()].sort(descending((item) => item.requests.length));
+  const sorted = [...groups.values()].sort(descending((item) => weightOf(item.requests)));
   for (const [index, group] of sorted.entries()) {
     const operation = operationOf(group.requests);
     const name = `Other ${operation}s`;

@@ -1,4 +1,5 @@
 import { ascending } from "#src/core/util/collections.ts";
+import { messagingStepOf } from "./operations.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 
 export interface SpanNode {
@@ -21,8 +22,10 @@ export function linkSpans(spans: readonly Span[]): SpanForest {
   const { nodes, byId } = deduplicate(spans);
   for (const node of nodes) node.parent ??= findParent(node, byId);
   adoptOrphans(nodes);
+  const sends = findSends(nodes, byId);
+  for (const node of nodes) if (node.span.kind === "consumer") node.parent = sends.get(node.parent) ?? node.parent;
   breakCycles(nodes);
-  const kept = withoutPolls(nodes);
+  const kept = withoutBookkeeping(nodes, sends);
   for (const node of kept) node.parent?.children.push(node);
   const roots = kept.filter(({ parent }) => parent === null).sort(ascending((item) => item.span.startMs));
   // If no span of a trace is a true root, the trace only began in an uninstrumented caller, and nothing is missing.
@@ -88,19 +91,29 @@ function breakCycles(nodes: readonly SpanNode[]): void {
   }
 }
 
-/** Drops the spans in which a consumer only fetches or acknowledges messages, if other spans show it process them. */
-function withoutPolls(nodes: readonly SpanNode[]): readonly SpanNode[] {
-  const isPoll = ({ attributes, name, kind }: Span): boolean => {
-    if (kind !== "consumer" && !attributes.has("messaging.system")) return false;
-    const operation = attributeOf(attributes, "messaging.operation.type", "messaging.operation") ?? name;
-    return /(?:^| )(?:receive|poll|settle|ack|commit)$/.test(operation);
-  };
+type Sends = ReadonlyMap<SpanNode | null, SpanNode | undefined>;
+
+/** Maps each span that creates a message to the one that sends it: by a link, or else by the trace and destination. */
+function findSends(nodes: readonly SpanNode[], byId: ReadonlyMap<string, SpanNode>): Sends {
+  const keyOf = ({ span: { traceId, service, attributes } }: SpanNode): string =>
+    `${traceId} ${service} ${attributeOf(attributes, "messaging.destination.name", "messaging.destination")}`;
+  const sends = new Map<SpanNode | string | undefined, SpanNode>();
+  for (const node of nodes.filter(({ span }) => messagingStepOf(span) === "send"))
+    for (const key of [keyOf(node), ...node.span.linkedIds.map((id) => byId.get(id))]) sends.set(key, node);
+  const creates = nodes.filter(({ span }) => messagingStepOf(span) === "create");
+  return new Map(creates.map((node) => [node, sends.get(node) ?? sends.get(keyOf(node))]));
+}
+
+/** Drops the spans that settle messages, and those that create or fetch them if other spans send or process them. */
+function withoutBookkeeping(nodes: readonly SpanNode[], sends: Sends): readonly SpanNode[] {
   const processors = new Set(
-    nodes.flatMap(({ span }) => (span.kind === "consumer" && !isPoll(span) ? span.service : [])),
+    nodes.flatMap(({ span }) => (span.kind === "consumer" && messagingStepOf(span) === null ? span.service : [])),
   );
   const parents = new Set(nodes.map(({ parent }) => parent));
-  return nodes.filter(
-    (node) =>
-      parents.has(node) || !isPoll(node.span) || (node.span.kind === "consumer" && !processors.has(node.span.service)),
-  );
+  return nodes.filter((node) => {
+    const [step, isConsumer] = [messagingStepOf(node.span), node.span.kind === "consumer"];
+    if (step === "settle") return isConsumer && parents.has(node);
+    if (parents.has(node)) return true;
+    return step === "receive" ? isConsumer && !processors.has(node.span.service) : sends.get(node) === undefined;
+  });
 }

@@ -1,7 +1,7 @@
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
 import { maxConcurrentCalls } from "#src/core/design/edge-settings.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, sum, sumBy } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import type { TracedJourney } from "./group-journeys.ts";
@@ -17,29 +17,23 @@ export function roundMeasurement(value: number): number {
   return roundToDigits(value, 4);
 }
 
-export function sumOf<Item>(items: Iterable<Item>, amountOf: (item: Item) => number): number {
-  let sum = 0;
-  for (const item of items) sum += amountOf(item);
-  return sum;
-}
-
 function meanMsOf(times: readonly Times[]): number | null {
-  const count = sumOf(times, (each) => each.count);
-  return count === 0 ? null : Math.max(minLatencyMs, sumOf(times, ({ sum }) => sum) / count);
+  const count = sumBy(times, (each) => each.count);
+  return count === 0 ? null : Math.max(minLatencyMs, sumBy(times, ({ sum }) => sum) / count);
 }
 
 export function measureComponent({ times, visits, errors }: ComponentTally): ImportedComponent["measured"] {
   const meanMs = meanMsOf(times);
   if (meanMs === null) return undefined;
   // `work` models the differences between journeys, so pool only the spread within each of them.
-  const samples = times.filter(({ count, sum }) => count > 1 && sum > 0);
-  const degreesOfFreedom = sumOf(samples, ({ count }) => count - 1);
-  const squares = sumOf(samples, ({ count, sum, sumOfSquares }) => sumOfSquares / (sum / count) ** 2 - count);
+  const groups = times.filter(({ samples, sum }) => samples > 1 && sum > 0);
+  const degreesOfFreedom = sumBy(groups, ({ samples }) => samples - 1);
+  const squares = sumBy(groups, (each) => each.samples * ((each.count * each.sumOfSquares) / each.sum ** 2 - 1));
   const variability = Math.min(100, Math.sqrt(Math.max(0, squares) / degreesOfFreedom));
   return {
     latencyMs: roundMeasurement(meanMs),
     ...(degreesOfFreedom + 1 >= minSamplesForVariability && { variability: Number(variability.toFixed(2)) }),
-    errorRate: roundMeasurement(errors / sumOf(visits.values(), (count) => count)),
+    errorRate: roundMeasurement(errors / sum(visits.values())),
   };
 }
 
@@ -68,7 +62,7 @@ export function measureConnections(caller: ComponentTally): readonly (readonly [
 /** Groups the connections that usually overlap, and sorts the groups by the time at which they start. */
 export function groupParallel<Item extends Ordered>(connections: readonly Item[]): readonly (readonly Item[])[] {
   const positions = new Map(
-    connections.map((each) => [each, sumOf(each.uses, ({ position }) => position) / each.uses.length]),
+    connections.map((each) => [each, sumBy(each.uses, ({ position }) => position) / each.uses.length]),
   );
   const steps: Item[][] = [];
   const stepOf = new Map<Ordered, Item[]>();

@@ -80,6 +80,19 @@ export function verbOf(span: Span): string {
   return methodOf(span) ?? findVerb(text.slice(0, 100).split("/").at(-1) ?? "")?.toUpperCase() ?? "";
 }
 
+/** Returns the type of a messaging span. Older conventions end its name with the operation, and newer ones start it. */
+export function messagingStepOf({ attributes, name, kind }: Span): "create" | "send" | "receive" | "settle" | null {
+  if (kind !== "consumer" && !attributes.has("messaging.system")) return null;
+  const operation =
+    attributeOf(attributes, "messaging.operation.type", "messaging.operation", "messaging.operation.name") ??
+    /(?:^| )(create|send|publish|receive|poll|settle|ack|commit)$/.exec(name)?.[1] ??
+    (kind === "consumer" ? "" : name);
+  if (/^(?:receive|poll)(?: |$)/.test(operation)) return "receive";
+  if (/^(?:settle|n?ack|modack|commit|complete|abandon|reject)(?: |$)/.test(operation)) return "settle";
+  if (kind !== "producer" && kind !== "client") return null;
+  return /^create(?: |$)/.test(operation) ? "create" : "send";
+}
+
 export function isPost(span: Span): boolean {
   return methodOf(span) === "POST";
 }

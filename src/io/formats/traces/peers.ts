@@ -1,6 +1,7 @@
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
+import { groupBy, unique } from "#src/core/util/collections.ts";
 import { urlOf } from "./operations.ts";
 import { attributeOf, type Span } from "./span.ts";
 
@@ -77,14 +78,39 @@ export function databaseOf(span: Span): Peer | null {
   };
 }
 
+/** Returns the database server that each span calls. The namespaces at one host and port share a server. */
+export function findDatabaseServers(spans: readonly Span[]): ReadonlyMap<Span, Peer> {
+  const calls = spans.flatMap((span) => {
+    const peer = span.kind === "server" ? null : databaseOf(span);
+    if (peer === null) return [];
+    const [host = "", port = ""] = hostOf(span, "network.peer.address", "net.peer.ip", "peer.ipv4").split(":");
+    const machine = /^(?:localhost$|127\.)/.test(host) ? `@${span.resource.get("host.name") ?? span.service}` : host;
+    return { span, peer, port, key: `${peer.name} ${machine || `/${peer.namespace}`}` };
+  });
+  const servers = new Map<Span, Peer>();
+  for (const onHost of groupBy(calls, ({ key }) => key).values()) {
+    // A span can omit the default port. The lowest port is assumed to be that one.
+    const [lowest] = unique(onHost.flatMap(({ port }) => Number(port) || [])).sort((a, b) => a - b);
+    for (const [port, same] of groupBy(onHost, (call) => Number(call.port) || lowest)) {
+      const names = unique(same.flatMap(({ peer }) => peer.namespace || [])).sort();
+      for (const { span, peer } of same) {
+        const host = peer.host === "" || port === lowest ? peer.host : `${peer.host}:${port}`;
+        servers.set(span, { ...peer, host, namespace: host && names.length > 1 ? "" : names.slice(0, 3).join(", ") });
+      }
+    }
+  }
+  return servers;
+}
+
 /** Returns the host and port that a client span calls, without the credentials that a URL can contain. */
-export function hostOf(span: Span): string {
-  const keys = ["server.address", "net.peer.name", "peer.hostname", "http.host"];
+export function hostOf(span: Span, ...moreKeys: readonly string[]): string {
+  const keys = ["server.address", "net.peer.name", "peer.hostname", "http.host", ...moreKeys];
   const authority = /^[a-z]+:\/\/([^/?#]*)/i.exec(urlOf(span) ?? "")?.[1];
   const address = (attributeOf(span.attributes, ...keys) ?? authority ?? "").split("@").at(-1) ?? "";
   const match = /^([\w.-]{1,200})(?::(\d{1,5}))?$/.exec(address.toLowerCase());
   if (match === null) return "";
-  const port = match[2] ?? attributeOf(span.attributes, "server.port", "net.peer.port", "peer.port") ?? "";
+  const portKeys = ["server.port", "net.peer.port", "peer.port", "network.peer.port"];
+  const port = match[2] ?? attributeOf(span.attributes, ...portKeys) ?? "";
   return /^\d{1,5}$/.test(port) ? `${match[1]}:${port}` : (match[1] ?? "");
 }
 

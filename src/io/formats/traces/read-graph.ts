@@ -1,10 +1,10 @@
-import { addTo, definedFields, getOrCreate } from "#src/core/util/collections.ts";
+import { addTo, definedFields, getOrCreate, sum } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { indexLines, parseJsonDocuments } from "#src/io/import/json-source.ts";
 import { graphFromSpans } from "./graph-from-spans.ts";
-import { roundMeasurement, sumOf } from "./measured-settings.ts";
+import { roundMeasurement } from "./measured-settings.ts";
 import { type Dependency, readSpans, type TraceContents } from "./read-spans.ts";
 import { describeService, serviceKey } from "./traced-components.ts";
 
@@ -65,7 +65,7 @@ function graphFromDependencies(
   }
   const components = [...services].map(([name, service]) => {
     const { isCalled, callCounts, incomingCalls } = service;
-    const forwards = !isCalled || sumOf(callCounts.values(), (count) => count) <= incomingCalls;
+    const forwards = !isCalled || sum(callCounts.values()) <= incomingCalls;
     const at = locate(name);
     return {
       key: serviceKey(name),

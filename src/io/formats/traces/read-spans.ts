@@ -77,6 +77,7 @@ function readJaegerTrace(trace: JsonRecord, locations: Locations, spans: Span[])
         attributes,
         attributes.get("error") === "true" || attributes.get("otel.status_code") === "ERROR",
       ),
+      samplingRate: readSamplingRate(attributes),
       attributes,
       resource,
       at: locations.get(id),
@@ -111,6 +112,7 @@ function readOtlpResource(batch: JsonRecord, locations: Locations, spans: Span[]
       startMs,
       durationMs: Math.max(0, endMs - startMs),
       isError: isError(attributes, status === 2 || status === "STATUS_CODE_ERROR"),
+      samplingRate: readSamplingRate(attributes, asText(span["traceState"] ?? span["trace_state"])),
       attributes,
       resource,
       at: locations.get(id),
@@ -160,8 +162,33 @@ function readAttributes(list: unknown): Attributes {
   return attributes;
 }
 
+/** Returns the probability with which a span was sampled, from OpenTelemetry's trace state or Jaeger's tags. */
+function readSamplingRate(attributes: Attributes, traceState?: string): number | undefined {
+  const state = /(?:^|,)\s*ot=([^,\s]*)/.exec(traceState ?? attributes.get("w3c.tracestate") ?? "")?.[1] ?? "";
+  // The threshold is the rejected fraction, as hexadecimal digits after the point.
+  const threshold = /(?:^|;)th:([\da-f]{1,14})(?:;|$)/i.exec(state)?.[1];
+  return [
+    threshold === undefined ? undefined : 1 - Number.parseInt(threshold, 16) / 16 ** threshold.length,
+    2 ** -Number(/(?:^|;)p:(\d\d?)(?:;|$)/.exec(state)?.[1]),
+    attributes.get("sampler.type") === "probabilistic" ? asNumber(attributes.get("sampler.param")) : undefined,
+    // The lower bound excludes `p:63`, which marks a span that wasn't sampled by probability.
+  ].find((rate = 0) => rate >= 1e-9 && rate <= 1);
+}
+
+/** gRPC's codes from 1, with their HTTP statuses. The 5xx ones are the server errors of the semantic conventions. */
+const grpcCodes = `cancell?ed:499 unknown:500 invalid_?argument:400 deadline_?exceeded:504 not_?found:404
+  already_?exists:409 permission_?denied:403 resource_?exhausted:429 failed_?precondition:400 aborted:409
+  out_?of_?range:400 unimplemented:501 internal:500 unavailable:503 data_?loss:500 unauthenticated:401`
+  .split(/\s+/)
+  .map((code, index) => [new RegExp(`^(?:${index + 1}|${code.slice(0, -4)})$`, "i"), Number(code.slice(-3))] as const);
+const grpcKeys = ["rpc.grpc.status_code", "rpc.connect_rpc.error_code", "grpc.status_code", "grpc.code", "grpc.status"];
+
 /** A 4xx response is the caller's mistake, so it's no failure of the component, even if the span is marked as one. */
 function isError(attributes: Attributes, isMarked: boolean): boolean {
-  const status = asNumber(attributeOf(attributes, "http.response.status_code", "http.status_code")) ?? 0;
+  const system = attributeOf(attributes, "rpc.system.name", "rpc.system");
+  const rpcCode = attributeOf(attributes, "rpc.response.status_code", "rpc.status_code", system ? "error.type" : "");
+  const code = attributeOf(attributes, ...grpcKeys) ?? (/grpc|connect/.test(system ?? "grpc") ? rpcCode : undefined);
+  const httpStatus = asNumber(attributeOf(attributes, "http.response.status_code", "http.status_code")) ?? 0;
+  const status = (code && grpcCodes.find(([pattern]) => pattern.test(code))?.[1]) || httpStatus;
   return status >= 500 || (isMarked && (status < 400 || status === 408 || status === 429));
 }

@@ -21,6 +21,7 @@ export interface Span {
   readonly startMs: number;
   readonly durationMs: number;
   readonly isError: boolean;
+  readonly samplingRate: number | undefined;
   readonly attributes: Attributes;
   readonly resource: Attributes;
   readonly at: SourceLocation | undefined;

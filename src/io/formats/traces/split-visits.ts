@@ -1,7 +1,8 @@
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { Operation } from "#src/io/import/operation-verbs.ts";
 import { coveredMs, type Interval } from "./intervals.ts";
 import type { SpanNode } from "./link-spans.ts";
-import { explicitOperation } from "./operations.ts";
+import { explicitOperation, messagingStepOf } from "./operations.ts";
 import { brokerOf, cleanName, type Peer, peerOf } from "./peers.ts";
 import { attributeOf, endOf, type Span } from "./span.ts";
 import { type TracedComponent, TracedComponents } from "./traced-components.ts";
@@ -14,6 +15,8 @@ export interface Visit {
   /** Time that isn't spent waiting for a call. Null if no span measures it. */
   selfMs: number | null;
   readonly isError: boolean;
+  /** The number of real requests that this sampled one represents. */
+  readonly weight: number;
   readonly calls: Call[];
 }
 
@@ -38,7 +41,9 @@ export function splitVisits(roots: readonly SpanNode[]): readonly TracedRequest[
   const nodes = [...roots];
   for (const { children } of nodes) for (const child of children) nodes.push(child);
   const splitter = new VisitSplitter(nodes);
-  return roots.map((root) => splitter.split(root));
+  // Jaeger tags only the first span of a trace, so an orphan uses that span's rate.
+  const rates = new Map(roots.flatMap(({ span }) => (span.samplingRate ? [[span.traceId, span.samplingRate]] : [])));
+  return roots.map((root) => splitter.split(root, root.span.samplingRate ?? rates.get(root.span.traceId) ?? 1));
 }
 
 /** How directly a span shows a call's target. If spans nest, as a driver does in an ORM, the most direct one counts. */
@@ -48,6 +53,7 @@ class VisitSplitter {
   private readonly components: TracedComponents;
   /** The spans that stand for a call to a peer. */
   private readonly peers = new Map<SpanNode, Peer>();
+  private weight = 1;
   private visits: Visit[] = [];
   private pending: { readonly entry: SpanNode; readonly visit: Visit }[] = [];
 
@@ -68,8 +74,8 @@ class VisitSplitter {
     }
   }
 
-  split(root: SpanNode): TracedRequest {
-    [this.visits, this.pending] = [[], []];
+  split(root: SpanNode, samplingRate: number): TracedRequest {
+    [this.visits, this.pending, this.weight] = [[], [], roundToDigits(1 / samplingRate, 4)];
     const first = this.deliver(root, null) ?? this.enter(root);
     // Use a work list, because a trace can be deeper than the call stack.
     for (const { entry, visit } of this.pending) this.findCalls(entry, visit);
@@ -77,7 +83,7 @@ class VisitSplitter {
   }
 
   private add(component: TracedComponent, span: Span, selfMs: number | null, isError: boolean): Visit {
-    const visit = { component, span, selfMs, isError, calls: [] };
+    const visit = { component, span, selfMs, isError, weight: this.weight, calls: [] };
     this.visits.push(visit);
     return visit;
   }
@@ -164,7 +170,8 @@ const timerResolutionMs = 1;
 /** Whether a span starts a visit. Nested server or consumer spans of one service are layers of one handler. */
 function isEntry({ span, parent }: SpanNode): boolean {
   if (parent === null || parent.span.service !== span.service) return true;
-  return span.kind === "consumer" && (parent.span.kind === "producer" || parent.span.traceId !== span.traceId);
+  const isSent = parent.span.kind === "producer" || messagingStepOf(parent.span) === "send";
+  return span.kind === "consumer" && (isSent || parent.span.traceId !== span.traceId);
 }
 
 /** Whether most of a span runs after the response that its own process sent. */

@@ -7,8 +7,9 @@ import type { Span } from "./span.ts";
 import type { Call, Visit } from "./split-visits.ts";
 import type { TracedComponent } from "./traced-components.ts";
 
-/** The self times of a set of visits. */
+/** The self times of a set of visits. In all tallies, counts and sums use `Visit.weight`, and `samples` doesn't. */
 export interface Times {
+  samples: number;
   count: number;
   sum: number;
   sumOfSquares: number;
@@ -17,6 +18,7 @@ export interface Times {
 export interface ComponentTally {
   readonly component: TracedComponent;
   readonly entries: Span[];
+  samples: number;
   readonly visits: Map<TracedJourney, number>;
   /** One item for each journey and each way that it reaches the component. */
   readonly times: Times[];
@@ -30,7 +32,7 @@ export interface ComponentTally {
 /** The position of some calls among the other calls of their caller. */
 export interface Ordered {
   /** For each visit that calls the target: the position of its first call, the call count, and their peak overlap. */
-  readonly uses: { readonly position: number; readonly calls: number; readonly overlap: number }[];
+  readonly uses: Readonly<Record<"position" | "calls" | "overlap" | "weight", number>>[];
   /** Visits in which these calls ran in parallel with others, minus those in which they ran in sequence. */
   readonly parallelVotes: Map<Ordered, number>;
 }
@@ -54,32 +56,30 @@ const maxComparedTargets = 30;
 /** Adds up the visits of all journeys, by component in order of appearance. */
 export function tallyVisits(journeys: readonly TracedJourney[]): ReadonlyMap<TracedComponent, ComponentTally> {
   const tallies = new Map<TracedComponent, ComponentTally>();
-  const tallyOf = (component: TracedComponent): ComponentTally => {
-    const known = tallies.get(component);
-    const tally = known ?? {
+  const tallyOf = (component: TracedComponent): ComponentTally =>
+    getOrCreate(tallies, component, () => ({
       component,
       entries: [],
+      samples: 0,
       visits: new Map(),
       times: [],
       rootTimes: new Map(),
       errors: 0,
       outgoing: new Map(),
-    };
-    tallies.set(component, tally);
-    return tally;
-  };
+    }));
   for (const journey of journeys) {
     const rootTimes = addTimes(tallyOf(journey.root));
     tallyOf(journey.root).rootTimes.set(journey, rootTimes);
     for (const request of journey.requests) {
       const [root] = request;
       record(rootTimes, root);
-      if (root.isError && !hasFailedCall(root)) tallyOf(root.component).errors++;
+      if (root.isError && !hasFailedCall(root)) tallyOf(root.component).errors += root.weight;
       for (const visit of request) {
         const tally = tallyOf(visit.component);
         if (visit.span.service === visit.component.name && visit.component.peer === null)
           tally.entries.push(visit.span);
-        addTo(tally.visits, journey, 1);
+        addTo(tally.visits, journey, visit.weight);
+        tally.samples++;
         tallyCalls(visit, journey, tally, tallyOf);
       }
     }
@@ -102,19 +102,19 @@ function tallyCalls(
   recordOrder([...callsByConnection]);
   for (const [connection, calls] of callsByConnection) {
     const share = getOrCreate(connection.byJourney, journey, () => ({ calls: 0, times: addTimes(connection.target) }));
-    share.calls += calls.length;
-    connection.calls += calls.length;
+    share.calls += calls.length * visit.weight;
+    connection.calls += calls.length * visit.weight;
     const lastSuccess = calls.findLastIndex(({ isError }) => !isError);
     for (const [index, call] of calls.entries()) {
       record(share.times, call.target);
-      connection.networkMs += call.networkMs;
-      if (call.isAsync) connection.asyncCalls++;
+      connection.networkMs += call.networkMs * visit.weight;
+      if (call.isAsync) connection.asyncCalls += visit.weight;
       if (call.operation !== null) connection.operations.add(call.operation);
       if (call.topic !== "") connection.topics.add(call.topic);
       // The call counts already include retries, so a failure that a retry repairs must not fail requests too.
       if (!call.isError || (index < lastSuccess && !visit.isError)) continue;
-      if (!hasFailedCall(call.target)) connection.target.errors++;
-      if (!call.isAsync) connection.optionalVotes += visit.isError ? -1 : 1;
+      if (!hasFailedCall(call.target)) connection.target.errors += visit.weight;
+      if (!call.isAsync) connection.optionalVotes += visit.isError ? -visit.weight : visit.weight;
     }
   }
 }
@@ -122,7 +122,8 @@ function tallyCalls(
 /** Records one visit's calls, which must be grouped and sorted by their start. */
 export function recordOrder(used: readonly (readonly [Ordered, readonly Call[]])[]): void {
   for (const [position, [item, calls]] of used.entries()) {
-    item.uses.push({ position, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });
+    const weight = calls[0]?.target.weight ?? 1;
+    item.uses.push({ position, weight, calls: calls.length, overlap: calls.length > 1 ? peakOverlap(calls) : 1 });
     for (const [other, otherCalls] of used.length > maxComparedTargets ? [] : used.slice(0, position)) {
       const votes = (item.parallelVotes.get(other) ?? 0) + (areParallel(calls, otherCalls) ? 1 : -1);
       item.parallelVotes.set(other, votes);
@@ -152,14 +153,15 @@ function hasFailedCall({ calls }: Visit): boolean {
 }
 
 function addTimes({ times }: ComponentTally): Times {
-  const added = { count: 0, sum: 0, sumOfSquares: 0 };
+  const added = { samples: 0, count: 0, sum: 0, sumOfSquares: 0 };
   times.push(added);
   return added;
 }
 
-function record(times: Times, { selfMs }: Visit): void {
+function record(times: Times, { selfMs, weight }: Visit): void {
   if (selfMs === null) return;
-  times.count++;
-  times.sum += selfMs;
-  times.sumOfSquares += selfMs * selfMs;
+  times.samples++;
+  times.count += weight;
+  times.sum += weight * selfMs;
+  times.sumOfSquares += weight * selfMs * selfMs;
 }

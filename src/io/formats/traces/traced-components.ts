@@ -4,7 +4,7 @@ import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, SourceLocation } from "#src/io/import/imported-graph.ts";
 import { findKindGuess } from "#src/io/import/resolve-kind.ts";
 import type { SpanNode } from "./link-spans.ts";
-import { databaseOf, hostOf, type Peer } from "./peers.ts";
+import { databaseOf, findDatabaseServers, hostOf, type Peer } from "./peers.ts";
 import { attributeOf, type Span } from "./span.ts";
 
 /** A service that emits spans, or a peer that doesn't. */
@@ -22,16 +22,17 @@ export class TracedComponents {
   private readonly serviceNames = new Map<string, string | null>();
   private readonly deployments = new Map<string, Map<string, Peer>>();
   private readonly deploymentByCaller = new Map<string, Peer>();
+  private readonly servers: ReadonlyMap<Span, Peer>;
 
   constructor(nodes: readonly SpanNode[]) {
+    this.servers = findDatabaseServers(nodes.map(({ span }) => span));
     for (const { span, parent } of nodes) {
       this.serviceNames.set(span.service.toLowerCase(), span.service);
-      const database = span.kind === "server" ? null : databaseOf(span);
-      if (database !== null && deploymentOf(database) !== "") {
+      const database = this.servers.get(span);
+      if (database !== undefined && deploymentOf(database) !== "") {
         const known = this.deployments.get(database.name) ?? new Map<string, Peer>();
         this.deployments.set(database.name, known.set(deploymentOf(database), database));
-        this.deploymentByCaller.set(`${span.service} ${database.name} ${database.host}`, database);
-        this.deploymentByCaller.set(`${span.service} ${database.name} `, database);
+        this.deploymentByCaller.set(`${span.service} ${database.name}`, database);
       }
       if (span.kind !== "server" || parent?.span.kind !== "client") continue;
       const address = `@${hostOf(parent.span)}`;
@@ -51,9 +52,8 @@ export class TracedComponents {
       : (this.serviceNames.get(`@${hostOf(span)}`) ?? this.serviceNames.get(explicit.name.toLowerCase()));
     if (service !== null && service !== undefined) return this.service(service, span);
     // Drivers leave the database's name out of some spans, such as those for connecting.
-    const peer =
-      (explicit.namespace === "" && this.deploymentByCaller.get(`${span.service} ${explicit.name} ${explicit.host}`)) ||
-      explicit;
+    const server = this.servers.get(span) ?? explicit;
+    const peer = (!deploymentOf(server) && this.deploymentByCaller.get(`${span.service} ${server.name}`)) || server;
     const siblings = [...(this.deployments.get(peer.name)?.values() ?? [])];
     if (siblings.length < 2 || deploymentOf(peer) === "")
       return this.intern({ key: `peer:${peer.name}`, name: peer.name, peer, at: span.at });
@@ -62,7 +62,7 @@ export class TracedComponents {
     if (known !== undefined) return known;
     const isUnique =
       peer.namespace !== "" && siblings.filter(({ namespace }) => namespace === peer.namespace).length < 2;
-    const label = isUnique ? peer.namespace : peer.host.split(".")[0] || peer.namespace;
+    const label = isUnique ? peer.namespace : peer.host.replace(/\.[^:]*/, "") || peer.namespace;
     const name = label.toLowerCase().includes(peer.name.toLowerCase()) ? label : `${peer.name} ${label}`;
     return this.intern({ key, name, peer, at: span.at });
   }

@@ -1,7 +1,7 @@
 import type { Route, RouteCall } from "#src/core/design/route.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import { getOrCreate, groupBy, sumBy } from "#src/core/util/collections.ts";
 import type { TracedJourney } from "./group-journeys.ts";
-import { groupParallel, roundMeasurement, sumOf } from "./measured-settings.ts";
+import { groupParallel, roundMeasurement } from "./measured-settings.ts";
 import { operationName, verbOf } from "./operations.ts";
 import type { Call, Visit } from "./split-visits.ts";
 import { type Ordered, recordOrder } from "./tally-visits.ts";
@@ -22,7 +22,9 @@ export function tracedRoute(journey: TracedJourney): Route {
   return [...groupBy(journey.requests.flat(), ({ component }) => component.key)].flatMap(([caller, visits]) => {
     const calls = groupParallel(stepsOf(visits)).flatMap((group, order) =>
       group.map(({ first: { target, operation }, label, uses }): RouteCall => {
-        const count = roundMeasurement(sumOf(uses, (use) => use.calls) / visits.length);
+        const count = roundMeasurement(
+          sumBy(uses, (use) => use.calls * use.weight) / sumBy(visits, (each) => each.weight),
+        );
         return {
           edge: connectionKey(caller, target.component.key),
           ...(label !== "" && { label }),
