@@ -3,6 +3,7 @@ import type { SourceFile } from "#src/io/import/graph-reader.ts";
 import { callFunction } from "./functions.ts";
 import { type Block, type Expression, type Loop, parseTemplate, SourceError } from "./parse-hcl.ts";
 import {
+  asWhole,
   entriesOf,
   type Fields,
   invalid,
@@ -71,7 +72,7 @@ export class Evaluator {
       if (block.type !== "dynamic" || content === undefined)
         appendTo(lists, block.type, this.fieldsOf(block, scope, true));
       else
-        for (const entry of iterate(this.evaluate(block.attributes.get("for_each"), scope))) {
+        for (const entry of iterate(this.charge(asWhole(this.evaluate(block.attributes.get("for_each"), scope))))) {
           const fields = this.fieldsOf(
             content,
             withIterator(scope, iterator?.type === "name" ? iterator.name : name, entry),
@@ -148,10 +149,11 @@ export class Evaluator {
   }
 
   private loop({ names, source, key, value, filter, groups }: Loop, outer: Lookup): Value {
-    const collection = this.evaluate(source, outer);
-    if (collection === null || typeof collection === "function") return marksOf(collection) || invalid;
+    const collection = asWhole(this.evaluate(source, outer));
+    if (collection === null) return invalid;
     const gaps: Value[] = [collection].filter(isUnknown);
     const results = new Map<string, Value[]>();
+    if (collection instanceof Map) this.spend(collection.size);
     for (const entry of iterate(collection)) {
       const scope = withName(withName(outer, names[0], entry[0]), names[1], entry[1]);
       const isIncluded = filter === undefined || this.charge(this.evaluate(filter, scope));

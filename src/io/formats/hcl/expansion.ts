@@ -7,6 +7,7 @@ import { type Block, parseHcl, SourceError } from "./parse-hcl.ts";
 import { calledFolder, type Environment, type Project, sourceOf } from "./project.ts";
 import { declareRegistryModule, findRegistryModule } from "./registry-modules.ts";
 import {
+  asWhole,
   type Fields,
   invalid,
   isTrue,
@@ -63,7 +64,7 @@ function memoize(compute: Lookup): Lookup {
 /** The resources of an environment. A reference in their values is an index into `instances`. */
 export class Expansion {
   readonly instances: Instance[] = [];
-  readonly skippedModules: ImportedComponent[] = [];
+  readonly skippedModules = new Map<string, ImportedComponent>();
   readonly warnings: ImportWarning[] = [];
   private readonly project: Project;
   private readonly evaluator: Evaluator;
@@ -144,10 +145,15 @@ export class Expansion {
   }
 
   /** Applies `count` or `for_each`. If it's unknown, the block has one instance. */
-  private repeat({ attributes }: Block, scope: Lookup, { gaps }: Call, add: (repetition: Repetition) => Value): Value {
+  private repeat(
+    { type, attributes }: Block,
+    scope: Lookup,
+    { gaps }: Call,
+    add: (repetition: Repetition) => Value,
+  ): Value {
     const [argument, iterator] = attributes.has("count") ? ["count", "count"] : ["for_each", "each"];
     if (!attributes.has(argument)) return add({ scope, gaps });
-    let source = this.evaluator.charge(this.evaluator.evaluate(attributes.get(argument), scope));
+    let source = this.evaluator.charge(asWhole(this.evaluator.evaluate(attributes.get(argument), scope)));
     if (argument === "count" && !isUnknown(source)) {
       const length = typeof source === "object" ? Number.NaN : Number(source);
       if (length >= 0 && length <= maxCount)
@@ -169,7 +175,8 @@ export class Expansion {
       scope: withIterator(scope, iterator, [marks, marks]),
       gaps: new Map([...gaps, [argument, gap]]),
     });
-    // Any index selects the one instance. As a whole, the collection is unknown.
+    if (type !== "module") return gap + marksOf(only);
+    // Any index selects the one instance, whose outputs can still be known.
     return (key) => (key === "id" ? gap + marksOf(only) : only);
   }
 
@@ -222,7 +229,7 @@ export class Expansion {
     const gap = unknown(`It comes from module.${name.slice(0, 100)}`);
     const inputs = (): Fields => new Map([...this.evaluator.fieldsOf(block, scope), ...gaps]);
     const skip = (skipped: string): Value => {
-      this.skippedModules.push({ key, name: `module.${name}`, skipped, at });
+      this.skippedModules.set(key, { key, name: key, skipped, at });
       // A helper module, such as one that builds a container definition, passes its inputs on.
       return memoize((output) => gap + (/json|definition|rendered/.test(output) ? marksOf(inputs()) : ""));
     };

@@ -1,6 +1,7 @@
 import { parse as parseYaml } from "yaml";
 import { sumBy } from "#src/core/util/collections.ts";
 import {
+  asWhole,
   entriesOf,
   fromJson,
   identityOf,
@@ -67,6 +68,7 @@ const partial: Table<Value> = {
   $: (...parts) => parts.map(toText).join(""),
   "[]": (...items) => items,
   "{}": (...pairs) => toFields(pairs.map(itemsOf)),
+  "[*]": (value) => (Array.isArray(value) || isUnknown(value) ? value : value === null ? [] : [value]),
   "==": equals,
   "!=": (a, b) => callFunction("!", [equals(a, b)]),
   "&&": (...args) => args.every((arg) => isUnknown(arg) || isTrue(arg)) && ifKnown(args, () => true),
@@ -88,7 +90,7 @@ const partial: Table<Value> = {
 /** These need known arguments, whose items can be unknown. */
 const collections: Table<Value> = {
   "!": (value) => !isTrue(value),
-  "[*]": (value) => (Array.isArray(value) ? value : value === null ? [] : [value]),
+
   alltrue: (list) => callFunction("&&", itemsOf(list)),
   anytrue: (list) => callFunction("||", itemsOf(list)),
   compact: (list) => ifCountable(itemsOf(list).filter((item) => !isEmpty(item))),
@@ -103,8 +105,7 @@ const collections: Table<Value> = {
   keys: (map) => entriesOf(map).map(([key]) => key),
   length: (value) =>
     value === null ? invalid : (typeof value === "string" ? toPlainText(value) : itemsOf(value)).length,
-  merge: (...maps) =>
-    maps.some((map) => typeof map === "function") ? marksOf(maps) : toFields(maps.flatMap(entriesOf)),
+  merge: (...maps) => toFields(maps.flatMap(entriesOf)),
   one: (list) => itemsOf(list)[0] ?? null,
   reverse: (list) => itemsOf(list).toReversed(),
   setproduct: (...lists) =>
@@ -173,7 +174,7 @@ export function callFunction(name: string, args: Value[]): Value {
   const apply = <Argument>(table: Table<Argument>, values: Argument[]): Value =>
     values.length < (table[name]?.length ?? 0) ? invalid : (table[name]?.(...values) ?? null);
   if (Object.hasOwn(partial, name)) return apply(partial, args);
-  if (args.some(isUnknown)) return marksOf(args);
+  if (args.map(asWhole).some(isUnknown)) return marksOf(args);
   if (Object.hasOwn(collections, name)) return apply(collections, args);
   if (Object.hasOwn(numbers, name)) {
     const operands = args.map((arg) => Number(toPlainText(arg) || Number.NaN));

@@ -91,19 +91,19 @@ export class Project {
       const setsVariable = ({ path, text }: SourceFile): boolean =>
         !/backend[^/]*$/.test(path) &&
         (text.match(/[\w-]+/g) ?? []).some((word) => this.load(folder).blocks.has(`variable.${word}`));
-      const variants = groupBy(
-        own.filter((file) => !base.some(({ path }) => path === file.path) && setsVariable(file)),
-        (file) =>
-          isAutomatic(file) || baseName(file.path).startsWith("terraform.tfvars")
-            ? folderOf(file.path)
-            : file.path.replace(/\.tfvars(?:\.json)?$/, ""),
+      const others = own.filter((file) => !base.some(({ path }) => path === file.path) && setsVariable(file));
+      const chosen = others.filter(({ isFromFolder }) => isFromFolder !== true);
+      const variants = groupBy(chosen.length > 0 ? chosen : others, (file) =>
+        isAutomatic(file) || baseName(file.path).startsWith("terraform.tfvars")
+          ? folderOf(file.path)
+          : file.path.replace(/\.tfvars(?:\.json)?$/, ""),
       );
       const named = [...variants].map(([path, files]) => {
         const name = roots.length === 1 || path.startsWith(folder) ? path : `${folder} with ${path}`;
         return { name, folder, size, variableFiles: [...base, ...files] };
       });
       return [
-        ...(base.every(isShared) && named.length > 0
+        ...(chosen.length > 0 || (base.every(isShared) && named.length > 0)
           ? []
           : [{ name: folder || "Root module", folder, size, variableFiles: base }]),
         ...named,

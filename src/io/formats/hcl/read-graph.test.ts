@@ -143,6 +143,31 @@ test("reads each variable file or root module as a page, and selects production"
   expect(roots.graph.components).toMatchObject([{ sizes: { instances: 6 } }]);
 });
 
+test("applies a named variable file, and passes over a root module that creates nothing", () => {
+  const texts = {
+    "a.tf": `variable "n" {}\n${web("count = var.n")}`,
+    "terraform.tfvars": "n = 2",
+    "prod.tfvars": "n = 8",
+  };
+  const folder = Object.entries(texts).map(([path, text]) => ({ path, text, isFromFolder: true }));
+  const result = readGraph({
+    files: [{ path: "dev.tfvars", text: "n = 3" }, ...folder],
+    findFile: (path) => folder.find((file) => file.path === path),
+  });
+  expect(result).toMatchObject({ value: { components: [{ sizes: { instances: 3 } }] } });
+  expect(open({ "a/a.tf": web("count = 0"), "b/a.tf": web("") }).graph.pages?.selected).toBe(1);
+});
+
+test.each(["count = length(aws_subnet.all)", "for_each = aws_subnet.all", "instance_type = var.n"])(
+  "lists the unresolved %s",
+  (line) => {
+    const { component } = open({
+      "a.tf": `variable "n" {}\nresource "aws_subnet" "all" { count = var.n }\n${web(line)}`,
+    });
+    expect(component("web")?.unread).toMatchObject([{ attribute: line.split(" ")[0], reason: "var.n has no value" }]);
+  },
+);
+
 test("maps known registry modules and lists the others", () => {
   const module = (name: string, source: string, body = "") =>
     `module "${name}" {\nsource = "terraform-aws-modules/${source}"\n${body}\n}`;
@@ -169,6 +194,7 @@ test("maps known registry modules and lists the others", () => {
   });
   expect(calls).toEqual(["api -> db", "api -> jobs", "front -> api", "jobs -> dlq", "jobs -> mailer"]);
   expect([component("api")?.sizes?.instances, component("db")?.sizes?.readReplicas]).toEqual([3, 1]);
+  expect(component("db")?.guess).toMatch(/terraform-aws-modules\/rds-aurora/);
   expect(component("module.ci")?.skipped).toMatch(/remote module/);
 });
 

@@ -1,4 +1,4 @@
-import { definedFields, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { definedFields, descending, sumBy, unique } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph } from "#src/io/import/imported-graph.ts";
@@ -13,6 +13,8 @@ import { type Environment, Project } from "./project.ts";
 import { reasonOf, referencesIn, toPlainText } from "./values.ts";
 
 const maxLength = 5_000_000;
+/** The number of environments to try if the preferred ones create no components. */
+const maxCandidates = 6;
 
 /** Reads one environment of Terraform source. The others are pages. */
 export const readGraph: GraphReader = (input) => {
@@ -32,26 +34,35 @@ function readEnvironment(input: ReadInput): ImportedGraph {
   const environments = project.listEnvironments();
   const names = environments.map(({ name }) => name);
   const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
-  const environment = environments[page ?? -1] ?? maxBy(environments, rank);
-  if (environment === undefined)
-    throw new SourceError("A variable file has no resources, so import its folder instead.");
-  const { instances, skippedModules, warnings } = new Expansion(project, environment);
-  const graph = buildGraph(resolveMarks(instances));
-  const skipped = new Map(skippedModules.map((module) => [module.key, module]));
-  if (graph.components.every(({ isGroup }) => isGroup) && environments.length === 1)
-    throw new SourceError(
-      skipped.size === 0
+  const requested = environments[page ?? -1];
+  // Another environment never stands in for production.
+  const candidates = requested
+    ? [requested]
+    : environments
+        .toSorted(descending(rank))
+        .filter((each, _, [best = each]) => rankEnvironment(best.name) >= 0 || rankEnvironment(each.name) < 0)
+        .slice(0, maxCandidates);
+  let problem = new SourceError("A variable file has no resources, so import its folder instead.");
+  for (const environment of candidates) {
+    const { instances, skippedModules, warnings } = new Expansion(project, environment);
+    const graph = buildGraph(resolveMarks(instances));
+    // An empty page still lets the user choose another.
+    if (graph.components.some(({ isGroup }) => !isGroup) || (names.length > 1 && environment === candidates.at(-1)))
+      return {
+        ...graph,
+        components: [...graph.components, ...skippedModules.values()],
+        warnings: [...warnings, ...graph.warnings],
+        ...(names.length > 1 && { pages: { names, selected: environments.indexOf(environment) } }),
+      };
+    const [skipped] = skippedModules.values();
+    problem = new SourceError(
+      skipped === undefined
         ? "The Terraform source has no servers, data stores, or other resources that serve requests."
         : "The resources are in modules outside the import, so import a folder that contains them or the output of “terraform show -json”.",
-      skippedModules[0]?.at,
+      skipped?.at,
     );
-  const pages = { names, selected: environments.indexOf(environment) };
-  return {
-    ...graph,
-    components: [...graph.components, ...skipped.values()],
-    warnings: [...warnings, ...graph.warnings],
-    ...(environments.length > 1 && { pages }),
-  };
+  }
+  throw problem;
 }
 
 /** Prefers production, then anything but an example, then the largest. */

@@ -1,5 +1,5 @@
 import { iterate } from "./evaluator.ts";
-import { type Fields, fromJson, type Lookup, marksOf, toPlainText, type Value } from "./values.ts";
+import { type Fields, fromJson, type Lookup, marksOf, toPlainText, unknown, type Value } from "./values.ts";
 
 /** The resource that a module creates. Most inputs have the names of its attributes. */
 interface StandIn {
@@ -15,15 +15,28 @@ interface StandIn {
 
 const ecsService: StandIn = {
   type: "aws_ecs_service",
-  defaults: { launch_type: "FARGATE", cpu: 1024, memory: 2048, desired_count: 1 },
+  defaults: {
+    launch_type: "FARGATE",
+    cpu: 1024,
+    memory: 2048,
+    desired_count: 1,
+    autoscaling_policies: {
+      cpu: {
+        target_tracking_scaling_policy_configuration: {
+          "predefined_metric_specification.predefined_metric_type": "ECSServiceAverageCPUUtilization",
+          target_value: 75,
+        },
+      },
+    },
+  },
   parts: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
   extend: (fields, add, self) => {
     const limits = {
       min_capacity: take(fields, "autoscaling_min_capacity") ?? 1,
       max_capacity: take(fields, "autoscaling_max_capacity") ?? 10,
     };
-    if (take(fields, "enable_autoscaling") !== false)
-      add("aws_appautoscaling_target", "this", { ...limits, resource_id: self });
+    if (take(fields, "enable_autoscaling") === false) fields.delete("autoscaling_policies");
+    else add("aws_appautoscaling_target", "this", { ...limits, resource_id: self });
   },
 };
 const nodeGroup: StandIn = {
@@ -143,10 +156,17 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
             ? item
             : new Map([[ruleInput.test(input) ? "source_security_group_id" : "for_each", item]]),
         ]);
+      extend?.(fields, add, self);
       for (const [input, path] of Object.entries(renames)) if (fields.has(input)) fields.set(path, take(fields, input));
-      for (const [input, [part, path]] of Object.entries(parts))
+      for (const [input, [part, path]] of Object.entries(parts)) {
+        const shared = take(fields, `${input.slice(0, -1)}_defaults`);
         for (const [key, item] of entriesAt(input))
-          create(part, name === "this" ? key : `${name}_${key}`, () => new Map([...item, [path, self]]));
+          create(
+            part,
+            name === "this" ? key : `${name}_${key}`,
+            () => new Map([...(shared instanceof Map ? shared : []), ...item, [path, self]]),
+          );
+      }
       const ownGroup = type === "aws_security_group" ? self : (group ?? add("aws_security_group", type, {}));
       for (const input of [...fields.keys()])
         if (policyInput.test(input))
@@ -156,16 +176,20 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
             const direction = input.includes("egress") ? "egress" : "ingress";
             add("aws_security_group_rule", `${input}_${key}`, {
               type: direction,
+              ...(rule.get("rule") === "ssh-tcp" && { from_port: 22, to_port: 22 }),
               ...Object.fromEntries(rule),
               security_group_id: ownGroup,
             });
           }
-      extend?.(fields, add, self);
+
       return fields.set("security_group", ownGroup);
     });
     return self;
   };
   const group = module === "security-group" ? undefined : declare("aws_security_group", "this", () => new Map());
   const main = create(standIns[module] ?? "", "this", inputs, group);
-  return (output) => (output.includes("security_group") ? (group ?? main) : main);
+  return (output) => {
+    if (/^dead_letter|log_group|secret/.test(output)) return unknown("It comes from a remote module");
+    return output.includes("security_group") ? (group ?? main) : main;
+  };
 }

@@ -27,6 +27,8 @@ export function marksOf(value: Value): string {
   return unique(text.match(markPattern) ?? []).join("");
 }
 
+/** A resource or a module has known attributes, but as a whole it's unknown. */
+export const asWhole = (value: Value): Value => (typeof value === "function" ? marksOf(value) : value);
 export const toText = (value: Value): string =>
   typeof value === "object" || typeof value === "function" ? marksOf(value) + invalid : String(value);
 export const toPlainText = (value: Value): string => toText(value).replace(markPattern, "");

@@ -80,7 +80,7 @@ export function buildGraph(references: References): ImportedGraph {
       caption: sizes.instanceClass ?? resource.type,
       sizes,
       ...(Object.keys(settings).length > 0 && { settings }),
-      ...definedFields({ parent, skipped }),
+      ...definedFields({ parent, skipped, guess: resource.guess }),
       ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
       ...(resource.at && { at: resource.at }),
     };
