@@ -4,11 +4,11 @@ const production = /^(?:prod|production|prd|live)\d*$/i;
 const nonProduction =
   /^(?:stag(?:e|ing)|stg|(?:pre|non)-?prod(?:uction)?|dev(?:elop(?:ment)?)?|test(?:s|ing)?|qa|uat|local|sandbox|preview)\d*$/i;
 
-const wordsOf = (name: string): readonly string[] => name.match(/(?:(?:pre|non)-)?[a-z\d]+/gi) ?? [];
+const tokenize = (name: string): readonly string[] => name.match(/(?:(?:pre|non)-)?[a-z\d]+/gi) ?? [];
 
 /** Returns the last word in a path that names an environment, such as "prod" in "k8s/prod-eu". */
 export const environmentIn = (path: string): string | undefined =>
-  wordsOf(path).findLast((word) => production.test(word) || nonProduction.test(word));
+  tokenize(path).findLast((word) => production.test(word) || nonProduction.test(word));
 
 /** Returns -1 for production, 1 for another environment, and 0 if the name doesn't say. */
 export function rankEnvironment(name: string): number {

@@ -162,7 +162,14 @@ export function findEnvironments(input: ReadInput): {
   for (const scope of scopes) {
     const [label, members] = [labelOf(scope), byScope.get(scope) ?? []];
     const excluded = new Set(members.flatMap(rivalsOf));
-    const group = groups.find((other) => other.label === label && !other.members.some((unit) => excluded.has(unit)));
+    const ids = new Set(members.flatMap(({ definitions }) => definitions.map(({ id }) => id)));
+    // Without a common name, only files that complement each other belong together.
+    const fits = ({ isOverlay, definitions }: Unit): boolean =>
+      label !== "" ||
+      (isOverlay === members[0]?.isOverlay && !definitions.some(({ id, isWorkload }) => isWorkload && ids.has(id)));
+    const group = groups.find(
+      (other) => other.label === label && other.members.every((unit) => !excluded.has(unit) && fits(unit)),
+    );
     if (group) group.members.push(...members);
     else if (members.length > 0) groups.push({ label, scope, members });
   }

@@ -88,6 +88,16 @@ test.each<[Texts, string | undefined, string]>([
     "dev,prod",
     "api/base/a.yaml",
   ],
+  [
+    {
+      "a/a.yaml": app("api", "a"),
+      "b/a.yaml": api,
+      "k8s/a.yaml": app("api", ""),
+      "k8s/kustomization.yaml": "resources: [a.yaml]",
+    },
+    "a,b,k8s",
+    "k8s/a.yaml",
+  ],
 ])("finds the environments of layout %#", (texts, names, files) => {
   const { pages, nodes } = read(texts);
   expect([pages?.names.join(), nodes.map(({ at }) => at.file).join()]).toEqual([names, files]);

@@ -22,6 +22,7 @@ export function readEnvironment(input: ReadInput): EnvironmentManifests {
   const names = environments.map(({ name }) => name);
   const [best] = environments
     .toSorted(ascending(({ name }) => name.length))
+    .sort(ascending(({ files }) => -Number(files.some(isKustomization))))
     .sort(ascending(({ workloadCount }) => -workloadCount))
     .sort(ascending(({ name }) => rankEnvironment(name)));
   const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
