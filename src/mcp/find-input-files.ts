@@ -3,6 +3,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "nod
 import type { InputFile } from "#src/io/files/identify-file.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
 import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
+import { isTerraformPath } from "#src/io/import/paths.ts";
 import { folderLimits, ignoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
 import { isWithin } from "./file-access.ts";
 
@@ -37,7 +38,7 @@ export function findInputFiles(
   const root = resolve(isFolder(paths[0]) ? paths[0] : dirname(paths[0]));
   const toInputPath = (path: string): string => relative(root, resolve(path)).replaceAll(sep, "/");
   // A Compose file that's named on its own can refer to files in other folders.
-  const isConfined = isFolder(paths[0]) || kustomizationNames.includes(basename(paths[0]));
+  const isConfined = isFolder(paths[0]) || isTerraformPath(paths[0]) || kustomizationNames.includes(basename(paths[0]));
   const isInside = (path: string): boolean =>
     [root, ...paths.filter(isFolder)].some((folder) => isWithin(folder, path));
   const budget = { entries: limits.entries, ...folderLimits };

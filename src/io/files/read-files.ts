@@ -211,9 +211,14 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
   const isInChart = (path: string): boolean =>
     charts.includes(path.replace(/(?:^|\/)(?:templates\/|crds\/|values).*/, ""));
   const sources = files.filter(({ format, path }) => format !== null && !isInChart(path)).sort(ascending(rankOf));
+  // Terraform repositories often have manifests with no workload, such as module metadata or a cluster's add-ons.
+  const isAccessory = ({ format, source }: IdentifiedFile): boolean =>
+    format?.folder === "kubernetes" && !/\bcontainers"?:/.test(source?.text ?? "");
+  const leading = sources.find((file) => !isAccessory(file));
   // Next to a production overlay, a Compose file is for development.
   const best =
-    sources.find(({ source }) => source && isKustomization(source) && rankEnvironment(source.path) < 0) ?? sources[0];
+    sources.find(({ source }) => source && isKustomization(source) && rankEnvironment(source.path) < 0) ??
+    (leading?.format?.folder === "hcl" ? leading : sources[0]);
   if (best === undefined) {
     const designs = files.filter(({ isDesign }) => isDesign);
     // One error is enough, and the most helpful one is about a file that's nearly readable, such as a Helm chart.

@@ -168,6 +168,11 @@ test.each(["count = length(aws_subnet.all)", "for_each = aws_subnet.all", "insta
   },
 );
 
+test("prefers the source to manifests that have no workload", () => {
+  const issuer = "apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata:\n  name: a";
+  expect(open({ "issuer.yaml": issuer, "a.tf": web("") }).component("web")?.kind).toBe("service");
+});
+
 test("maps known registry modules and lists the others", () => {
   const module = (name: string, source: string, body = "") =>
     `module "${name}" {\nsource = "terraform-aws-modules/${source}"\n${body}\n}`;
