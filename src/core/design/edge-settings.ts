@@ -60,12 +60,8 @@ const handshakes = [
   { value: "quic", title: "QUIC: 1 round trip" },
 ] as const;
 
-const healthCheck = {
-  help: "Overrides the caller's setting for this target, if the caller runs health checks.",
-  source: byDefinition,
-  advanced: true,
-  group: "Failures",
-};
+const overridesCheck = "Overrides the caller's setting for this target, if the caller runs health checks.";
+const healthCheck = { help: overridesCheck, source: byDefinition, advanced: true, group: "Failures" };
 
 const settings = {
   mode: sparseSetting(choice(modes.map(({ value }) => value)), {
@@ -396,7 +392,5 @@ export function edgeSettingsOf(edge: DesignEdge): EdgeSettings {
 }
 
 const emptySettings = {};
-/**
- * Settings objects are immutable, and the analysis rereads them for every design variant, so parsed results are cached.
- */
+/** Settings objects are immutable, and the analysis rereads them for every design variant. */
 const parsedSettingsCache = new WeakMap<object, EdgeSettings>();

@@ -71,8 +71,8 @@ function withUnreadLimits(
   dns: ClusterDns,
 ): readonly ImportedComponent[] {
   const owners = indexBy(deployed, ({ resource }) => [resource]);
-  const byName = indexBy(deployed, ({ resource }) => [workloadKey(resource)]);
   const routeOf = new Map(routes.map((route) => [route.resource, route]));
+  const byName = indexBy(deployed, ({ resource }) => (routeOf.has(resource) ? [] : [workloadKey(resource)]));
   const first = components.find(({ isGroup, skipped }) => !isGroup && skipped === undefined);
   const unread = new Map<string | undefined, UnreadLimit[]>();
   for (const resource of manifests.all) {

@@ -102,6 +102,11 @@ describe("routes", () => {
     expect(analyze(...app("shop"), httpRoute([{ backendRefs: split }])).unread).toBe("edge: HTTPRoute rules");
   });
 
+  test("lists a policy under its workload if an Ingress has the same name", () => {
+    const policy = istio("DestinationRule", { host: "shop", trafficPolicy: { loadBalancer: { simple: "RANDOM" } } });
+    expect(analyze(...apps, ingress("shop"), policy).unread).toMatch(/^shop: /);
+  });
+
   test("sends nothing to a backend with weight 0", () => {
     const http = [{ route: [route[0], { ...route[1], weight: 0 }] }];
     expect(ratesOf(...apps, istio("VirtualService", { gateways: ["edge"], http }))).toEqual([2000, 0]);
