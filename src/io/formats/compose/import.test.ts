@@ -248,8 +248,17 @@ describe("proxies", () => {
     expect(openProxy("nginx", config)).toMatchObject({
       nodes: { edge: { longestAnswerMs: 300_000, policy: "least-connections" } },
       calls: { blue: { timeoutMs: 2000 }, green: { timeoutMs: 300_000 } },
-      unread: ["edge limit_req_zone", "edge rate"],
+      unread: ["edge limit_req_zone"],
     });
+  });
+
+  test.each([
+    ["/", 20],
+    ["/login", undefined],
+  ])("reads a gateway's rate limit on %s as %s req/s", (path, rate) => {
+    const config = `limit_req_zone $server_name zone=all:1m rate=600r/m; location ${path} { limit_req zone=all; }`;
+    const { nodes, unread } = openProxy("kong, scale: 2", config);
+    expect([nodes["edge"]?.["rateLimitPerSecond"], unread]).toEqual([rate, rate ? [] : ["edge limit_req_zone"]]);
   });
 
   test("reads HAProxy's defaults, server limits, and backup servers", () => {

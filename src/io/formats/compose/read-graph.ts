@@ -183,9 +183,12 @@ function addLinks(services: readonly Service[]): void {
 
 /** Containers that name the same Traefik service share its requests. */
 function readTraefikService({ labels = [], sizes }: Workload): Omit<Backend, "target"> {
-  const stated = labels.filter(({ name }) => name.startsWith("traefik.http.services."));
-  const weight = stated.find(({ name, text }) => name.endsWith(".server.weight") && /^\d+$/.test(text))?.text ?? 1;
-  return definedFields({ targetGroup: stated[0]?.name.split(".")[3], weight: Number(weight) * (sizes.instances ?? 1) });
+  const configured = labels.filter(({ name }) => name.startsWith("traefik.http.services."));
+  const weight = configured.find(({ name, text }) => name.endsWith(".server.weight") && /^\d+$/.test(text))?.text ?? 1;
+  return definedFields({
+    targetGroup: configured[0]?.name.split(".")[3],
+    weight: Number(weight) * (sizes.instances ?? 1),
+  });
 }
 
 /** Resolves a host as Docker's DNS does. A port on localhost leads to the service that publishes it. */

@@ -14,9 +14,9 @@ import {
   readTraefikBackends,
 } from "./read-proxy-backends.ts";
 import { readWorkers, startsServer } from "./read-workers.ts";
-import { parseCount, StatedOptions } from "./stated-options.ts";
 import { type AddressResolver, type Backend, joinCommand } from "./workload.ts";
 import { activeTargets, isActive, isApplication, type Member } from "./workload-graph.ts";
+import { type Option, parseCount, WorkloadOptions } from "./workload-options.ts";
 
 export interface LimitedMember {
   readonly member: Member;
@@ -50,8 +50,8 @@ function readMember(member: Member, resolve: AddressResolver, budget: ReadBudget
   // A script's other programs have flags of their own.
   const script = joinCommand(workload).slice(0, 4000).replaceAll("\\\n", " ");
   const command = script.split(/&&|\|\||;| -- |\n(?!\s*-)/).findLast(startsServer) ?? script;
-  const options = new StatedOptions(workload, { text: command, at: { ...(workload.command[0]?.at ?? workload.at) } });
-  budget.spend(options.all.length, 0, workload.at);
+  const options = new WorkloadOptions(workload, { text: command, at: { ...(workload.command[0]?.at ?? workload.at) } });
+  budget.spend(3 * options.all.length, 0, workload.at);
   const { sizes = {}, settings } = isApplication(member) ? readWorkers(member, command, options) : {};
   const resolveHost: HostResolver = (address) => {
     const host = /^(?:\w+:\/\/)?([\w.-]*)/.exec(address.toLowerCase())?.[1] ?? "";
@@ -143,15 +143,18 @@ const settingRules: readonly SettingRule[] = [
   [/api-gateway/, "rateLimitPerSecond", /^limit_req_zone$/, parseServerRate],
 ];
 
-function readSettings({ kind, workload }: Member, options: StatedOptions): Settings {
+function readSettings({ kind, workload }: Member, options: WorkloadOptions): Settings {
   const settings: Record<string, JsonValue> = {};
+  const limitsAllPaths = options
+    .find(/^limit_req$/)
+    .some(({ parent }) => parent?.key !== "location" || parent.text === "/");
+  // Outside a server line, HAProxy's maxconn limits the clients.
+  const applies = ({ key, parent }: Option): boolean =>
+    key === "maxconn" ? /server/.test(parent?.key ?? "") : key !== "limit_req_zone" || limitsAllPaths;
   for (const [, setting, keys, parse] of settingRules.filter(([kinds]) => kinds.test(kind))) {
-    // Outside a server line, HAProxy's maxconn limits the clients.
-    const stated = options
-      .find(keys)
-      .filter(({ key, parent }) => key !== "maxconn" || /server/.test(parent?.key ?? ""));
-    if (proxies.test(kind) && unique(stated.map(({ text }) => text)).length > 1) {
-      for (const option of stated) options.outcomes.set(option, "The value differs between targets");
+    const configured = options.find(keys).filter(applies);
+    if (proxies.test(kind) && unique(configured.map(({ text }) => text)).length > 1) {
+      options.reject(configured, "The value differs between targets");
       continue;
     }
     const value = options.read(
@@ -162,12 +165,10 @@ function readSettings({ kind, workload }: Member, options: StatedOptions): Setti
           ? parsed
           : undefined;
       },
-      stated,
+      configured,
     );
-    // A cache's memory is the total of its instances.
-    if (value !== undefined)
-      settings[setting] =
-        kind === "cache" && setting === "memoryBytes" ? Number(value) * (workload.sizes.instances ?? 1) : value;
+    const isTotal = setting === "rateLimitPerSecond" || (kind === "cache" && setting === "memoryBytes");
+    if (value !== undefined) settings[setting] = isTotal ? Number(value) * (workload.sizes.instances ?? 1) : value;
   }
   return settings;
 }
@@ -179,7 +180,7 @@ const sqlPoolKeys =
 /** Reads the pool size and the timeout of an application's calls. */
 function readClientLimits(
   member: Member,
-  options: StatedOptions,
+  options: WorkloadOptions,
   { singleCoreProcesses = 1 }: ImportedSizes,
 ): Backend[] {
   const candidates = options.find(/pool|conn|timeout|overflow/i).slice(0, 200);

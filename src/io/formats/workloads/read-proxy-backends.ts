@@ -3,8 +3,8 @@ import { parseYaml } from "./parse-yaml.ts";
 import { parseDurationMs } from "./quantities.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
-import type { Option, StatedOptions } from "./stated-options.ts";
 import type { Backend, SourceText, Workload } from "./workload.ts";
+import type { Option, WorkloadOptions } from "./workload-options.ts";
 import { collect, countAt, fieldsAt, textAt } from "./yaml-node.ts";
 
 export type HostResolver = (address: string) => readonly Workload[];
@@ -18,7 +18,7 @@ export const parseProxyMs = (text: string, key: string): number | undefined =>
 export const proxyTimeoutKeys = /^(?:(?:proxy|fastcgi|uwsgi|grpc)_read_timeout|timeout_server)$/;
 
 /** Reads the targets of NGINX or HAProxy, with their pools, weights, and timeouts. */
-export function readProxyBackends(options: StatedOptions, resolve: HostResolver): Backend[] {
+export function readProxyBackends(options: WorkloadOptions, resolve: HostResolver): Backend[] {
   const children = groupBy(options.find(/^weight$|timeout/), ({ parent }) =>
     parent?.key === "default_server" ? parent.parent : parent,
   );
@@ -45,8 +45,8 @@ export function readProxyBackends(options: StatedOptions, resolve: HostResolver)
       if (!/^(?:upstream|backend|listen)$/.test(key)) return [];
       const targets = resolve(server.text.split(" ")[key === "upstream" ? 0 : server.key === "server" ? 1 : 2] ?? "");
       return targets.map((target) => {
-        const stated = options.read(/^weight$/, parseWhole, inheritedBy(server)) ?? 1;
-        const weight = / (?:backup|down|disabled)(?: |$)/.test(server.text) ? 0 : stated / targets.length;
+        const configured = options.read(/^weight$/, parseWhole, inheritedBy(server)) ?? 1;
+        const weight = / (?:backup|down|disabled)(?: |$)/.test(server.text) ? 0 : configured / targets.length;
         return {
           target,
           targetGroup,

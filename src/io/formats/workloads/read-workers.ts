@@ -1,8 +1,8 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import { parseDurationMs } from "./quantities.ts";
-import { parseCount, type StatedOptions } from "./stated-options.ts";
 import type { Member } from "./workload-graph.ts";
+import { parseCount, type WorkloadOptions } from "./workload-options.ts";
 
 /** An application server or job runner, and the keys of its options. */
 interface Server {
@@ -24,12 +24,12 @@ const servers: readonly Server[] = [
   { program: /sidekiq/i, runsJobs: true, threads: /^(?:-c|(?:production_)?concurrency|SIDEKIQ_CONCURRENCY|RAILS_MAX_THREADS)$/ },
   { program: /dramatiq/i, runsJobs: true, processes: /^(?:-p|processes)$/, threads: /^(?:-t|threads)$/, defaultThreads: 8 },
   { program: /rq worker-pool/, runsJobs: true, processes: /^(?:-n|num_workers)$/ },
-  { program: /gunicorn/i, processes: /^(?:-w|workers|GUNICORN_(?:WORKERS|PROCESSES)|WEB_CONCURRENCY)$/,
-    threads: /^(?:threads|GUNICORN_THREADS)$/, timeout: /^(?:-t|timeout|GUNICORN_TIMEOUT)$/ },
+  { program: /gunicorn/i, processes: /^(?:-w|workers|\w*GUNICORN_(?:NUM_)?(?:WORKERS|PROCESSES)(?:_COUNT)?|WEB_CONCURRENCY)$/,
+    threads: /^(?:threads|\w*GUNICORN_THREADS)$/, timeout: /^(?:-t|timeout|GUNICORN_TIMEOUT)$/ },
   { program: /uvicorn|hypercorn|granian|sanic|fastapi run/i, model: "event-loop",
     processes: /^(?:-w|workers|(?:UVICORN|GRANIAN)_WORKERS|WEB_CONCURRENCY)$/ },
-  { program: /uwsgi/i, processes: /^(?:-p|processes|workers|UWSGI_(?:PROCESSES|WORKERS))$/,
-    threads: /^(?:threads|UWSGI_THREADS)$/, timeout: /^(?:-t|harakiri|UWSGI_HARAKIRI)$/ },
+  { program: /uwsgi/i, processes: /^(?:-p|processes|workers|\w*UWSGI_(?:PROCESSES|WORKERS)(?:_COUNT)?)$/,
+    threads: /^(?:threads|\w*UWSGI_THREADS)$/, timeout: /^(?:-t|harakiri|UWSGI_HARAKIRI)$/ },
   { program: /waitress/, threads: /^threads$/ },
   { program: /puma|rails s|^RAILS_/i, processes: /^(?:-w|workers|PUMA_WORKERS|WEB_CONCURRENCY)$/,
     threads: /^(?:-t|threads|(?:RAILS_|PUMA_)?MAX_THREADS)$/, defaultThreads: 5 },
@@ -47,11 +47,11 @@ export const startsServer = (command: string): boolean => servers.some(({ progra
 const parseLargest = (text: string): number | undefined =>
   parseCount(String(Math.max(...text.split(/[:,]/, 2).map(Number))));
 
-/** Reads the processes and threads of an application. If it states neither, the product's defaults apply. */
+/** Reads the processes and threads of an application. If it sets neither, the product's defaults apply. */
 export function readWorkers(
   { workload, tier }: Member,
   command: string,
-  options: StatedOptions,
+  options: WorkloadOptions,
 ): Pick<ImportedComponent, "sizes" | "settings"> {
   // A server and its job runner often share an image and variables. Another program's short flags mean other things.
   const names = [workload.image ?? "", ...options.all.map(({ key }) => key)];
@@ -72,9 +72,10 @@ export function readWorkers(
   // Gunicorn's other workers send heartbeats during a request, so only sync ones time out.
   const timesOut = !server?.program.test("gunicorn") || !(isAsync || (threads ?? 1) > 1 || pool.includes("gthread"));
   const timeoutMs = timesOut ? options.read(server?.timeout, parseDurationMs) : undefined;
+  if (!timesOut) options.reject(options.find(server?.timeout), "Limits only the requests of sync workers");
   const settings = server === undefined ? {} : { holdsWorkerWhileWaiting: !isAsync };
   if (processes === undefined && options.find(keys[0]).length > 0)
-    for (const option of options.find(keys[1])) options.outcomes.set(option, "The process count is unknown");
+    options.reject(options.find(keys[1]), "The process count is unknown");
   else if ((processes ?? threads) !== undefined || pool.endsWith(" solo")) {
     const count = pool.endsWith(" solo") ? 1 : (processes ?? 1);
     const workers = count * (isAsync ? 1 : (threads ?? server?.defaultThreads ?? 1));

@@ -17,7 +17,7 @@ const toKey = (name: string): string =>
         .replace(/(?<=[a-z])(?=[A-Z])|[-. ]+/g, "_")
         .toLowerCase();
 
-const limitWords =
+const limitNames =
   /(?:^|_)(?:max\w*|\w*limits?|\w*timeouts?|workers|threads?|processes|concurrency|parallel\w*|pool\w*|conn(?:ection)?s|partitions|shards|replicas|replication_factor|instances|rate|rps|qps|burst|quota|throttle|backlog|prefetch|retries|tries|weight|retention|mem(?:ory)?|heap|xmx|buffers|gomaxprocs|autoscale|minute|(?:batch|queue|cache)_size)(?:_|$)/i;
 const isSecretName = (name: string): boolean => /pass(?:w|$)|pwd|secret|token$|key$|auth$/i.test(name);
 
@@ -25,7 +25,7 @@ export const parseCount = (text: string): number | undefined =>
   /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
 
 /** A workload's options. It tracks which are read, so that the others can be listed. */
-export class StatedOptions {
+export class WorkloadOptions {
   /** In order of precedence: flags, configuration files, and variables, each from last to first. */
   readonly all: readonly Option[];
   /** The reason that each examined option isn't in the design, or null if it is. */
@@ -72,12 +72,16 @@ export class StatedOptions {
     return value;
   }
 
+  reject(options: readonly Option[], reason: string): void {
+    for (const option of options) this.outcomes.set(option, reason);
+  }
+
   /** Lists the options that couldn't be used, and the others that look like limits. */
   listUnread(): UnreadLimit[] {
     return this.all.toReversed().flatMap((option) => {
       const { name, key, text, at, isUnset } = option;
       const reason = this.outcomes.get(option);
-      const isLimit = limitWords.test(key) && !isSecretName(name) && (isUnset || /^(?:[\d.]*[1-9]|\$)/.test(text));
+      const isLimit = limitNames.test(key) && !isSecretName(name) && (isUnset || /^(?:[\d.]*[1-9]|\$)/.test(text));
       return reason || (reason === undefined && isLimit) ? [{ attribute: name, at, ...(reason && { reason }) }] : [];
     });
   }
@@ -149,7 +153,8 @@ function readStatements({ text, at: { file, line } }: SourceText): Option[] {
           at: { file, line: line + index },
           parent: blocks.at(-1),
         };
-        options.push(option, ...readPairs(option, name.endsWith("server") ? serverParameter : attribute, rest));
+        const pairs = readPairs(option, name.endsWith("server") ? serverParameter : attribute, rest);
+        options.push(option, ...(name.endsWith("_zone") ? [] : pairs));
         if (isSection) blocks.push(option);
         if (separator === "=" && parseCount(value)) constants.set(name, value);
         if (separator === ":" && rest === "" && !end) mappings.push({ indent, key: toKey(name) });
