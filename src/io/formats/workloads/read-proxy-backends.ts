@@ -31,12 +31,13 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
     text.replace(/^\w+:\/\/|[/$].*/g, ""),
   );
   // One connection carries every route to a target, so the longest timeout applies.
-  const settingsOf = (routes: readonly Option[] = []) => {
+  const settingsOf = (routes: readonly Option[]) => {
     const timeouts = routes
       .slice(0, 50)
       .map((route) => options.read(proxyTimeoutKeys, parseProxyMs, inheritedBy(route)));
     return timeouts.some(Boolean) ? { timeoutMs: Math.max(...timeouts.map((ms) => ms ?? nginxTimeoutMs)) } : {};
   };
+  const settingsByHost = new Map([...passes].map(([host, routes]) => [host, settingsOf(routes)]));
   const pooled = options
     .find(/^server(?:_template)?$/)
     .reverse()
@@ -51,12 +52,12 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
           target,
           targetGroup,
           weight,
-          settings: settingsOf(key === "upstream" ? passes.get(targetGroup) : [server]),
+          settings: key === "upstream" ? (settingsByHost.get(targetGroup) ?? {}) : settingsOf([server]),
         };
       });
     });
-  const direct = [...passes].flatMap(([host, routes]) =>
-    resolve(host).map((target) => ({ target, settings: settingsOf(routes) })),
+  const direct = [...settingsByHost].flatMap(([host, settings]) =>
+    resolve(host).map((target) => ({ target, settings })),
   );
   return [...pooled, ...direct];
 }
