@@ -1,10 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose variables have the same syntax.
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
-import { analyze, readDesign } from "#src/api/api.ts";
 import { redactSource } from "#src/io/import/redact-source.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
+import { analyze, readDesign } from "./api.ts";
 
 type Files = Readonly<Record<string, string>>;
 
