@@ -33,6 +33,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
   [runs("artisan (?:serve|octane:\\w+)"), server("Laravel")],
   [runs("catalina\\.sh"), { kind: "web-server", product: "Tomcat" }],
   [runs("next (?:start|dev)"), server("Next.js")],
+  [/(?:^|airflow )(?:webserver|api-server|run web)(?: |$)/, { kind: "service" }],
   [runs("phx\\.server"), server("Phoenix")],
   [
     /\b(?:rq ?worker|dramatiq|huey|arq|taskiq|resque|good_job|solid_queue|queue:(?:work|listen)|horizon|messenger:consume|jobs:work)\b/,

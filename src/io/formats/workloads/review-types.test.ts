@@ -75,6 +75,7 @@ describe("callers and targets", () => {
     ["acme/postgres-tuned", "postgres://main/app", "relational-database"],
     ["acme/base", "redis://main", "cache"],
     ["acme/elasticsearch-icu", "http://main:9200", "search-index"],
+    ["acme/rabbitmq-bridge", "http://main:7000", "service"],
     ["darthsim/imgproxy", "http://main:5001", "service"],
   ])("%s at %s is a %s", (image, url, kind) => {
     expect(read(`api: {build: ., environment: [MAIN_URL=${url}]}`, `main: {image: ${image}}`).kinds["main"]).toBe(kind);

@@ -16,7 +16,8 @@ import {
 } from "./workload-graph.ts";
 
 const webPorts: ReadonlySet<number> = new Set([80, 443, 3000, 4000, 5000, 8000, 8080, 50051]);
-const binaryProtocolKinds = /^(?:relational-database|read-replica|cache|stream|wide-column-store)$/;
+/** Types and products whose clients don't use HTTP. */
+const binaryProtocols = /relational-database|cache|stream|wide-column-store|MongoDB|RabbitMQ|NATS/;
 const workerNames = /worker|consumer|cron|beat|schedul|celery|sidekiq/i;
 
 /** Changes the types that ports, callers, and targets contradict, and returns those members. */
@@ -70,8 +71,12 @@ function findServiceEvidence(member: Member): string | undefined {
         (isHttp || exposure === undefined) &&
         (kind === "reverse-proxy" || hasTier(caller, "app", "worker"))
       );
+    if (tier === "telemetry")
+      return member.product !== undefined && hasWebPort && !targets.some((target) => target.tier === tier);
     const port = address?.port ?? (isHttp ? 80 : 0);
-    return isBackingService(member) && (webPorts.has(port) || (isHttp && binaryProtocolKinds.test(kind)));
+    return (
+      isBackingService(member) && (webPorts.has(port) || (isHttp && binaryProtocols.test(`${kind} ${member.product}`)))
+    );
   };
   const caller = activeCallers(member).find(sendsRequests);
   if (caller !== undefined) return `${caller.workload.name} sends requests to ${name}`;
