@@ -24,6 +24,13 @@ export const varyingUsersCaveat: LoadTestCaveat = createCaveat(
   "capacity",
 );
 
+export const varyingRateCaveat: LoadTestCaveat = createCaveat(
+  "varying-load",
+  "The request rate changed during the test, so the totals mix several loads.",
+  "rate",
+  "capacity",
+);
+
 /** Lists the limits of a reading, most serious first. Unknown values are NaN here, so that no comparison matches. */
 export function findCaveats(
   reading: Omit<LoadTestReading, "caveats">,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { seededRandom } from "#src/core/util/random.ts";
-import { readRun } from "#tests/support/load-test-outputs.ts";
+import { loadTestOutputs as outputs, readRun } from "#tests/support/load-test-outputs.ts";
 import { bySize, range } from "#tests/support/sample-size.ts";
 
 interface Load {
@@ -84,6 +84,61 @@ test("gives a step for each of two runs that were appended to one file", () => {
   const csv = generate(330, (second) => ({ rate: second < 30 ? 10 : second < 300 ? 0 : 20 }));
   expectRates(csv, [10, 20]);
   expect(readRun(csv)).toMatchObject({ completedPerSecond: null, caveats: { 0: { code: "joined-runs" } } });
+});
+
+const k6Output = (
+  vus: string,
+  ...scenarios: readonly string[]
+) => `${scenarios.map((line) => ` * a: ${line}`).join("\n")}
+  http_req_duration....: avg=21.79ms min=19.35ms med=20.98ms max=53.11ms
+  http_reqs............: 1198 99.625854/s
+  iteration_duration...: avg=21.95ms min=19.41ms med=21.13ms max=53.19ms
+  iterations...........: 1198 99.625854/s
+  vus..................: 2 ${vus}
+  vus_max..............: 30 min=30 max=30`;
+const progress = (isRamp: boolean, format: (seconds: number, total: number) => string) =>
+  [10, 20, 30, 40, 50].map((seconds) => format(seconds, seconds * (isRamp ? seconds : 50))).join("\n");
+const jmeterLine = (seconds: number, total: number) =>
+  `summary = ${total} in 00:00:${seconds} = ${total / seconds}/s Avg: 9 Min: 1 Max: 20 Err: 0`;
+
+test.each<[string, (isRamp: boolean) => string]>([
+  [
+    "k6's stages",
+    (isRamp) => k6Output("min=0 max=4", `Up to ${isRamp ? 200 : 100}.00 iterations/s for 12s over 1 stages`),
+  ],
+  [
+    "k6's scenarios",
+    (isRamp) =>
+      k6Output(
+        "min=1 max=4",
+        "50.00 iterations/s for 6s",
+        `150.00 iterations/s for 6s (startTime: ${isRamp ? 6 : 0}s)`,
+      ),
+  ],
+  ["k6's summary", (isRamp) => k6Output(isRamp ? "min=0 max=4" : "min=2 max=5")],
+  ["JMeter's totals", (isRamp) => progress(isRamp, jmeterLine)],
+  [
+    "JMeter's threads",
+    (isRamp) => progress(false, (at, total) => `summary + 500 Active: ${isRamp ? at : 9}\n${jmeterLine(at, total)}`),
+  ],
+  [
+    "Gatling's progress",
+    (isRamp) =>
+      progress(isRamp, (at, total) => `${at}s elapsed\n> Global (OK=${total} KO=0 )\n`) + outputs.gatlingOldConsole,
+  ],
+  [
+    "Gatling's table",
+    (isRamp) =>
+      progress(isRamp, (at, total) => `${at}s elapsed\n> Global | ${total.toLocaleString("en-US")} |\n`) +
+      outputs.gatlingConsole,
+  ],
+  ["Locust's spawn rate", (isRamp) => outputs.locustConsole.replace("5.00", isRamp ? "0.50" : "5.00")],
+  ["a short run", (isRamp) => generate(12, (second) => ({ rate: isRamp ? 10 * second + 5 : 60 }))],
+  ["a short run's users", (isRamp) => generate(12, (second) => ({ rate: 20, users: isRamp ? second + 1 : 8 }))],
+  ["paced users", (isRamp) => generate(60, (second) => ({ rate: isRamp ? second + 5 : 30, users: 8 }))],
+])("tells a ramp from a steady load by %s", (_source, write) => {
+  const varies = (isRamp: boolean) => readRun(write(isRamp)).caveats.some(({ code }) => code === "varying-load");
+  expect([varies(true), varies(false)]).toEqual([true, false]);
 });
 
 test("derives each step's mean from Locust's running totals", () => {

@@ -1,4 +1,4 @@
-import { createCaveat } from "./caveats.ts";
+import { createCaveat, varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { firstKnown, type RawReading, type RawRun, sumBy } from "./raw-run.ts";
 
 /** The load over time. Times are in milliseconds, in any order. */
@@ -91,6 +91,23 @@ const isOutperformed = (step: RawReading, other: RawReading, factor: number): bo
   firstKnown(other.rate) > firstKnown(step.rate) && meanOf(other) * factor < meanOf(step);
 
 /**
+ * Returns true if the requests in a fifth of a run differ from the mean by more than 20%, and by more than chance.
+ * @param totals the running total of requests at each time, in order
+ * @param users can send in lockstep, which moves one request each to another fifth
+ */
+export function hasRateChange(totals: readonly (readonly [time: number, requests: number])[], users = 0): boolean {
+  const [duration = 0, total = 0] = totals.at(-1) ?? [];
+  const totalAt = (time: number) => {
+    const index = totals.findIndex(([end]) => end >= time);
+    const [[start, before], [end, after]] = [totals[index - 1] ?? [0, 0], totals[index] ?? [duration, total]];
+    return before + ((after - before) * (time - start)) / (end - start || 1);
+  };
+  const mean = total / 5;
+  const counts = [0, 1, 2, 3, 4].map((at) => totalAt((duration * (at + 1)) / 5) - totalAt((duration * at) / 5));
+  return counts.some((count) => Math.abs(count - mean) > Math.max(0.2 * mean, 4 * Math.sqrt(mean), users));
+}
+
+/**
  * Finds the periods of steady load: by the number of users if it has steps, or else by the request rate.
  * @param measure returns the reading of a period
  */
@@ -102,7 +119,7 @@ export function findSteps(
   // Bins are whole seconds, as many timestamps are, and have at least 5 requests on average.
   const width = 1000 * Math.ceil((to - from) / 1000 / Math.min(maxBins, total / 5));
   const bins = Math.floor((to - from) / width);
-  if (!(width > 0 && bins >= 15)) return { steps: [], caveats: [] };
+  if (!(width > 0 && bins >= 6)) return { steps: [], caveats: [] };
   const binOf = (time: number) => Math.floor((time - from) / width);
   const rates = new Float64Array(bins);
   const users = new Float64Array(bins).fill(Number.NaN);
@@ -112,6 +129,29 @@ export function findSteps(
   userTimes.forEach((time, index) => {
     users[binOf(time)] = Math.max(users[binOf(time)] || 0, userCounts[index] ?? 0);
   });
+  // This finds a ramp in a run that's too short for steps, or whose number of users is constant.
+  const checkTrend = () => {
+    let sent = 0;
+    // The first and last bins with requests can be partial.
+    const totals = [...rates.slice(1, rates.findLastIndex(Boolean))].map((count, at) => {
+      sent += count;
+      return [at + 1, sent] as const;
+    });
+    const levels = [...users].filter(Boolean);
+    const peak = Math.max(0, ...levels);
+    const isRising = levels.every((level, at) => level >= (levels[at - 1] ?? 0));
+    const isRamped = isRising && sumBy(levels, (level) => level + 1) < 0.8 * peak * levels.length;
+    const byUsers = { steps: [], caveats: isRamped ? [varyingUsersCaveat] : [] };
+    if (!hasRateChange(totals, peak)) return byUsers;
+    // With constant users, a change in latency also changes the rate.
+    const fifths = [0, 1, 2, 3, 4].map((at) =>
+      measure(from + (at * (to - from)) / 5, from + ((at + 1) * (to - from)) / 5),
+    );
+    const [low = {}, , , , high = {}] = fifths.sort((a, b) => firstKnown(a.rate) - firstKnown(b.rate));
+    const isSlowdown = isOutperformed(low, high, Math.sqrt(firstKnown(high.rate) / firstKnown(low.rate)));
+    return isSlowdown ? byUsers : { steps: [], caveats: [varyingRateCaveat] };
+  };
+  if (bins < 15) return checkTrend();
   const minBins = Math.max(5, 10_000 / width, 0.03 * bins);
   const coverageOf = (plateaus: readonly Plateau[]) =>
     plateaus.reduce((sum, { start, end }) => sum + end - start, 0) / bins;
@@ -131,7 +171,7 @@ export function findSteps(
   const isPaced = byRate.length > 1 && !rateSteps.some((a) => rateSteps.some((b) => isOutperformed(a, b, 1.1)));
   const usesUsers = coverageOf(byUsers) >= 0.3 && (byUsers.length > Math.max(1, byRate.length - 1) || !isPaced);
   const plateaus = usesUsers ? byUsers : byRate;
-  if (plateaus.length === 1 && coverageOf(plateaus) >= 0.9) return { steps: [], caveats: [] };
+  if (plateaus.length === 1 && coverageOf(plateaus) >= 0.9) return checkTrend();
   const steps = (usesUsers ? measureAll(byUsers) : rateSteps).filter(
     (step, index, all) => isBalanced(step) && !all.slice(index).some((later) => isOutperformed(step, later, 2)),
   );

@@ -1,5 +1,7 @@
 import { asRecord, asString, type JsonRecord } from "../import/json-source.ts";
+import { varyingRateCaveat } from "./caveats.ts";
 import { signatures } from "./detect-load-test.ts";
+import { hasRateChange } from "./find-steps.ts";
 import { firstKnown, LoadTestError, type RawReading, type RawRun, readLatency } from "./raw-run.ts";
 import { itemForRun, maxRuns, SampleLog } from "./sample-log.ts";
 import { jsonRecordsOf, linesOf, toNumber } from "./scan-text.ts";
@@ -9,7 +11,7 @@ function createRun() {
   const log = new SampleLog();
   let users = 0;
   return {
-    addRequest(start: number, end: number, hasFailed: boolean, name = ""): void {
+    addRequest(start: number, end: number, hasFailed: boolean | null, name = ""): void {
       log.add(start, end - start, hasFailed, name);
       log.addUsers(end, users);
     },
@@ -35,7 +37,7 @@ export function readGatlingLog(text: string): readonly RawRun[] {
     const name = cells.findLastIndex((cell, at) => at < status && !isTime(cell));
     const times = status - name > 2 ? cells.slice(name + 1, status).map(Number) : [];
     const run = itemForRun(runs, index, createRun);
-    run.addRequest(Math.min(...times), Math.max(...times), cells[status] === "KO", cells[name]);
+    run.addRequest(Math.min(...times), Math.max(...times), status < 0 ? null : cells[status] === "KO", cells[name]);
   }
   return runs.map((run) => run.summarize());
 }
@@ -144,17 +146,23 @@ export function readGatlingStats(text: string): readonly RawRun[] {
 
 /** Reads rows such as "> mean response time 12 (OK=11 KO=30)" and "> mean response time (ms) | 12 | 11 | 30". */
 export function readGatlingConsole(text: string): readonly RawRun[] {
-  const summaries = text
-    .split(/(?=> request count [|\d])/, 2 * maxRuns)
-    .filter((summary) => summary.startsWith("> request count"));
-  return summaries.map((summary) =>
-    toReading("count (?:sec|rps.) mean.response min.response 50th 90th 95th 99th max.response", (name, column) => {
+  const parts = text.replace(/(?<=\d),(?=\d{3})/g, "").split(/(?=> request count [|\d])/, 2 * maxRuns);
+  const progress = /\b(\d+)s elapsed[^>]{0,999}> Global (?:\| |\(OK=)(\d+)(?: KO=(\d+))?/g;
+  return parts.flatMap((summary, index) => {
+    if (!summary.startsWith("> request count")) return [];
+    const reports = [...(parts[index - 1] ?? "").matchAll(progress)];
+    const totals = reports.map(
+      ([, seconds, count, failed = 0]) => [Number(seconds), Number(count) + Number(failed)] as const,
+    );
+    const names = "count (?:sec|rps.) mean.response min.response 50th 90th 95th 99th max.response";
+    const reading = toReading(names, (name, column) => {
       const row = new RegExp(
         `> [^\\d\\n]{0,30}${name}[^\\d\\n|]{0,30}[| ]+([\\d,.]+)[ |(OK=]+([\\d,.-]+)[ |KO=]+([\\d,.-]+)`,
       );
       return toNumber(
         row.exec(summary.slice(0, 3000))?.[["", "total", "ok", "ko"].indexOf(column)]?.replaceAll(",", ""),
       );
-    }),
-  );
+    });
+    return { ...reading, caveats: hasRateChange(totals) ? [varyingRateCaveat] : [] };
+  });
 }

@@ -1,8 +1,10 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { decodeEntities } from "../formats/drawio/html-to-text.ts";
 import { asRecord } from "../import/json-source.ts";
-import { createCaveat } from "./caveats.ts";
+import { createCaveat, varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { headerlessRows, signatures } from "./detect-load-test.ts";
+import { hasRateChange } from "./find-steps.ts";
 import { type RawRun, readLatency } from "./raw-run.ts";
 import { groupReportRows } from "./read-report-table.ts";
 import { type Row, readTable } from "./read-table.ts";
@@ -30,7 +32,7 @@ function createRun() {
       else {
         const hasFailed = /^(?:false|falsch|faux|falso|0)$/i.test(success);
         const isReadable = hasFailed || /^(?:true|wahr|vrai|verdadero|vero|1)$/i.test(success);
-        logs[type].add(time, isReadable ? elapsed : Number.NaN, hasFailed, label);
+        logs[type].add(time, elapsed, isReadable ? hasFailed : null, label);
         // JMeter counts the threads when a sample ends.
         if (isReadable) logs[type].addUsers(time + elapsed, threads);
       }
@@ -53,7 +55,8 @@ function readRows(rows: Iterable<Row>): readonly RawRun[] {
       time: row.time("timestamp"),
       elapsed: row.integer("elapsed"),
       label: row.text("label"),
-      success: row.text("success"),
+      // In a broken row, 0 or 1 can come from another column.
+      success: row.isMisaligned() ? row.text("success").replace(/\d/, "") : row.text("success"),
       threads: row.integer("allthreads"),
     };
     // Subresults follow their parent, start before it ends, and have its label with a number.
@@ -78,10 +81,11 @@ export const readJmeterCsv = (text: string): readonly RawRun[] => readRows(readT
 /** The columns are configurable, but their order is fixed. The thread count is known only with the default columns. */
 export function readJmeterRows(text: string): readonly RawRun[] {
   const nameColumns = (cells: readonly string[]) => {
-    const columns = ["timestamp", "elapsed", "label", "responsecode", "responsemessage"];
+    const columns = ["timestamp", "elapsed", "label", "responsecode", "responsemessage", "threadname", "datatype"];
     const success = cells.findIndex((cell, index) => index > 2 && /^\s*(?:true|false)\s*$/i.test(cell));
     columns[success] = "success";
-    if (success === 7 && cells.length >= 16) columns[12] = "allthreads";
+    if (success === 7 && cells.length >= 16)
+      Object.assign(columns, { 8: "failuremessage", 12: "allthreads", 13: "url" });
     return columns;
   };
   return readRows(readTable(text, { firstRow: headerlessRows.jmeterRows, nameColumns }));
@@ -92,7 +96,7 @@ export function readJmeterXml(text: string): readonly RawRun[] {
   const runs: ReturnType<typeof createRun>[] = [];
   let [run, depth, requestDepth] = [-1, 0, 0];
   for (const [, slash, name, attributes = ""] of text.matchAll(
-    /<(\/?)(httpSample|sample|testResults)(?=[\s>])([^<>]*)>/g,
+    /<(\/?)(httpSample|sample|testResults)(?=[\s>])((?:="[^"]{0,9999}"(?=[\s/>])|[^<>]){0,9999})/g,
   )) {
     if (name === "testResults") {
       if (slash === "") [run, depth, requestDepth] = [run + 1, 0, 0];
@@ -133,14 +137,21 @@ export function readJmeterStatistics(text: string): readonly RawRun[] {
 
 /** The summarizer prints running totals, so a run's result is the last line before the count starts again. */
 export function readJmeterConsole(text: string): readonly RawRun[] {
-  const pattern = /summary = (\d+) in \S+ = ([\d.,]+)\/s Avg: (\d+) Min: (\d+) Max: (\d+) Err: (\d+)/g;
-  return [...text.matchAll(pattern)]
-    .map((match) => match.map((value) => Number(value.replace(",", "."))))
-    .filter(([, requests = 0], index, all) => requests > (all[index + 1]?.[1] ?? 0))
-    .map(([, requests = 0, rate = 0, mean = 0, min = 0, max = 0, failures = 0]) => ({
-      requests,
-      rate,
-      failures,
-      latency: { mean, min, max },
-    }));
+  const pattern =
+    /(?:Active: (\d+).*\n.*)?summary = (\d+) in \S+ = ([\d.,]+)\/s Avg: (\d+) Min: (\d+) Max: (\d+) Err: (\d+)/g;
+  const lines = [...text.matchAll(pattern)].map((match) => match.map((value = "") => Number(value.replace(",", "."))));
+  let start = 0;
+  return lines.flatMap(([, , requests = 0, rate = 0, mean = 0, min = 0, max = 0, failures = 0], index) => {
+    if (requests <= (lines[index + 1]?.[2] ?? 0)) return [];
+    const own = lines.slice(start, index + 1);
+    start = index + 1;
+    const peak = own.reduce((most, [, active = 0]) => Math.max(most, active), 0);
+    const totals = own.map(([, , count = 0, perSecond = 0]) => [count / perSecond, count] as const);
+    const secondsAt = (at: number) => totals[at]?.[0] ?? 0;
+    // The last line has no active threads.
+    const threadSeconds = sumBy(own, ([, active], at) => (active || peak) * (secondsAt(at) - secondsAt(at - 1)));
+    const isRamped = threadSeconds < 0.9 * peak * secondsAt(own.length - 1);
+    const caveats = hasRateChange(totals, peak) ? [varyingRateCaveat] : isRamped ? [varyingUsersCaveat] : [];
+    return { requests, rate, failures, latency: { mean, min, max }, caveats };
+  });
 }

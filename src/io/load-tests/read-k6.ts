@@ -1,7 +1,7 @@
 import { asRecord, asRecords, asString } from "../import/json-source.ts";
-import { varyingUsersCaveat } from "./caveats.ts";
+import { varyingRateCaveat, varyingUsersCaveat } from "./caveats.ts";
 import { signatures } from "./detect-load-test.ts";
-import { firstKnown, isFailureStatus, LoadTestError, type RawRun, readLatency } from "./raw-run.ts";
+import { firstKnown, isFailureStatus, LoadTestError, type RawRun, readLatency, sumBy } from "./raw-run.ts";
 import { readTable } from "./read-table.ts";
 import { itemForRun, SampleLog } from "./sample-log.ts";
 import { findNumber, jsonRecordsOf, linesOf, parseDate, parseDuration, toNumber } from "./scan-text.ts";
@@ -9,12 +9,34 @@ import { findNumber, jsonRecordsOf, linesOf, parseDate, parseDuration, toNumber 
 /** The values of each metric and submetric, such as "http_req_duration{name:login}". */
 type Metrics = Map<string, Readonly<Record<string, unknown>>>;
 
-/** Only arrival-rate executors drop iterations under load, or leave many of their virtual users idle. */
-function inferLoop(dropped: number, peakUsers: number, allocatedUsers: number): NonNullable<RawRun["loop"]> | null {
-  return dropped > 0 ? "open" : peakUsers >= 0.9 * allocatedUsers ? "closed" : null;
+/** A scenario in the console's header. Times are in seconds, and `rate` is the peak, or NaN in a closed loop. */
+type Scenario = Readonly<Record<"rate" | "start" | "end", number> & { hasStages: boolean }>;
+
+function parseScenario(line: string): Scenario {
+  const start = parseDuration(/startTime: ([\w.]+)/.exec(line)?.[1]) / 1000 || 0;
+  const end = start + parseDuration(/ for (\S+)/.exec(line)?.[1]) / 1000;
+  return { rate: findNumber(line, / ([\d.]+) iterations\/s/), start, end, hasStages: line.includes(": Up to ") };
 }
 
-function summarizeMetrics(metrics: Metrics, knownLoop?: RawRun["loop"]): RawRun {
+/** The header omits the stages, so this compares the iterations with those of a run that stays at the peak rate. */
+function hasRateStages(scenarios: readonly Scenario[], iterations: number): boolean {
+  const rateAt = (time: number) => sumBy(scenarios, ({ rate, start, end }) => (start <= time && time < end ? rate : 0));
+  const peak = Math.max(...scenarios.map(({ start }) => rateAt(start)));
+  const planned = sumBy(scenarios, ({ rate, start, end }) => rate * (end - start));
+  const total = scenarios.some(({ hasStages }) => hasStages) ? iterations || 0 : planned;
+  return scenarios.length > 0 && total < 0.9 * peak * Math.max(...scenarios.map(({ end }) => end));
+}
+
+/** Only arrival-rate executors drop iterations under load, or leave many of their virtual users idle. */
+function inferLoop(
+  dropsUnderLoad: boolean,
+  peakUsers: number,
+  allocatedUsers: number,
+): NonNullable<RawRun["loop"]> | null {
+  return dropsUnderLoad ? "open" : peakUsers >= 0.9 * allocatedUsers ? "closed" : null;
+}
+
+function summarizeMetrics(metrics: Metrics, seconds: number, scenarios: readonly Scenario[] = []): RawRun {
   const get = (metric: string, ...keys: readonly string[]) =>
     firstKnown(...keys.map((key) => toNumber(metrics.get(metric)?.[key])));
   const duration = ["http_req_duration", "grpc_req_duration"].find((name) => metrics.has(name));
@@ -24,9 +46,10 @@ function summarizeMetrics(metrics: Metrics, knownLoop?: RawRun["loop"]): RawRun 
     );
   const latencyOf = (tags: string) =>
     readLatency("avg min med p(90) p(95) p(99) max", (key) => get(duration + tags, key, key.replace(/[()]/g, "")));
+  const rateOf = (metric: string) => firstKnown(get(metric, "rate"), get(metric, "count") / seconds);
   const readingOf = (tags: string) => ({
     requests: firstKnown(get(`http_reqs${tags}`, "count"), get(duration + tags, "count")),
-    rate: get(`http_reqs${tags}`, "rate"),
+    rate: rateOf(`http_reqs${tags}`),
     // "passes" counts the requests for which "failed" is true.
     failures: get(`http_req_failed${tags}`, "passes", "matches"),
     errorRate: get(`http_req_failed${tags}`, "rate", "value"),
@@ -35,13 +58,25 @@ function summarizeMetrics(metrics: Metrics, knownLoop?: RawRun["loop"]): RawRun 
   const total = readingOf("");
   const droppedCount = get("dropped_iterations", "count") || 0;
   const users = get("vus", "max", "value");
-  const loop = knownLoop ?? inferLoop(droppedCount, users, get("vus_max", "max", "value"));
-  const dropped = loop === "open" ? droppedCount / (droppedCount + get("iterations", "count")) : 0;
-  // Little's law gives the mean number of active users.
-  const meanUsers = (get("iterations", "rate") * get("iteration_duration", "avg")) / 1000;
-  const isRamped = loop === "closed" && meanUsers < 0.8 * users && get("vus", "min") < users;
+  const [minUsers, iterations] = [get("vus", "min"), droppedCount + get("iterations", "count")];
+  // Little's law gives the number of active users.
+  const usersAt = (statistic: string) => (rateOf("iterations") * get("iteration_duration", statistic)) / 1000;
+  // Iteration-based executors drop what remains at `maxDuration`. Their users are never idle before the end.
+  const isAlwaysBusy = usersAt("avg") > 0.95 * users && minUsers === firstKnown(get("vus", "value"), users);
+  const open = scenarios.filter(({ rate }) => rate >= 0);
+  const inferred = inferLoop(droppedCount > 0 && !isAlwaysBusy, users, get("vus_max", "max", "value"));
+  const loop = open.length % scenarios.length === 0 ? (open.length > 0 ? "open" : "closed") : inferred;
+  const dropped = loop === "open" ? droppedCount / iterations : 0;
+  // At a constant rate, the fastest and slowest iterations bound the number of active users.
+  const isOutOfBounds = minUsers < Math.floor(usersAt("min")) || users > Math.ceil(1.2 * usersAt("max"));
+  const isRamped = scenarios.some((scenario) => scenario.hasStages && !open.includes(scenario))
+    ? minUsers !== users && !(usersAt("avg") >= 0.9 * users)
+    : loop === "closed"
+      ? minUsers < users && usersAt("avg") < 0.8 * users
+      : open.length === 0 && isOutOfBounds && users > 1.25 * usersAt("avg") + 1;
   return {
     ...total,
+    seconds,
     loop,
     users,
     dropped,
@@ -51,11 +86,11 @@ function summarizeMetrics(metrics: Metrics, knownLoop?: RawRun["loop"]): RawRun 
       const [, tags, name] = /^\w+_req_duration(\{(?:name|url|endpoint|group|scenario):+(.+)\})$/.exec(key) ?? [];
       return tags && name ? { ...readingOf(tags), name } : [];
     }),
-    caveats: isRamped ? [varyingUsersCaveat] : [],
+    caveats: hasRateStages(open, iterations) ? [varyingRateCaveat] : isRamped ? [varyingUsersCaveat] : [],
   };
 }
 
-/** Reads the JSON of `handleSummary`, which nests each metric's `values`, and of `--summary-export`, which doesn't. */
+/** Reads the JSON of `handleSummary`, of `--summary-export`, and of `--new-machine-readable-summary`. */
 export function readK6Summary(text: string): readonly RawRun[] {
   return [...jsonRecordsOf(text, signatures.k6Summary)].map((summary) => {
     const metrics = summary["metrics"] ?? asRecord(summary["results"])["metrics"] ?? summary;
@@ -63,17 +98,13 @@ export function readK6Summary(text: string): readonly RawRun[] {
       ? asRecords(metrics).map((metric) => [asString(metric["name"]), metric] as const)
       : Object.entries(asRecord(metrics));
     const values = entries.map(([name, metric]) => [name, asRecord(asRecord(metric)["values"] ?? metric)] as const);
-    const seconds = firstKnown(toNumber(asRecord(summary["state"])["testRunDurationMs"]) / 1000);
-    return { ...summarizeMetrics(new Map(values)), seconds };
+    const seconds = toNumber(asRecord(summary["state"])["testRunDurationMs"]) / 1000;
+    return summarizeMetrics(new Map(values), firstKnown(seconds, toNumber(asRecord(summary["config"])["duration"])));
   });
 }
 
 export function readK6Console(text: string): readonly RawRun[] {
-  const createRun = () => ({
-    metrics: new Map() as Metrics,
-    seen: new Set<string>(),
-    loops: new Set<"open" | "closed">(),
-  });
+  const createRun = () => ({ metrics: new Map() as Metrics, seen: new Set<string>(), scenarios: [] as Scenario[] });
   const runs: ReturnType<typeof createRun>[] = [];
   let run = itemForRun(runs, 0, createRun);
   let [parent, metric, isInGroup] = ["", "", false];
@@ -86,8 +117,8 @@ export function readK6Console(text: string): readonly RawRun[] {
     const isResult = name !== undefined && line.includes("..:");
     if (isStart ? run.seen.size > 0 : isResult && run.seen.has(name)) run = itemForRun(runs, runs.length, createRun);
     if (isResult) run.seen.add(name);
-    if (/^ ?\* .*iterations\/s/.test(line)) run.loops.add("open");
-    else if (/^ ?\* .*(?:looping VUs|iterations (?:for each|shared))/.test(line)) run.loops.add("closed");
+    if (run.scenarios.length < 100 && /^ ?\* .*(?:looping VUs|iterations(?:\/s| for each| shared))/.test(line))
+      run.scenarios.push(parseScenario(line));
     parent = name ?? parent;
     if (name ?? tags) metric = name ?? `${parent}{${tags}}`;
     // A threshold, which is on the line after its metric, can have a percentile that the summary omits.
@@ -95,8 +126,8 @@ export function readK6Console(text: string): readonly RawRun[] {
     if (found !== undefined) run.metrics.set(metric, { ...run.metrics.get(metric), ...parseValues(found) });
   }
   const complete = runs.filter(({ seen }) => seen.has("http_req_duration") || seen.has("grpc_req_duration"));
-  return (complete.length > 0 ? complete : runs).map(({ metrics, loops }) =>
-    summarizeMetrics(metrics, loops.size === 1 ? [...loops][0] : undefined),
+  return (complete.length > 0 ? complete : runs).map(({ metrics, scenarios }) =>
+    summarizeMetrics(metrics, Number.NaN, scenarios),
   );
 }
 
@@ -115,25 +146,29 @@ function parseValues(text: string): Readonly<Record<string, number>> {
 /** Collects the points of one run. k6 writes a point for each metric of a request, when the response ends. */
 function createPointLog() {
   const log = new SampleLog({ stampsEnd: true, hasHeartbeat: true });
-  const totals = { iterations: 0, dropped_iterations: 0, vus_max: Number.NaN };
+  const totals = { iterations: 0, dropped_iterations: 0, vus_max: Number.NaN, drops: 0 };
   return {
-    add(metric: string, time: number, value: number, tag: (name: string) => string): void {
+    add(metric: string, time: number, value: number, tag: (name: string) => string, isMisaligned = false): void {
+      if (metric === "dropped_iterations") totals.drops += 1;
       if (metric === "vus") log.addUsers(time, value);
       else if (metric === "vus_max") totals.vus_max = value;
       else if (metric === "iterations" || metric === "dropped_iterations") totals[metric] += value;
       else {
         const [expected, status] = [tag("expected_response").toLowerCase(), toNumber(tag("status"))];
         const hasBadStatus = metric === "grpc_req_duration" ? status > 0 : status >= 0 && isFailureStatus(status);
-        const hasFailed = expected === "" ? hasBadStatus : expected === "false";
+        const hasResult = status >= 0 || (expected === "" && !isMisaligned);
+        const hasFailed = /^(?:true|false)$/.test(expected) ? expected === "false" : hasResult ? hasBadStatus : null;
         log.add(time, value, hasFailed, `${tag("method")} ${tag("name") || tag("url")}`);
       }
     },
     summarize(): RawRun {
       const run = log.summarize();
-      const { iterations, dropped_iterations: droppedCount, vus_max: allocated } = totals;
+      const { iterations, dropped_iterations: unsent, vus_max: allocated, drops } = totals;
+      // Arrival-rate executors drop one iteration at a time. The others drop all that remain, once per user at most.
+      const droppedCount = drops < unsent && drops <= allocated ? 0 : unsent;
       const dropped = droppedCount / (droppedCount + iterations);
       const offered = droppedCount > 0 ? log.size / firstKnown(run.seconds) / (1 - dropped) : Number.NaN;
-      return { ...run, dropped, offered, loop: inferLoop(droppedCount, firstKnown(run.users), allocated) };
+      return { ...run, dropped, offered, loop: inferLoop(droppedCount > 0, firstKnown(run.users), allocated) };
     },
   };
 }
@@ -147,7 +182,8 @@ export function readK6Csv(text: string): readonly RawRun[] {
     const metric = row.text("metricname").toLowerCase();
     if (!usedMetric.test(metric)) continue;
     const log = itemForRun(logs, row.run, createPointLog);
-    log.add(metric, row.time("timestamp"), row.number("metricvalue"), (name) => row.text(name.replace("_", "")));
+    const tag = (name: string) => row.text(name.replace("_", ""));
+    log.add(metric, row.time("timestamp"), row.number("metricvalue"), tag, row.isMisaligned());
   }
   return logs.flatMap((log) => log.summarize());
 }

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { seededRandom } from "#src/core/util/random.ts";
 import { encodeGatlingLog, loadTestOutputs as outputs, readRun, readRuns } from "#tests/support/load-test-outputs.ts";
+import { bySize, range } from "#tests/support/sample-size.ts";
 import { identifyFile } from "../files/identify-file.ts";
 import { openFiles } from "../open-file.ts";
 import { cleanLabel } from "./clean-label.ts";
@@ -173,6 +175,73 @@ describe("changed files", () => {
   });
 });
 
+describe("unquoted text in failed rows", () => {
+  const header =
+    "timeStamp,elapsed,label,responseCode,responseMessage,threadName,dataType,success,failureMessage,bytes,sentBytes,grpThreads,allThreads,URL,Latency,IdleTime,Connect\n";
+  const jmeterRow = "TIME,20,List,STATUS,@,Users @,text,RESULT,@,1200,120,5,5,http://shop.test/@,18,0,1";
+  const tableOf = (row: string, textOf: () => string) =>
+    range(40)
+      .map((index) =>
+        row
+          .replace("TIME", `${1_735_725_600_001 + 50 * index}`)
+          .replace("STATUS", index % 20 ? "200" : "503")
+          .replace("RESULT", `${index % 20 > 0}`)
+          .replace(/@/g, () => (index % 20 ? "" : textOf())),
+      )
+      .join("\n");
+  const layouts = [
+    ["JMeter", header, jmeterRow],
+    ["JMeter's label", header, jmeterRow.replaceAll("@", "").replace("List", "@")],
+    ["JMeter without a header", "", jmeterRow],
+    [
+      "k6",
+      "metric_name,timestamp,metric_value,error,error_code,expected_response,method,name,status\n",
+      "http_req_duration,TIME,20,@,,RESULT,GET,/a@,STATUS",
+    ],
+    ["vegeta", "", "TIME000000,STATUS,20000000,0,2,@,b2s=,,1,GET,http://shop.test/,"],
+  ];
+
+  test.each(layouts)("realigns %s", (_layout, start, row) => {
+    const { users } = readRun(start + tableOf(row, () => "Busy"));
+    for (const text of [
+      "Busy, try later",
+      "got 1,2,3",
+      "Busy\n\n at line 3, retry",
+      '"Busy',
+      '"Busy" now, 5" disk',
+      "a,b,true,c",
+    ])
+      expect(readRun(start + tableOf(row, () => text)), text).toMatchObject({ requests: 40, errorRate: 0.05, users });
+  });
+
+  test.each(layouts)("never lowers the error rate of %s", (_layout, start, row) => {
+    const random = seededRandom(3);
+    const pieces = [",", ",", '"', "\n", "busy", "7", " "];
+    for (const _run of range(bySize({ small: 20, full: 1000 }))) {
+      const text =
+        start +
+        tableOf(row, () =>
+          range(4)
+            .map(() => pieces[random.below(pieces.length)])
+            .join(""),
+        );
+      expect([0.05, null], text).toContain(readRun(text).errorRate);
+    }
+  });
+
+  test("has no error rate if a result is lost, unless the file was only cut off", () => {
+    const run = readRun(outputs.gatlingLog.replace("cart", "ca\nrt"));
+    expect([run.errorRate, codesOf(run)]).toEqual([null, expect.arrayContaining(["unknown-errors"])]);
+    expect(readRun(outputs.jmeterAggregate.replaceAll(".", ",")).errorRate).toBeNull();
+    expect(readRun(`${outputs.jmeterCsv}\n1700000011000,12,ho`).errorRate).toBe(0.25);
+  });
+
+  test("reads a comma in a report's label, and markup in an XML attribute", () => {
+    expect(readRun(outputs.locustStats.replaceAll('"', ""))).toEqual(readRun(outputs.locustStats));
+    expect(readRun(outputs.jmeterXml.replaceAll(' s="false"', ' rm="<b>Busy</b>"$&')).errorRate).toBe(0.25);
+  });
+});
+
 describe("caveats", () => {
   test.each<[string, string, readonly string[]]>([
     ["a backlog", outputs.wrk2, ["overloaded"]],
@@ -190,6 +259,39 @@ describe("caveats", () => {
     ],
   ])("describes %s", (_case, text, expected) => {
     expect(codesOf(readRun(text))).toEqual(expected);
+  });
+
+  test("computes the rate of k6's machine-readable summary", () => {
+    const metrics = [
+      { name: "http_reqs", values: { count: 6000 } },
+      { name: "http_req_duration", values: { avg: 24 } },
+    ];
+    expect(readRun(JSON.stringify({ config: { duration: 60 }, results: { metrics } })).completedPerSecond).toBe(100);
+  });
+
+  test.each([
+    [24.6, "closed", null],
+    [20, "open", expect.closeTo(1665.5, 0)],
+  ])("tells k6's executors apart by idle time, if iterations take %d ms", (avg, loop, offeredPerSecond) => {
+    const [count, vus] = [
+      { count: 1459, rate: 121.5 },
+      { value: 3, min: 3, max: 3 },
+    ];
+    const metrics = {
+      http_req_duration: { avg },
+      iteration_duration: { avg },
+      http_reqs: count,
+      iterations: count,
+      dropped_iterations: { count: 18_541 },
+      vus,
+      vus_max: vus,
+    };
+    expect(readRun(JSON.stringify({ metrics }))).toMatchObject({ loop, offeredPerSecond });
+  });
+
+  test("reads k6's samples as a closed loop if it drops all iterations at once", () => {
+    const drop = (count: number) => `\ndropped_iterations,1700000010,${count},,,,`;
+    expect([drop(9), drop(1).repeat(9)].map((rows) => readRun(outputs.k6Csv + rows).loop)).toEqual(["closed", "open"]);
   });
 
   test("gives the offered rate of an open loop", () => {

@@ -8,7 +8,12 @@ const totalName = /^(?:Aggregated|Total)$/;
 
 /** Locust prints its statistics every few seconds, and a table of percentiles after the last time. */
 export function readLocustConsole(text: string): readonly RawRun[] {
-  const createRun = () => ({ rows: new Map<string, RawReading>(), users: new Set<number>(), columns: [] as string[] });
+  const createRun = () => ({
+    rows: new Map<string, RawReading>(),
+    users: new Set<number>(),
+    columns: [] as string[],
+    rampSeconds: 0,
+  });
   const runs: ReturnType<typeof createRun>[] = [];
   let run = itemForRun(runs, 0, createRun);
   for (const rawLine of linesOf(text)) {
@@ -22,6 +27,8 @@ export function readLocustConsole(text: string): readonly RawRun[] {
     const isNewRun = name === "" ? users > 0 : requests < firstKnown(run.rows.get(name)?.requests);
     if (run.columns.length > 0 ? isNewRun || name !== "" : isNewRun && name !== "")
       run = itemForRun(runs, runs.length, createRun);
+    if (users > 0) run.rampSeconds = users / findNumber(line, / rate (?:of )?([\d.]+)/);
+    else if (line.includes("Resetting stats") && run.rows.size === 0) run.rampSeconds = 0;
     if (users > 0) run.users.add(users);
     else if (name !== "") run.rows.set(name, { name, requests, failures, rate, latency: { mean, min, p50, max } });
     else if (/ 50% .*9\d%/.test(line)) run.columns = line.match(/[\d.]+(?=%)|reqs/g) ?? [];
@@ -34,13 +41,16 @@ export function readLocustConsole(text: string): readonly RawRun[] {
       if (row) run.rows.set(cells.join(" "), { ...row, latency: { ...tail, ...Object.fromEntries(known) } });
     }
   }
-  return runs.flatMap(({ rows, users }) => {
+  return runs.flatMap(({ rows, users, rampSeconds }) => {
     const endpoints = [...rows.values()].filter(({ name = "" }) => !totalName.test(name));
+    const total = rows.get("Aggregated") ?? rows.get("Total") ?? (endpoints.length === 1 ? endpoints[0] : undefined);
+    // The first users start at once.
+    const isRamped = rampSeconds - 1 > (0.2 * firstKnown(total?.requests)) / firstKnown(total?.rate);
     return {
-      ...(rows.get("Aggregated") ?? rows.get("Total") ?? (endpoints.length === 1 && endpoints[0])),
+      ...total,
       endpoints,
       users: [...users].reduce((peak, count) => Math.max(peak, count), 0),
-      caveats: users.size > 1 ? [varyingUsersCaveat] : [],
+      caveats: users.size > 1 || isRamped ? [varyingUsersCaveat] : [],
     };
   });
 }

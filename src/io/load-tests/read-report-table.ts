@@ -56,6 +56,7 @@ export function readReportTable(text: string): readonly RawRun[] {
       requests: row.integer("samples|requestcount"),
       failures: row.integer("failurecount|failures|fails|fail|ko"),
       errorRate: row.text("error").endsWith("%") || errors > 1 ? errors / 100 : errors,
+      ...(row.isMisaligned() && { failures: Number.NaN, errorRate: null }),
       rate: unit
         ? Number(count.replace(",", ".")) / 60 ** ["sec", "min", "hour"].indexOf(unit)
         : row.number(rateColumn),

@@ -40,6 +40,9 @@ export class SampleLog {
   readonly #byName = new Map<string, number[]>();
   readonly #names = new Map<string, string>();
   #unreadable = 0;
+  /** Unreadable rows that may have failed. */
+  #lostResults = 0;
+  #isCutOff = false;
   #hasExactStamps = false;
 
   constructor(options: LogOptions = {}) {
@@ -50,10 +53,12 @@ export class SampleLog {
     return this.#starts.length;
   }
 
-  /** Times are in milliseconds. `stamp` is NaN if it's unreadable. */
-  add(stamp: number, duration: number, hasFailed: boolean, label = ""): void {
-    if (!(duration >= 0 && duration < 1e10)) {
+  /** Times are in milliseconds. `stamp` is NaN, and `hasFailed` is null, if it's unreadable. */
+  add(stamp: number, duration: number, hasFailed: boolean | null, label = ""): void {
+    this.#isCutOff = hasFailed === null;
+    if (hasFailed === null || !(duration >= 0 && duration < 1e10)) {
       this.#unreadable += 1;
+      if (hasFailed !== false) this.#lostResults += 1;
       return;
     }
     if (this.size === maxSamples)
@@ -123,6 +128,8 @@ export class SampleLog {
     return {
       requests: indexes.length,
       failures,
+      // An interrupted test cuts off its last row, whatever the result. Other damage is likelier in failed rows.
+      ...(this.#lostResults > Number(this.#isCutOff) && { errorRate: null }),
       latency,
       ...(failures > 0 && { successLatency: latencyOf(successes) }),
     };
