@@ -76,17 +76,18 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
   const known = { ...presetForNode(sized), ...sized.settings };
   if (workers !== undefined && roleOf(node.kind) === "server" && known["productId"] === undefined)
     sized = withValidSettings(sized, { holdsWorkerWhileWaiting: known["holdsWorkerWhileWaiting"] ?? true });
-  const target = autoscaling?.targetCpus && utilizationAt(sized, autoscaling.targetCpus);
+  const target = autoscaling && utilizationAt(sized, autoscaling.targetCpus, autoscaling.targetPerSecond);
   apply("autoscaling", { targetUtilization: clamped("targetUtilization", target) });
   return { node: sized, unread };
 }
 
-/** Returns the utilization of an instance that uses this many vCPUs. */
-function utilizationAt(node: DesignNode, cpus: number): number | undefined {
+/** Returns the utilization of an instance that uses this many vCPUs, or serves this rate. */
+function utilizationAt(node: DesignNode, cpus?: number, perSecond?: number): number | undefined {
   const [kind, settings] = [catalog.get(node.kind), { ...presetForNode(node), ...node.settings }];
   if (kindDirectory.checkSettings(node.kind, settings).length > 0) return undefined;
   const [serving, cpu] = [kind?.serving(settings), kind?.deployment(settings)?.cpu];
   if (!serving) return undefined;
+  if (cpus === undefined) return perSecond && roundToDigits(perSecond / serving.capacityPerSecond, 12);
   const saturated = cpu
     ? (cpu.usable * serving.capacityPerSecond) / cpu.capacityPerSecond
     : busyCpus({ ...kind?.resolve(settings), concurrency: serving.concurrency });

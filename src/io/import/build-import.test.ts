@@ -7,6 +7,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
+import { reportOf } from "#tests/support/io/sample-designs.ts";
 import { applySizes } from "./apply-sizes.ts";
 import { buildImport } from "./build-import.ts";
 import type { ImportedComponent, ImportedSizes } from "./imported-graph.ts";
@@ -204,6 +205,15 @@ describe("sizes", () => {
         });
     },
   );
+
+  test("one ZooKeeper container is a single point of failure, and costs a third of three", () => {
+    const [one, three] = [1, 3].map((instances) => {
+      const graph = graphOf({ users: {}, zookeeper: { sizes: { instances } } }, "users > zookeeper");
+      return reportOf(importGraph(graph, traffic).design);
+    });
+    expect(one?.risks.map(({ title }) => title)).toContain("zookeeper outage fails all requests");
+    expect(three?.cost.monthlyTotal).toBeCloseTo(3 * Number(one?.cost.monthlyTotal));
+  });
 
   test("workers limit the capacity until the CPU limit does", () => {
     const capacity = (sizes: ImportedSizes) =>

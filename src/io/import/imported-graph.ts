@@ -40,6 +40,8 @@ export interface ImportedSizes {
     readonly targetUtilization?: number;
     /** The target as vCPUs in use per instance. */
     readonly targetCpus?: number;
+    /** The target as requests per second per instance. */
+    readonly targetPerSecond?: number;
   };
   readonly healthCheck?: {
     readonly intervalMs: number;

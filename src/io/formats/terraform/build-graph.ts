@@ -127,6 +127,7 @@ function sizingResources({ resources }: Component, { neighborsOf, ownersOf }: Fo
   for (const resource of found)
     for (const other of neighborsOf(resource))
       if (configurationType.test(other.type) && ownersOf(other).length === 0) found.add(other);
+      else if (resource.type.endsWith("scaling_policy") && other.type.endsWith("_alarm")) found.add(other);
   return [...found];
 }
 
@@ -149,13 +150,19 @@ function isAuthorizer({ resource, type }: Component): boolean {
 
 function skipReason({ resource, type }: Component): string | undefined {
   if (textOf([resource], "default_url_redirect.https_redirect") === "true") return "Only redirects to HTTPS";
+  if (textOf([resource], "hash_key") === "LockID") return "Only locks Terraform state";
   return skippedIfUnconnected.get(type.kind);
+}
+
+function sets({ attributes, unresolved = [] }: Resource, path: string): boolean {
+  return [...attributes, ...unresolved].some((each) => each.path === path);
 }
 
 /** Completes a sentence that starts with the component's name, if traffic from outside arrives there. */
 function describeEntry({ resource, resources, tier }: Component, isExposed: boolean): string | undefined {
   const isInternal =
     textOf([resource], "internal") === "true" ||
+    (resource.type === "azurerm_lb" && sets(resource, "frontend_ip_configuration.subnet_id")) ||
     textOf(resources, "load_balancing_scheme")?.startsWith("INTERNAL") === true;
   if (tier < tiers.compute) return isInternal ? undefined : "takes traffic from the internet";
   if (tier !== tiers.compute) return undefined;

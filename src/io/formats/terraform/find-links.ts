@@ -70,9 +70,31 @@ export function addReferenceLinks(folded: FoldedResources, links: Links): void {
   for (const [from, references] of folded.references) {
     const sourcePath = pipeSources.get(from.type);
     const relevant = references.filter((reference) => !isIncidental(reference));
-    if (sourcePath === undefined) for (const reference of relevant) addReference(from, reference, folded, links);
-    else addPipe(from, sourcePath, relevant, folded, links);
+    if (sourcePath !== undefined) addPipe(from, sourcePath, relevant, folded, links);
+    else
+      for (const reference of relevant)
+        for (const target of followAliases(from, reference, folded))
+          addReference(from, { ...reference, target }, folded, links);
   }
+}
+
+/** Resources that store the address of another. */
+const aliasType = /^(?!data\.).*_(?:ssm_parameter|secret(?:_version)?|record(?:_set)?|service_discovery_service)$/;
+const aliasPath = /^(?:value|insecure_value|secret_string|secret_data|alias\.name|records?|rrdatas)$/;
+
+/** Returns the reference's target, and the resources whose addresses a caller looks up there. */
+function followAliases(from: Resource, reference: Reference, folded: FoldedResources): ReadonlySet<Resource> {
+  const [found, path] = [new Set([reference.target]), reference.path ?? ""];
+  if (!callPath.test(path) && !/^origin|uri$/.test(path) && !isGrant(from, reference)) return found;
+  for (const alias of found) {
+    if (!aliasType.test(alias.type) || found.size > 50) continue;
+    // Code usually has a CDN's address only to allow its origin or to build links.
+    for (const each of folded.references.get(alias) ?? [])
+      if (aliasPath.test(each.path ?? "") && folded.typeOf(each.target)?.tier !== tiers.cdn) found.add(each.target);
+    const memberType = alias.type.endsWith("_service") ? "aws_ecs_service" : `${alias.type}_version`;
+    for (const member of folded.neighborsOf(alias)) if (member.type === memberType) found.add(member);
+  }
+  return found;
 }
 
 function addPipe(
@@ -115,7 +137,8 @@ function addReference(via: Resource, reference: Reference, folded: FoldedResourc
     const [callers, callees] = from.tier < to.tier ? [own, other] : [other, own];
     const [upper, lower] = [Math.min(from.tier, to.tier), Math.max(from.tier, to.tier)];
     // A balancer depends on a bucket only for its logs, and a machine on a NAT gateway only to start after it.
-    const isPlausible = lower === tiers.data ? upper === tiers.compute || upper === tiers.cdn : lower <= tiers.compute;
+    const isOrigin = upper === tiers.cdn && callees.every(({ type }) => type.kind === "object-storage");
+    const isPlausible = lower === tiers.data ? upper === tiers.compute || isOrigin : lower <= tiers.compute;
     if (upper !== lower && isPlausible) links.add(callers, callees, { evidence: "dependencies", via });
   } else if (primaryPath.test(path)) links.add(other, own, { evidence: "references", via, role: "replication" });
   else if (triggerPath.test(path)) links.add(other, own, { evidence: "event sources", via });

@@ -93,6 +93,8 @@ class ValueIndex {
       for (const { path, value } of resource.attributes) {
         if (value.length > 2000) continue;
         if (namePaths.has(path)) add(this.byName, value.toLowerCase(), resource);
+        if (path === "name" && /_record(?:_set)?$/.test(resource.type))
+          add(this.byIdentifier, normalize(value), resource);
         if (!identifierPath.test(path) || names.has(value)) continue;
         for (const identifier of value.split(",").map(normalize))
           if (isUnique(identifier)) add(this.byIdentifier, identifier, resource);

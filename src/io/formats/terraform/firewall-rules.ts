@@ -72,10 +72,22 @@ type MembersOf = (keys: readonly (Resource | string)[]) => readonly Component[];
 function findMembers({
   components,
   references,
+  neighborsOf,
 }: FoldedResources): ReadonlyMap<Resource | string, readonly Component[]> {
   const members = new Map<Resource | string, Component[]>();
+  const services = components.filter(({ resource }) => resource.type === "aws_ecs_service");
+  // An ECS host serves no requests itself. Services that have no security group of their own use the host's.
+  const hosted = services.filter(({ resource }) => !neighborsOf(resource).some(isGroup));
   for (const component of components) {
-    const { resources } = component;
+    const { resource, resources } = component;
+    const isHost =
+      services.length > 0 &&
+      resource.type === "aws_autoscaling_group" &&
+      resources.some(
+        (part) =>
+          references.get(part)?.some(({ target }) => target.type === "aws_ecs_cluster") ||
+          neighborsOf(part).some(({ type }) => /^aws_ecs_(?:cluster|capacity_provider)$/.test(type)),
+      );
     const groups = resources
       .flatMap((resource) => references.get(resource) ?? [])
       .filter(({ target }) => isGroup(target));
@@ -85,7 +97,7 @@ function findMembers({
       ...valuesOf(resource, "node_config.tags"),
     ]);
     for (const key of new Set([...(explicit.length > 0 ? explicit : groups).map(({ target }) => target), ...tags]))
-      appendTo(members, key, component);
+      for (const member of isHost ? hosted : [component]) appendTo(members, key, member);
   }
   return members;
 }

@@ -24,7 +24,7 @@ export interface FoldedResources {
 
 /** Attributes that refer to a resource for some reason other than traffic, such as logs, code, or encryption. */
 const incidentalPath =
-  /^(?:tags|tags_all|labels|description|comment|triggers|availability_zone|zone|location|region|s3_(?:bucket|key|object_version)|script_location|command|source_archive_\w+|build_config|\w+\.data_format_conversion_configuration|code|storage_account_(?:name|access_key)|secret_string|secret_data|value|assume_role_policy|redrive_allow_policy|cors_\w+|aliases|(?:\w+_)?(?:password|username))(?:\.|$)|(?:^|[._])(?:logs?|logging|kms|encryption|diagnostics|monitoring)(?:[._]|$)/;
+  /^(?:tags|tags_all|labels|description|comment|triggers|availability_zone|zone|location|region|s3_(?:bucket|key|object_version)|script_location|command|source_archive_\w+|build_config|\w+\.data_format_conversion_configuration|code|storage_account_(?:name|access_key)|secret_string|secret_data|value|assume_role_policy|redrive_allow_policy|storage_container_endpoint|storage_access_key|mutual_tls_\w+|condition\.host_header|(?:callback|logout)_urls|cors_\w+|aliases|(?:\w+_)?(?:password|username))(?:\.|$)|(?:^|[._])(?:logs?|logging|kms|encryption|diagnostics|monitoring)(?:[._]|$)/;
 
 export function isIncidental({ path }: Reference): boolean {
   return path !== null && !callPath.test(path) && incidentalPath.test(path);

@@ -182,6 +182,43 @@ describe("state", () => {
     expect(serverless.kinds["failed"]).toBe("dead-letter-queue");
   });
 
+  it("follows an address through secrets, parameters, DNS records, service discovery, and public IPs", () => {
+    const indirect = state({
+      "aws_cloudfront_distribution.cdn": { origin: [{ domain_name: "origin.shop.example" }] },
+      "aws_route53_record.origin": { name: "origin.shop.example", alias: [{ name: "gateway.example" }] },
+      "aws_apigatewayv2_api.gateway": { id: arn("gateway"), api_endpoint: "https://gateway.example" },
+      "aws_apigatewayv2_integration.app": { api_id: arn("gateway"), integration_uri: arn("map") },
+      "aws_service_discovery_service.app": { arn: arn("map") },
+      "aws_ecs_service.app": { service_registries: [{ registry_arn: arn("map") }], task_definition: arn("task") },
+      "aws_ecs_task_definition.app": { arn: arn("task"), container_definitions: `${arn("url")} ${arn("login")}` },
+      "aws_ssm_parameter.url": { arn: arn("url"), value: "redis://cache.example:6379" },
+      "aws_secretsmanager_secret.login": { arn: arn("login") },
+      "aws_secretsmanager_secret_version.login": { secret_id: arn("login"), secret_string: '{"host":"db.example"}' },
+      "aws_elasticache_replication_group.cache": { primary_endpoint_address: "cache.example" },
+      "aws_db_instance.db": { address: "db.example" },
+      "azurerm_traffic_manager_profile.dns": { id: "/ids/dns" },
+      "azurerm_traffic_manager_azure_endpoint.eu": { profile_id: "/ids/dns", target_resource_id: "/ids/ip" },
+      "azurerm_public_ip.ip": { id: "/ids/ip" },
+      "azurerm_lb.lb": { frontend_ip_configuration: [{ public_ip_address_id: "/ids/ip" }] },
+    });
+    expect(importDocument(indirect).links.join(", ")).toBe(
+      "app > cache, app > db, app > login, cdn > gateway, dns > lb, gateway > app",
+    );
+  });
+
+  it("applies the security group of an ECS host to its services", () => {
+    const cluster = state({
+      "aws_autoscaling_group.hosts": { arn: arn("hosts"), launch_template: [{ id: "lt-0000000a" }] },
+      "aws_launch_template.hosts": { id: "lt-0000000a", vpc_security_group_ids: ["sg-0000000a"] },
+      "aws_ecs_capacity_provider.hosts": { auto_scaling_group_provider: [{ auto_scaling_group_arn: arn("hosts") }] },
+      "aws_ecs_service.app": {},
+      "aws_security_group.hosts": { id: "sg-0000000a" },
+      "aws_security_group.db": { id: "sg-0000000d", ingress: [ingress(5432, "sg-0000000a")] },
+      "aws_db_instance.db": { vpc_security_group_ids: ["sg-0000000d"] },
+    });
+    expect(importDocument(cluster).links).toEqual(["app > db"]);
+  });
+
   it("names resources by their types if their own names don't tell them apart", () => {
     const shared = state({ "aws_ecs_service.this": { name: "shop" }, "aws_efs_file_system.this": { name: "shop" } });
     expect(Object.keys(importDocument(shared).kinds)).toEqual(["ECS service", "EFS"]);
@@ -360,17 +397,4 @@ describe("secrets and bad input", () => {
       }),
     );
   });
-});
-
-// biome-ignore format: a table
-it.each([
-  ["aws_dynamodb_table", { billing_mode: "PROVISIONED", read_capacity: 20, write_capacity: 5 }, { readUnits: 20, writeUnits: 5 }],
-  ["aws_dynamodb_table", { billing_mode: "PAY_PER_REQUEST", read_capacity: 0 }, { capacityMode: "on-demand" }],
-  ["aws_lambda_function", { reserved_concurrent_executions: 5, runtime: "java21" }, { reservedConcurrency: 5, runtime: "java" }],
-  ["aws_lambda_function", { reserved_concurrent_executions: -1, architectures: ["arm64"] }, { architecture: "arm" }],
-  ["aws_kinesis_stream", { shard_count: 1, retention_period: 48 }, { partitions: 1, retentionHours: 48 }],
-  ["aws_sqs_queue", { fifo_queue: true, fifo_throughput_limit: "perMessageGroupId" }, { highThroughput: true }],
-  ["aws_apigatewayv2_api", { protocol_type: "HTTP" }, { apiType: "http" }],
-])("reads the vendor units of %s from %j", (type, values, settings) => {
-  expect(importDocument(state({ [`${type}.it`]: values })).graph.components[0]?.settings).toEqual(settings);
 });

@@ -32,7 +32,7 @@ const option = (name: string, value: string) => ({ namespace: "aws:autoscaling:a
 // biome-ignore format: a table
 it.each<[string, Values, Values, Resources?]>([
   ["aws_sqs_queue", { fifo_queue: true, visibility_timeout_seconds: 900, redrive_policy: '{"maxReceiveCount":4}' }, { managedService: "sqs-fifo", visibilityTimeoutMs: 900_000, maxReceives: 4 }],
-  ["aws_db_instance", { engine: "postgres", instance_class: "db.m5.large" }, { capacityPerSecond: 8000, zones: 1, standbys: 0, promisedAvailability: null }],
+  ["aws_db_instance", { engine: "postgres", instance_class: "db.m5.large" }, { capacityPerSecond: 8000, zones: 1, standbys: 0, promisedAvailability: null, diskIops: null }],
   ["aws_db_instance", { multi_az: true, iops: 12_000, parameter_group_name: id("p") }, { zones: 2, standbys: 1, diskIops: 12_000, maxConnections: 50 }, { "aws_db_parameter_group.p": { parameter: [{ name: "max_connections", value: "50" }] } }],
   ["aws_rds_cluster", { allocated_storage: 1 }, { standbys: 0, replicasPerShard: 0, cpusPerInstance: 2, diskBytes: null }, { "aws_rds_cluster_instance.m": { cluster_identifier: id("it"), instance_class: "db.r6g.large" } }],
   ["aws_rds_cluster", { engine: "mysql", db_cluster_instance_class: "db.m6gd.large" }, { hosting: "rds", productId: "mysql", replicasPerShard: 2 }],
@@ -48,6 +48,9 @@ it.each<[string, Values, Values, Resources?]>([
   ["aws_instance", { instance_type: "t3.micro", cpu_core_count: 1, ipv6_address_count: 0 }, { cpusPerInstance: 2 }],
   ["aws_instance", { instance_type: "m7g.medium" }, { cpusPerInstance: 1 }],
   ["aws_autoscaling_group", { min_size: 2, max_size: 2 }, { instances: 2, maxInstances: 2 }],
+  ["aws_autoscaling_group", { max_size: 4 }, { targetUtilization: 0.85 }, { "aws_autoscaling_policy.p": { autoscaling_group_name: id("it") }, "aws_cloudwatch_metric_alarm.a": { alarm_actions: [id("p")], metric_name: "CPUUtilization", threshold: 85 } }],
+  ["aws_autoscaling_group", { max_size: 4 }, { targetUtilization: 0.05 }, { "aws_autoscaling_policy.p": { autoscaling_group_name: id("it"), target_tracking_configuration: [{ target_value: 6000, predefined_metric_specification: [{ predefined_metric_type: "ALBRequestCountPerTarget" }] }] } }],
+  ["aws_kinesis_stream", { shard_count: 1, retention_period: 48 }, { managedService: "kinesis", partitions: 1, retentionHours: 48 }],
   ["aws_elastic_beanstalk_environment", { setting: [option("MinSize", "3"), option("MaxSize", "6"), option("InstanceTypes", "m5.large,m5a.large")] }, { instances: 3, maxInstances: 6, machine: "m5.large" }],
   ["aws_elastic_beanstalk_environment", { setting: [option("EnvironmentType", "SingleInstance")] }, { maxInstances: 1 }],
   ["aws_apprunner_service", { instance_configuration: [{ cpu: "2 vCPU", memory: "4 GB" }] }, { cpusPerInstance: 2, ramBytes: 2 ** 32, maxInstances: 25 }],
@@ -130,4 +133,18 @@ describe("routes", () => {
     expect(["blue", "green"].map((name) => design.edges.get(`it-to-${name}`)?.settings)).toMatchObject(expected);
     expect(skipped).toEqual([]);
   });
+});
+
+// biome-ignore format: a table
+it.each([
+  ["aws_dynamodb_table", { billing_mode: "PROVISIONED", read_capacity: 20, write_capacity: 5 }, { readUnits: 20, writeUnits: 5 }],
+  ["aws_dynamodb_table", { billing_mode: "PAY_PER_REQUEST", read_capacity: 0 }, { capacityMode: "on-demand" }],
+  ["aws_lambda_function", { reserved_concurrent_executions: 5, runtime: "java21" }, { reservedConcurrency: 5, runtime: "java" }],
+  ["aws_lambda_function", { reserved_concurrent_executions: -1, architectures: ["arm64"] }, { architecture: "arm" }],
+  ["aws_kinesis_stream", { shard_count: 1, retention_period: 48 }, { partitions: 1, retentionHours: 48 }],
+  ["aws_sqs_queue", { fifo_queue: true, fifo_throughput_limit: "perMessageGroupId" }, { highThroughput: true }],
+  ["aws_apigatewayv2_api", { protocol_type: "HTTP" }, { apiType: "http" }],
+])("reads the vendor units of %s from %j", (type, values, settings) => {
+  const graph = readOrThrow(readGraph, JSON.stringify(state({ [`${type}.it`]: values })));
+  expect(graph.components[0]?.settings).toEqual(settings);
 });

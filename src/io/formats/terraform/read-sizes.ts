@@ -145,8 +145,7 @@ function readCounts({ resource, tier, type }: Component, read: LimitReader): Opt
   const [instances, min = 1, max = 0] = [0, 1, 2].map((index) => total(ranges.map((range) => range[index] ?? 0)));
   // A group of a fixed size needs its bounds too, or it would scale out to its type's default.
   const hasBounds = max > min || (max === min && type.kind === "auto-scaling-group");
-  const target = definedFields({ targetUtilization: readTargetUtilization(read) });
-  return { instances, autoscaling: hasBounds ? { min, max, ...target } : undefined };
+  return { instances, autoscaling: hasBounds ? { min, max, ...readScalingTarget(read) } : undefined };
 }
 
 /** A regional cluster or instance group uses three zones unless it lists them. A zonal cluster adds its own zone. */
@@ -158,20 +157,25 @@ export function countGoogleZones({ resources: [resource] }: LimitReader): number
   return zones.size || (location !== "" || resource.type.includes("region") ? 3 : undefined);
 }
 
-function readTargetUtilization(read: LimitReader): number | undefined {
+function readScalingTarget(read: LimitReader): Omit<NonNullable<ImportedSizes["autoscaling"]>, "min" | "max"> {
   const inPolicy = (path: string) =>
     `target_tracking_configuration.${path} target_tracking_scaling_policy_configuration.${path}`;
-  const metricPaths = `${inPolicy("predefined_metric_specification.predefined_metric_type")} profile.rule.metric_trigger.metric_name MeasureName`;
+  const metricPaths = `${inPolicy("predefined_metric_specification.predefined_metric_type")} profile.rule.metric_trigger.metric_name MeasureName metric_name`;
   const byCpu = read.where(
     /./,
     (one) => /cpu/i.test(one.text(metricPaths) ?? "") && !one.text(metricPaths, /^(?!.*cpu)/i),
   );
   // Of a pair of thresholds, the higher one adds instances.
-  const percentages = byCpu.numbers(`${inPolicy("target_value")} profile.rule.metric_trigger.threshold UpperThreshold`);
+  const percentages = byCpu.numbers(
+    `${inPolicy("target_value")} profile.rule.metric_trigger.threshold UpperThreshold threshold`,
+  );
   const fraction =
     read.number(`autoscaling_policy.cpu_utilization.target automatic_scaling.cpu_utilization.target_utilization
     automatic_scaling.standard_scheduler_settings.target_cpu_utilization`);
-  return fraction ?? (Math.max(0, ...percentages.slice(0, 100)) / 100 || undefined);
+  const targetUtilization = fraction ?? Math.max(0, ...percentages.slice(0, 100)) / 100;
+  if (targetUtilization > 0) return { targetUtilization };
+  const byRequestsPerMinute = read.where(/./, (one) => one.text(metricPaths) === "ALBRequestCountPerTarget");
+  return definedFields({ targetPerSecond: byRequestsPerMinute.number(inPolicy("target_value"), 1 / 60) });
 }
 
 export function readHealthCheck(read: LimitReader): ImportedSizes["healthCheck"] {

@@ -32,8 +32,9 @@ function unitsOfKind(kind: string, read: LimitReader): Units {
         maxConnections: read.number("max_connections"),
         diskIops: read.number("iops storage.iops settings.data_disk_provisioned_iops"),
       };
+    case "read-replica":
     case "search-index":
-      return { diskIops: read.number("ebs_options.iops") };
+      return { diskIops: read.number("iops ebs_options.iops") };
     case "block-storage":
     case "file-storage":
       return {

@@ -170,7 +170,7 @@ const parts: Readonly<Partial<Record<TierName, readonly string[]>>> = {
       |[a-z]+_lb_pool_v2`,
     "aws_a?lb_target_group|google_compute_(target_(tcp|ssl)_proxy|target_pool|global_address)|[a-z]+_lb_member_v2",
     `aws_(a?lb_target_group|elb|autoscaling|autoscaling_traffic_source)_attachment|azurerm_lb_backend_address_pool_address
-      |google_compute_(region_)?backend_(service|bucket)`,
+      |google_compute_(region_)?backend_(service|bucket)|google_compute_address|azurerm_public_ip`,
     "google_compute_(region_)?(network_endpoint_group|(http_)?health_check)",
   ],
   compute: [
