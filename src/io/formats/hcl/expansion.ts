@@ -251,8 +251,8 @@ export class Expansion {
     return declareRegistryModule(
       known,
       inputs,
-      (type, part, read) =>
-        gap + this.declare({ module: address, resource: { type, name: part }, index: undefined, at, guess }, read),
+      (type, label, read) =>
+        gap + this.declare({ module: address, resource: { type, name: label }, index: undefined, at, guess }, read),
     );
   }
 }

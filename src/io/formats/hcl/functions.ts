@@ -65,7 +65,7 @@ const unsupported = (what: string, args: Value[]): string =>
 
 /** These accept unknown arguments. */
 const partial: Table<Value> = {
-  $: (...parts) => parts.map(toText).join(""),
+  $: (...segments) => segments.map(toText).join(""),
   "[]": (...items) => items,
   "{}": (...pairs) => toFields(pairs.map(itemsOf)),
   "[*]": (value) => (Array.isArray(value) || isUnknown(value) ? value : value === null ? [] : [value]),
@@ -158,7 +158,7 @@ const strings: Table<string> = {
     /^\/.+\/$/.test(old) ? unsupported("regular expressions", []) : callFunction("join", [next, text.split(old)]),
   split: (separator, text) => text.split(separator),
   startswith: (text, start) => text.startsWith(start),
-  strcontains: (text, part) => text.includes(part),
+  strcontains: (text, search) => text.includes(search),
   substr: (text, start, length) => text.slice(Number(start)).slice(0, length === "-1" ? undefined : Number(length)),
   title: (text) => text.replace(/\b[a-z]/g, (char) => char.toUpperCase()),
   trimprefix: (text, start) => (text.startsWith(start) ? text.slice(start.length) : text),

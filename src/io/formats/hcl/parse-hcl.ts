@@ -89,7 +89,7 @@ class Parser {
 
   /** Reads up to `end`, or up to a directive that ends the enclosing one. */
   template(end: RegExp, isQuoted: boolean): Expression {
-    const parts: Expression[] = [];
+    const segments: Expression[] = [];
     const close = (): unknown => this.take(/~\}[ \t]*\n?/y) ?? this.expect(/\}/y);
     const directive = (word: string): unknown => this.match(new RegExp(`%\\{~?\\s*${word}`, "y"));
     const section = (): Expression => {
@@ -102,15 +102,16 @@ class Parser {
         text += this.characters(isQuoted);
         continue;
       }
-      if (text !== "") parts.push(literal(this.sees(/[$%]\{~/y) ? text.trimEnd() : text));
+      if (text !== "") segments.push(literal(this.sees(/[$%]\{~/y) ? text.trimEnd() : text));
       text = "";
-      if (isEnd) return parts.length < 2 ? (parts[0] ?? literal("")) : { type: "call", name: "$", args: parts };
-      if (this.match(/\$\{~?/y)) parts.push(this.expression());
+      if (isEnd)
+        return segments.length < 2 ? (segments[0] ?? literal("")) : { type: "call", name: "$", args: segments };
+      if (this.match(/\$\{~?/y)) segments.push(this.expression());
       else {
         const isLoop = directive("for");
-        if (isLoop) parts.push(call("join", literal(""), { ...this.loopHead(), value: section() }));
+        if (isLoop) segments.push(call("join", literal(""), { ...this.loopHead(), value: section() }));
         else if (!directive("if")) this.fail("“if” or “for”");
-        else parts.push(call("?", this.expression(), section(), directive("else") ? section() : literal("")));
+        else segments.push(call("?", this.expression(), section(), directive("else") ? section() : literal("")));
         if (!directive(isLoop ? "endfor" : "endif")) this.fail("the end of a directive");
       }
       close();

@@ -75,7 +75,7 @@ function rank({ name, size }: Environment): number {
 /** Turns the marks in attributes into references and unresolved values. */
 function resolveMarks(instances: readonly Instance[]): References {
   const byId = toResources(instances);
-  const stated = new Map<Resource, Reference[]>();
+  const fromSource = new Map<Resource, Reference[]>();
   for (const resource of unique(byId).filter((each) => each !== undefined)) {
     const references: Reference[] = [];
     const unresolved = new Map<string, string>();
@@ -93,7 +93,7 @@ function resolveMarks(instances: readonly Instance[]): References {
       if (text !== "" && (reason === undefined || isDocument)) resource.attributes.push({ ...attribute, value: text });
     }
     resource.unresolved = [...unresolved].map(([path, reason]) => ({ path, reason }));
-    stated.set(resource, references);
+    fromSource.set(resource, references);
   }
-  return findReferences([...stated.keys()], [], stated);
+  return findReferences([...fromSource.keys()], [], fromSource);
 }

@@ -8,7 +8,7 @@ interface StandIn {
   /** Attributes by the input that sets them. */
   readonly renames?: Readonly<Record<string, string>>;
   /** Supporting resources by the input that lists them, each with its attribute that refers to this resource. */
-  readonly parts?: Readonly<Record<string, readonly [StandIn | string, string]>>;
+  readonly children?: Readonly<Record<string, readonly [StandIn | string, string]>>;
   /** Adds the resources that depend on several inputs. */
   readonly extend?: (fields: Fields, add: (type: string, name: string, fields: object) => string, self: string) => void;
 }
@@ -29,7 +29,7 @@ const ecsService: StandIn = {
       },
     },
   },
-  parts: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
+  children: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
   extend: (fields, add, self) => {
     const limits = {
       min_capacity: take(fields, "autoscaling_min_capacity") ?? 1,
@@ -46,24 +46,24 @@ const nodeGroup: StandIn = {
 
 /** The modules of the terraform-aws-modules organization. */
 const standIns: Readonly<Record<string, StandIn | string>> = {
-  alb: { type: "aws_lb", parts: { target_groups: ["aws_lb_target_group", "load_balancer_arns"] } },
+  alb: { type: "aws_lb", children: { target_groups: ["aws_lb_target_group", "load_balancer_arns"] } },
   "apigateway-v2": "aws_apigatewayv2_api",
   "app-runner": "aws_apprunner_service",
   appsync: "aws_appsync_graphql_api",
   autoscaling: {
     type: "aws_autoscaling_group",
-    parts: { scaling_policies: ["aws_autoscaling_policy", "autoscaling_group_name"] },
+    children: { scaling_policies: ["aws_autoscaling_policy", "autoscaling_group_name"] },
   },
   cloudfront: "aws_cloudfront_distribution",
   "dynamodb-table": { type: "aws_dynamodb_table", defaults: { billing_mode: "PAY_PER_REQUEST" } },
   "ec2-instance": { type: "aws_instance", defaults: { instance_type: "t3.micro" } },
-  ecs: { type: "aws_ecs_cluster", parts: { services: [ecsService, "cluster"] } },
+  ecs: { type: "aws_ecs_cluster", children: { services: [ecsService, "cluster"] } },
   "ecs/cluster": "aws_ecs_cluster",
   "ecs/service": ecsService,
   efs: "aws_efs_file_system",
   eks: {
     type: "aws_eks_cluster",
-    parts: {
+    children: {
       eks_managed_node_groups: [nodeGroup, "cluster_name"],
       self_managed_node_groups: [nodeGroup, "cluster_name"],
     },
@@ -75,7 +75,7 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
     type: "aws_lambda_function",
     defaults: { memory_size: 128, timeout: 3 },
     renames: { s3_existing_package: "code", dead_letter_target_arn: "dead_letter_config.target_arn" },
-    parts: {
+    children: {
       event_source_mapping: ["aws_lambda_event_source_mapping", "function_name"],
       allowed_triggers: ["aws_lambda_permission", "function_name"],
     },
@@ -94,14 +94,14 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
   "rds-aurora": {
     type: "aws_rds_cluster",
     renames: { cluster_instance_class: "instance_class" },
-    parts: { instances: ["aws_rds_cluster_instance", "cluster_identifier"] },
+    children: { instances: ["aws_rds_cluster_instance", "cluster_identifier"] },
   },
   "rds-proxy": "aws_db_proxy",
   redshift: "aws_redshift_cluster",
   "s3-bucket": "aws_s3_bucket",
   "s3-bucket/notification": "aws_s3_bucket_notification",
   "security-group": "aws_security_group",
-  sns: { type: "aws_sns_topic", parts: { subscriptions: ["aws_sns_topic_subscription", "topic_arn"] } },
+  sns: { type: "aws_sns_topic", children: { subscriptions: ["aws_sns_topic_subscription", "topic_arn"] } },
   sqs: {
     type: "aws_sqs_queue",
     extend: (fields, add) => {
@@ -142,11 +142,11 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
       type,
       defaults = {},
       renames = {},
-      parts = {},
+      children = {},
       extend,
     }: StandIn = typeof row === "string" ? { type: row } : row;
-    const add = (partType: string, partName: string, values: object): string =>
-      declare(partType, name === "this" ? partName : `${name}_${partName}`, () => new Map(Object.entries(values)));
+    const add = (childType: string, childName: string, values: object): string =>
+      declare(childType, name === "this" ? childName : `${name}_${childName}`, () => new Map(Object.entries(values)));
     const self = declare(type, name, () => {
       const fields: Fields = new Map([...(fromJson(defaults) as Fields), ...read()]);
       const entriesAt = (input: string): [string, Fields][] =>
@@ -158,11 +158,11 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
         ]);
       extend?.(fields, add, self);
       for (const [input, path] of Object.entries(renames)) if (fields.has(input)) fields.set(path, take(fields, input));
-      for (const [input, [part, path]] of Object.entries(parts)) {
+      for (const [input, [child, path]] of Object.entries(children)) {
         const shared = take(fields, `${input.slice(0, -1)}_defaults`);
         for (const [key, item] of entriesAt(input))
           create(
-            part,
+            child,
             name === "this" ? key : `${name}_${key}`,
             () => new Map([...(shared instanceof Map ? shared : []), ...item, [path, self]]),
           );
