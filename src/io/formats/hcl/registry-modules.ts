@@ -10,7 +10,11 @@ interface StandIn {
   /** Supporting resources by the input that lists them, each with its attribute that refers to this resource. */
   readonly children?: Readonly<Record<string, readonly [StandIn | string, string]>>;
   /** Adds the resources that depend on several inputs. */
-  readonly extend?: (fields: Fields, add: (type: string, name: string, fields: object) => string, self: string) => void;
+  readonly extend?: (
+    fields: Fields,
+    add: (type: string, name: string, fields: object) => string,
+    owner: string,
+  ) => void;
 }
 
 const ecsService: StandIn = {
@@ -30,13 +34,13 @@ const ecsService: StandIn = {
     },
   },
   children: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
-  extend: (fields, add, self) => {
+  extend: (fields, add, owner) => {
     const limits = {
       min_capacity: take(fields, "autoscaling_min_capacity") ?? 1,
       max_capacity: take(fields, "autoscaling_max_capacity") ?? 10,
     };
     if (take(fields, "enable_autoscaling") === false) fields.delete("autoscaling_policies");
-    else add("aws_appautoscaling_target", "this", { ...limits, resource_id: self });
+    else add("aws_appautoscaling_target", "this", { ...limits, resource_id: owner });
   },
 };
 const nodeGroup: StandIn = {
@@ -79,9 +83,9 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
       event_source_mapping: ["aws_lambda_event_source_mapping", "function_name"],
       allowed_triggers: ["aws_lambda_permission", "function_name"],
     },
-    extend: (fields, add, self) => {
+    extend: (fields, add, owner) => {
       if (fields.get("create_lambda_function_url") === true)
-        add("aws_lambda_function_url", "this", { function_name: self });
+        add("aws_lambda_function_url", "this", { function_name: owner });
     },
   },
   "memory-db": "aws_memorydb_cluster",
@@ -147,7 +151,7 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
     }: StandIn = typeof row === "string" ? { type: row } : row;
     const add = (childType: string, childName: string, values: object): string =>
       declare(childType, name === "this" ? childName : `${name}_${childName}`, () => new Map(Object.entries(values)));
-    const self = declare(type, name, () => {
+    const owner = declare(type, name, () => {
       const fields: Fields = new Map([...(fromJson(defaults) as Fields), ...read()]);
       const entriesAt = (input: string): [string, Fields][] =>
         iterate(take(fields, input)).map(([key, item]) => [
@@ -156,7 +160,7 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
             ? item
             : new Map([[ruleInput.test(input) ? "source_security_group_id" : "for_each", item]]),
         ]);
-      extend?.(fields, add, self);
+      extend?.(fields, add, owner);
       for (const [input, path] of Object.entries(renames)) if (fields.has(input)) fields.set(path, take(fields, input));
       for (const [input, [child, path]] of Object.entries(children)) {
         const shared = take(fields, `${input.slice(0, -1)}_defaults`);
@@ -164,13 +168,13 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
           create(
             child,
             name === "this" ? key : `${name}_${key}`,
-            () => new Map([...(shared instanceof Map ? shared : []), ...item, [path, self]]),
+            () => new Map([...(shared instanceof Map ? shared : []), ...item, [path, owner]]),
           );
       }
-      const ownGroup = type === "aws_security_group" ? self : (group ?? add("aws_security_group", type, {}));
+      const ownGroup = type === "aws_security_group" ? owner : (group ?? add("aws_security_group", type, {}));
       for (const input of [...fields.keys()])
         if (policyInput.test(input))
-          add("aws_iam_role_policy", input, { role: self, policy: marksOf(take(fields, input)) });
+          add("aws_iam_role_policy", input, { role: owner, policy: marksOf(take(fields, input)) });
         else if (ruleInput.test(input))
           for (const [key, rule] of entriesAt(input)) {
             const direction = input.includes("egress") ? "egress" : "ingress";
@@ -184,7 +188,7 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
 
       return fields.set("security_group", ownGroup);
     });
-    return self;
+    return owner;
   };
   const group = module === "security-group" ? undefined : declare("aws_security_group", "this", () => new Map());
   const main = create(standIns[module] ?? "", "this", inputs, group);
