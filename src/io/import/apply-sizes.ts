@@ -15,7 +15,7 @@ const noRange = { from: 0, to: 0 };
 
 export interface SizedNode {
   readonly node: DesignNode;
-  /** The sizes and settings that the type doesn't have or can't accept as stated. */
+  /** The sizes and settings that the type doesn't have or can't accept unchanged. */
   readonly unread: readonly UnreadLimit[];
 }
 

@@ -56,7 +56,10 @@ export function buildGraph(references: References): ImportedGraph {
     if (routes.length > 0)
       for (const [index, each] of readRoutes(routes, read, folded).entries()) routeSettings.set(routes[index], each);
     const kind = kindOf(component, callers);
-    const skipped = callers.length > 0 || outgoing.has(component) ? undefined : skipReason(component);
+    const skipped =
+      callers.length > 0 || outgoing.has(component)
+        ? undefined
+        : (skipReason(component) ?? describeTooling(component, folded));
     const entryPoint =
       skipped === undefined && callers.length === 0 ? describeEntry(component, exposed.has(component)) : undefined;
     const engine = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i.exec(
@@ -152,6 +155,21 @@ function skipReason({ resource, type }: Component): string | undefined {
   if (textOf([resource], "default_url_redirect.https_redirect") === "true") return "Only redirects to HTTPS";
   if (textOf([resource], "hash_key") === "LockID") return "Only locks Terraform state";
   return skippedIfUnconnected.get(type.kind);
+}
+
+const toolingPath = /^(?:s3_bucket|source_archive|build_config|artifact|alarm_actions)|(?:^|_)(?:logs?|logging)[._]/;
+
+/** Returns a reason if a bucket or topic only supports deployment or monitoring. */
+function describeTooling(
+  { resource, type }: Component,
+  { neighborsOf, references }: FoldedResources,
+): string | undefined {
+  if (type.kind !== "object-storage" && type.kind !== "pub-sub") return undefined;
+  if (/(?:tf|terraform)[-_]?state/.test(`${resource.name} ${textOf([resource], "bucket", "name")}`))
+    return "Only stores Terraform state";
+  const uses = neighborsOf(resource).flatMap((other) => references.get(other) ?? []);
+  const isTooling = uses.some(({ target, path }) => target === resource && toolingPath.test(path ?? ""));
+  return isTooling ? "Only used for code, logs, or alarms" : undefined;
 }
 
 function sets({ attributes, unresolved = [] }: Resource, path: string): boolean {

@@ -174,6 +174,9 @@ export function selectLinks(links: readonly Link[], folded: FoldedResources): re
     const isStoreLookup = evidence === "variables" && target.tier === tiers.data && !isBroker(target);
     if (!isExplicit && !isStoreLookup && kept.has(keyOf(target, source))) continue;
     if (evidence === "variables" && target.tier < tiers.compute && reaches(target, source, callers)) continue;
+    // A CDN that's created after a service still reaches it through its balancer.
+    const isBalanced = callers.get(target)?.some((each) => each.source.tier === tiers.balancer);
+    if (evidence === "dependencies" && source.tier === tiers.cdn && isBalanced) continue;
     // A shared role allows more than each of its users needs.
     const isShared = evidence === "permissions" && folded.ownersOf(via).length > 1;
     if (isShared && callers.get(target)?.[0]?.evidence === "variables") continue;

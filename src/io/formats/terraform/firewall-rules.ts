@@ -84,9 +84,9 @@ function findMembers({
       services.length > 0 &&
       resource.type === "aws_autoscaling_group" &&
       resources.some(
-        (part) =>
-          references.get(part)?.some(({ target }) => target.type === "aws_ecs_cluster") ||
-          neighborsOf(part).some(({ type }) => /^aws_ecs_(?:cluster|capacity_provider)$/.test(type)),
+        (each) =>
+          references.get(each)?.some(({ target }) => target.type === "aws_ecs_cluster") ||
+          neighborsOf(each).some(({ type }) => /^aws_ecs_(?:cluster|capacity_provider)$/.test(type)),
       );
     const groups = resources
       .flatMap((resource) => references.get(resource) ?? [])

@@ -81,7 +81,7 @@ it.each<[Resources, number]>([
   [{ ...caller, "aws_dynamodb_table.it": { read_capacity: 20, write_capacity: 20 } }, 25],
   [{ "aws_lambda_function.it": { reserved_concurrent_executions: 5 } }, 50],
   [{ "aws_lambda_function.api": {}, "aws_apigatewayv2_api.it": {}, "aws_apigatewayv2_integration.i": { api_id: id("it"), integration_uri: id("api") }, "aws_apigatewayv2_stage.s": { api_id: id("it"), default_route_settings: [{ throttling_rate_limit: 50 }] } }, 50],
-])("stated quota %# limits the throughput", (resources, most) => {
+])("quota %# limits the throughput", (resources, most) => {
   expect(500 * Number(reportOf(importState(resources).design).maxLoad)).toBeCloseTo(most, 0);
 });
 
@@ -95,6 +95,19 @@ it.each<[string, Values, string]>([
   ["azurerm_mssql_database", { sku_name: "S0" }, "machine"],
 ])("lists the unread limit of %s", (type, values, attribute) => {
   expect(importState({ [`${type}.it`]: values }).skipped).toEqual([`it: ${attribute}`]);
+});
+
+it("skips the buckets, topics, and tables that only tooling uses", () => {
+  const { design } = importState({
+    "aws_lambda_function.api": { s3_bucket: id("zips") },
+    "aws_cloudwatch_metric_alarm.errors": { alarm_actions: [id("pager")] },
+    "aws_s3_bucket.zips": {},
+    "aws_s3_bucket.tfstate": {},
+    "aws_s3_bucket.photos": {},
+    "aws_sns_topic.pager": {},
+    "aws_dynamodb_table.locks": { hash_key: "LockID" },
+  });
+  expect([...design.nodes.keys()]).toEqual(["api", "photos", "users"]);
 });
 
 describe("routes", () => {

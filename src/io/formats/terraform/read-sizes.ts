@@ -165,7 +165,7 @@ function readScalingTarget(read: LimitReader): Omit<NonNullable<ImportedSizes["a
     /./,
     (one) => /cpu/i.test(one.text(metricPaths) ?? "") && !one.text(metricPaths, /^(?!.*cpu)/i),
   );
-  // Of a pair of thresholds, the higher one adds instances.
+  // The higher of two thresholds adds instances.
   const percentages = byCpu.numbers(
     `${inPolicy("target_value")} profile.rule.metric_trigger.threshold UpperThreshold threshold`,
   );
