@@ -51,7 +51,7 @@ export function findKindGuess(component: ImportedComponent, kind: string): KindG
   const alternative = parseName(name).entries.find(
     (entry) => entry.scope !== "preset-only" && (componentKind(entry.kind) ?? kind) !== kind,
   )?.kind;
-  return name.split(/[()[\]:\n]/).some((phrase) => statesKind(phrase, kind))
+  return name.split(/[()[\]:\n]| for /i).some((phrase) => statesKind(phrase, kind))
     ? undefined
     : { reason: "Only a word in its name suggests this type", ...definedFields({ alternative }) };
 }

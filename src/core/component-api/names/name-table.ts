@@ -85,15 +85,15 @@ export function splitWords(text: string): string[] {
 const joinedEnding =
   /^(.{3,}?)((?:(?:micro)?service|svc|srv|server|api|backend|frontend|worker|consumer|processor|handler|sender|scheduler|provider|queue|topic|gateway|proxy|db|database|cache|replica|redis|postgres|mysql)s?)(v?\d*)$/;
 const joinedProduct = /^(redis(?!t|cov|p[al])|postgres(?!q)|mysql|kafka)([a-z]{4,})$/;
-let knownWords: ReadonlySet<string> | undefined;
+let knownTokens: ReadonlySet<string> | undefined;
 
 /** Splits a word such as "paymentservice", so that it means the same as "payment-service". "MongoDB" stays whole. */
 export function splitJoined(word: string): readonly string[] {
   const [, head, noun = "", version = ""] =
     (word.length < 64 && (joinedEnding.exec(word) ?? joinedProduct.exec(word))) || [];
   if (head === undefined) return [word];
-  knownWords ??= new Set(toTokens(`OpenAPI ${nameEntries.flatMap(({ forms }) => forms).join(" ")}`));
-  const isKnown = [word, head + noun, singular(word)].some((form) => knownWords?.has(form));
+  knownTokens ??= new Set(toTokens(`OpenAPI ${nameEntries.flatMap(({ forms }) => forms).join(" ")}`));
+  const isKnown = [word, head + noun, singular(word)].some((form) => knownTokens?.has(form));
   return isKnown ? [word] : [...splitJoined(head), noun, version].filter(Boolean);
 }
 

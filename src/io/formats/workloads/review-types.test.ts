@@ -130,9 +130,9 @@ describe("callers and targets", () => {
 });
 
 test("lists the types that depend on a word, and applies the user's choice", () => {
-  const stated = ["Users", "Load balancer", "Orders API", "Orders DB", "Redis 2", "Job queue", "Events (Kafka)"];
+  const certain = ["Users", "Load balancer", "Orders API", "Orders DB", "Redis 2", "Job queue", "Events (Kafka)"];
   const graph = graphOf(
-    Object.fromEntries([...stated, "relay", "Redis auth", "image proxy"].map((name) => [name, {}])),
+    Object.fromEntries([...certain, "relay", "Redis auth", "image proxy"].map((name) => [name, {}])),
   );
   const built = importGraph(graph, { answers: { "type:redis-auth": "cache" } });
   expect(guessedTypes(built)).toEqual(["relay", "redis-auth", "image-proxy"]);
