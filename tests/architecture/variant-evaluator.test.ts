@@ -17,6 +17,7 @@ const entryPoints = [
   // These only validate the routes that the user wrote.
   "src/cli/read-design.ts",
   "src/core/planning/journeys/finish-route-edit.ts",
+  "src/io/import/complete-traffic.ts",
   "src/io/text-syntax/plan-journeys.ts",
 ];
 

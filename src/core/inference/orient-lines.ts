@@ -1,5 +1,5 @@
 import type { DesignEdge, DesignNode } from "#src/core/design/document.ts";
-import { appendTo, minBy } from "#src/core/util/collections.ts";
+import { appendTo, groupBy, minBy } from "#src/core/util/collections.ts";
 import { isConsumerKind, roleOf } from "./sketch.ts";
 
 /** A call, or a line with two arrowheads or none. Either end can be a group. */
@@ -29,9 +29,20 @@ export function findBackwardLines<Item extends Line>(lines: readonly Item[], nod
   if (undirected.length === 0) return new Set();
   const kindOf = createKindLookup(lines, nodes);
   const depths = measureDepths(lines, nodes, kindOf);
+  // Code that has arrows to several services handles requests, although the diagram may omit its callers.
+  const arrows = groupBy(
+    lines.filter(({ isUndirected, target }) => !isUndirected && tierOf(kindOf(target)) <= tiers.code),
+    ({ source }) => source,
+  );
+  const isProducer = (id: string, broker: string): boolean =>
+    roleOf(kindOf(broker)) === "broker" &&
+    tierOf(kindOf(id)) === tiers.code &&
+    !isConsumerKind(kindOf(id)) &&
+    (arrows.get(id)?.length ?? 0) > 1;
   const isBackward = ({ source, target }: Line): boolean => {
     const [from, to] = [kindOf(source), kindOf(target)];
     if (!canCall(from, to) || !canCall(to, from)) return canCall(to, from);
+    if (isProducer(source, target) || isProducer(target, source)) return isProducer(target, source);
     const [first = Number.POSITIVE_INFINITY, second = Number.POSITIVE_INFINITY] = [source, target].map((id) =>
       depths.get(id),
     );

@@ -79,9 +79,16 @@ function distance({ record: first }: SketchNode, { record: second }: SketchNode)
   return Math.hypot(first.position.x - second.position.x, first.position.y - second.position.y);
 }
 
-function needsTraffic({ role, kind }: SketchNode): boolean {
+const chores = tokenize("cron crond backup cleanup scheduler migration");
+
+function needsTraffic({ role, kind, name }: SketchNode): boolean {
   const isOffPath = ["support", "coordination", "zones"].includes(catalog.get(kind)?.category ?? "");
-  return role !== "source" && !isOffPath && !["task-scheduler", "orchestrator", "nat-gateway"].includes(kind);
+  return (
+    role !== "source" &&
+    !hasAny(name, chores) &&
+    !isOffPath &&
+    !["task-scheduler", "orchestrator", "nat-gateway"].includes(kind)
+  );
 }
 
 /** Many diagrams show the direction of the data, which is opposite to the call for a read. */
@@ -105,8 +112,9 @@ function proposeReversal(edge: SketchEdge): Proposal | null {
       ? propose(`${nameOf(idle)} probably consumes from ${nameOf(caller)}`)
       : null;
   }
+  const isBackend = idle.incoming.length === 0 && idle.outgoing.some(({ target }) => holdsData(target));
   const isServed = isFront(caller) && tierOf(idle.kind) >= tierOf(caller.kind) && (isFront(idle) || isCode(idle));
-  return isServed && (isDeadEnd(caller) || (caller.role === "source" && isFront(idle)))
+  return isServed && (isDeadEnd(caller) || (caller.role === "source" ? isFront(idle) : isBackend))
     ? propose(`${nameOf(idle)} probably responds to ${nameOf(caller)}`)
     : null;
 }
@@ -121,7 +129,9 @@ function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Propos
   const callers = reached.filter((node) => !downstream.has(node));
   const propose = (source: SketchNode | undefined, reason: string, isLikely: boolean): Proposal | null =>
     source === undefined ? null : { source, target, reason, isLikely };
-  const subject = stemsOf(name, genericTerms);
+  // A word in many names is the project's name.
+  const isRare = (word: string): boolean => callers.filter((node) => stemsOf(nameOf(node)).has(word)).length < 3;
+  const subject = new Set([...stemsOf(name, genericTerms)].filter(isRare));
   const namesakeIn = (nodes: readonly SketchNode[]): Proposal | null => {
     const [first, second] = nodes.filter((node) => hasAny(stemsOf(nameOf(node), genericTerms), subject));
     return first && !second
@@ -148,11 +158,23 @@ function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Propos
     // Buckets and topics also serve logs, schedules, and alarms.
     const isEssential =
       !["object-storage", "pub-sub"].includes(target.kind) && (holdsData(target) || !isDeadEnd(target));
-    return namesakeIn(backends) ?? propose(source, `Nothing uses ${name}`, candidates.length === 1 && isEssential);
+    return (
+      namesakeIn(backends) ?? (isEssential ? propose(source, `Nothing uses ${name}`, candidates.length === 1) : null)
+    );
   }
+  // Code that only publishes has its own source of work.
+  if (
+    isCode(target) &&
+    !isDeadEnd(target) &&
+    target.outgoing.every((edge) => edge.target.role === "broker" && reached.includes(edge.target))
+  )
+    return null;
   const fronts = callers.filter((node) => isFront(node) || node.kind === "web-server");
+  // A proxy or web server next to other targets of a router serves the static files.
+  const isFileServer = ({ role, incoming }: SketchNode): boolean =>
+    role !== "router" && incoming.some(({ source }) => source.role !== "source" && source.outgoing.length > 1);
   const deadEnd = fronts.findLast(
-    (node) => isDeadEnd(node) && node.kind !== "dns" && !(isFront(target) && isDeadEnd(target)),
+    (node) => isDeadEnd(node) && node.kind !== "dns" && !isFileServer(node) && !(isFront(target) && isDeadEnd(target)),
   );
   if (deadEnd !== undefined)
     return propose(

@@ -32,6 +32,7 @@ export type EdgeRule =
   | "side-effect"
   | "event"
   | "retry"
+  | "occasional"
   | "token"
   | "config"
   | "dashboard"

@@ -115,6 +115,11 @@ describe("one rate", () => {
     ["Users -->|get feed| API; Users -->|get profile| API", { api: 500 }],
     ["Users --> Shop; Admins --> Reports", { shop: 495, reports: 5 }],
     ["Users --> CDN --> LB --> API --> Postgres", { api: 500 }],
+    ["Users --> A[DNS 1] --> Shop; Users --> B[DNS 2] --> Blog", { shop: 250, blog: 250 }],
+    ["Users --> API --> Postgres & Elasticsearch", { postgres: 500, elasticsearch: 50 }],
+    ["Users --> LB --> Shop & A[Admin API]", { shop: 495, "admin-api": 5 }],
+    ["Users --> Nginx --> Shop & A[Admin API]", { shop: 495, "admin-api": 5 }],
+    ["Users --> API --> Menu & Reviews & Venues & Hours", { menu: 125, hours: 125 }],
     ["Users --> CDN --> S3", { s3: 50 }],
   ])("in %s gives %j", (lines, rates) => expect(chart(lines).rates).toMatchObject(rates));
 });

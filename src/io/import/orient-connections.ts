@@ -40,7 +40,7 @@ export function orientConnections(
     if (connection.consumerEvidence !== undefined) return connection.consumerEvidence;
     if (isMeasured || isDisplayOnly || roleOf(target.node.kind) !== "broker" || roleOf(kind) !== "server") return null;
     const incoming = callers.get(source) ?? new Set();
-    if (target.node.kind === "log-pipeline" || producingText.test(label)) return null;
+    if (kind === "task-scheduler" || target.node.kind === "log-pipeline" || producingText.test(label)) return null;
     if (incoming.has(target)) return null;
     if (consumingLabel.test(label)) return `The connection is labeled “${label}”`;
     // A source that draws an arrow out of the broker shows the flow of messages, so an arrow into it is a publish.

@@ -21,9 +21,13 @@ function isComponent({ kind, node }: ResolvedNode): boolean {
   return kind.role !== "source" && !kind.isContainer && !isDerivedId(node.id);
 }
 
-/** Monitoring, service registries, and similar components are often drawn without any request that calls them. */
+/** Monitoring, registries, network gateways, and similar components are often drawn without any request that calls them. */
 function isControlPlane({ kind }: ResolvedNode): boolean {
-  return kind.category === "support" || kind.category === "coordination";
+  return (
+    kind.category === "support" ||
+    kind.category === "coordination" ||
+    ["internet-gateway", "nat-gateway"].includes(kind.id)
+  );
 }
 
 /** Includes the nodes that are idle for a known reason: they're on standby, or a scenario cuts them off. */

@@ -14,6 +14,7 @@ import { guessBackgroundCall } from "./background-calls.ts";
 import { dropOverriddenGuesses, guessAroundRoutes, guessAroundUserCalls } from "./guess-around-routes.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
+import { guessOccasionalCalls } from "./imported-calls.ts";
 import { guessByKeywords, hasKeywords } from "./keyword-routing.ts";
 import {
   carries,
@@ -147,6 +148,7 @@ function guessCalls(visit: Visit): void {
     guessEvent(visit, edge);
     guessBatch(visit, edge);
   }
+  guessOccasionalCalls(visit);
   guessSplits(visit);
 }
 

@@ -19,6 +19,7 @@ import { baseName, hasAny, stem, stemsOf, type Tokens, tokenize } from "../token
 import { hasTrait } from "../traits/traits.ts";
 import { guessCacheCalls } from "./cache-calls.ts";
 import { isFanOut } from "./guess-from-labels.ts";
+import { isFacadeCall, isRequestType } from "./imported-calls.ts";
 import {
   carries,
   type Flow,
@@ -260,9 +261,6 @@ export function guessSplits(visit: Visit): void {
     const key = isChannel(visit, edge) ? "channel" : node.role === "broker" ? null : groupKey(edge);
     if (key !== null) appendTo(groups, key, edge);
   }
-  // An imported diagram often has an arrow from the client for each type of request.
-  const isRequestType = ({ record, isListed }: SketchEdge): boolean =>
-    node.role === "source" && record.from !== undefined && !isListed;
   for (const group of groups.values())
     if (new Set(group.map((edge) => (isRequestType(edge) ? edge : edge.target))).size > 1) guessFractions(visit, group);
 }
@@ -293,6 +291,8 @@ function groupKey(edge: SketchEdge): string | null {
   )
     return "origin";
   if (source.role === "source" && (isService(target) || isEntry(target))) return "entry";
+  if (source.role === "source" && target.kind === "dns" && target.outgoing.length > 0) return "domain";
+  if (isFacadeCall(edge)) return "backend";
   // "Service A" and "Service B" are placeholders for different services, so they aren't interchangeable.
   const name = baseName(target.name);
   return name === "service" || name === "" || target.role === "external" ? null : `twin ${target.kind} ${name}`;

@@ -1,0 +1,57 @@
+import { clientsOf, forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
+import { hasAny, tokenize } from "../tokens.ts";
+import { isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
+import { competingCalls } from "./weighted-calls.ts";
+
+/** A typed connection is a step of a request. An imported one only says that the caller can make the call. */
+function isPossibleCall({ record, isListed, source }: SketchEdge): boolean {
+  return record.from !== undefined && !isListed && source.listed.size === 0;
+}
+
+const auxiliaryKinds: ReadonlySet<string> = new Set([
+  "search-index",
+  "object-storage",
+  "file-storage",
+  "external-api",
+  "nat-gateway",
+]);
+const specialists = tokenize("search file media upload uploader storage image video ai llm rag chatbot");
+const backOffice = tokenize("admin backoffice doc swagger");
+
+/** Guesses the imported calls that few requests make. */
+export function guessOccasionalCalls({ node, calls }: Visit): void {
+  const open = calls.filter((edge) => isPossibleCall(edge) && isUndecided(edge) && !isOverhead(edge));
+  if (open.length === 0) return;
+  if (forwards(node)) {
+    const rare = open.filter(({ target }) => isService(target) && hasAny(target.name, backOffice));
+    if (rare.length === open.length || clientsOf(node).length > 1 || calls.some(({ values }) => values.has("weight")))
+      return;
+    for (const edge of rare) guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", 0.01, "occasional");
+    return;
+  }
+  const hasDatabase = calls.some(({ target }) => takesQueries(target) && !auxiliaryKinds.has(target.kind));
+  if (!isService(node) || node.kind === "worker" || !hasDatabase || hasAny(node.name, specialists)) return;
+  for (const edge of open) if (auxiliaryKinds.has(edge.target.kind)) guess(edge, "calls", 0.1, "occasional");
+}
+
+const coordinators = tokenize("orchestrator aggregator workflow saga checkout");
+
+/** Returns true if each request makes only one of the caller's calls like this one, as at a frontend without data. */
+export function isFacadeCall(edge: SketchEdge): boolean {
+  const { name, incoming, outgoing } = edge.source;
+  const isBackend = (call: SketchEdge): boolean =>
+    isPossibleCall(call) && isService(call.target) && !call.values.has("condition") && !call.values.has("order");
+  return (
+    isService(edge.source) &&
+    isBackend(edge) &&
+    !hasAny(name, coordinators) &&
+    incoming.some(({ source }) => forwards(source)) &&
+    !outgoing.some(({ target }) => isStore(target)) &&
+    outgoing.filter(isBackend).length > 2
+  );
+}
+
+/** An imported diagram often has an arrow to a service for each type of request. */
+export function isRequestType(edge: SketchEdge): boolean {
+  return isPossibleCall(edge) && (edge.source.role === "source" || isService(edge.target));
+}
