@@ -46,7 +46,10 @@ test.describe("on a first visit", () => {
       // The home page itself stores its empty list of designs.
       await expect.poll(() => dumpStorage(page)).toContain("plimsoll.designs");
       const before = await dumpStorage(page);
-      await dropFile(page, "compose.yaml", compose);
+      const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.keyboard.press("Control+o")]);
+      await chooser.setFiles({ name: "compose.yaml", mimeType: "text/yaml", buffer: Buffer.from(compose) });
+      await preview(page).getByRole("button", { name: "Set writes" }).click();
+      await expect(page.getByLabel("Percentage of writes")).toBeFocused();
       await list(page, "Guessed")
         .getByRole("button", { name: /^Calls from api to Stripe/ })
         .click();
@@ -63,6 +66,7 @@ test.describe("on a first visit", () => {
     await dropFile(page, "compose.yaml", compose);
     await expect(page.getByLabel("Peak requests per second")).toBeFocused();
     await page.keyboard.type("1000");
+    await expect(preview(page)).toContainText("Traffic reaches 8 of 8 components");
     await preview(page).getByRole("button", { name: "Import 9 components" }).click();
     await expect(paneSection(page, "Bottlenecks").getByRole("listitem").first()).toContainText(/\d%/);
     await expect(
@@ -70,7 +74,7 @@ test.describe("on a first visit", () => {
         .getByText(/^(Bottleneck|Overloaded)$/)
         .first(),
     ).toBeInViewport();
-    expect((await onlyDesign(page)).journeys).toMatchObject([{ ratePerSecond: 1000 }]);
+    expect((await onlyDesign(page)).journeys).toMatchObject([{ ratePerSecond: 900 }, { ratePerSecond: 100 }]);
     await expectNoSecrets(page);
   });
 });
