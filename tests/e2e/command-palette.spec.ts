@@ -45,7 +45,10 @@ test("the command palette adds components and explains unavailable commands", as
   });
 });
 
-test("the command palette has every export and menu action, and opens the manual", async ({ page, context }) => {
+test("the command palette has every export and menu action, and opens the manual", { tag: "@prove" }, async ({
+  page,
+  context,
+}) => {
   await openTemplate(page);
   const labels = [
     ...["Export as PNG (2×)", "Export report as HTML", "Export report as Markdown", "Export simulation as GIF"],

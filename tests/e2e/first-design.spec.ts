@@ -120,7 +120,9 @@ test("drawing 9 components by mouse and reading their metrics and risks takes at
   await expect.poll(() => coveredComponents(page)).toEqual([]);
 });
 
-test("editing journeys, failing a cache, fixing a risk, and sharding each take a few actions", async ({ page }) => {
+test("editing journeys, failing a cache, fixing a risk, and sharding each take a few actions", {
+  tag: "@prove",
+}, async ({ page }) => {
   // The simulation plays in real time.
   test.slow();
   await tasks.openSketch(page);

@@ -67,7 +67,7 @@ test("creates a call's target in one undo step, and shrinks to fit it", async ({
   await expect(componentNode(page, "Voucher service")).toHaveCount(0);
 });
 
-test("offers Handled by if a journey's service is deleted", async ({ page }) => {
+test("offers Handled by if a journey's service is deleted", { tag: "@prove" }, async ({ page }) => {
   await openCheckout(page);
   await componentNode(page, "Order service").click();
   await press(page, "Delete");

@@ -77,9 +77,9 @@ test("a fix updates the answer and can be undone, and Escape closes the panel", 
   await expect(page.getByRole("tab", { name: "Overview" })).toBeFocused();
 });
 
-test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", async ({
-  page,
-}) => {
+test("a cache failure shows its impact in the table and on the canvas, and can be saved as a scenario", {
+  tag: "@prove",
+}, async ({ page }) => {
   await openTemplate(page);
   await openSection(page, "Single points of failure");
   await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/Region eu-west/]);
