@@ -1,7 +1,8 @@
 import { limits } from "#src/core/design/limits.ts";
 import { addTo, definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "../../import/imported-graph.ts";
-import { readSizes } from "../drawing/read-sizes.ts";
+import { guessFromPosition } from "../drawing/guess-from-position.ts";
+import { readSizes, withoutCount } from "../drawing/read-sizes.ts";
 import { separateTooling } from "../drawing/separate-tooling.ts";
 import { type Chart, type ChartNode, checkDepth } from "./chart.ts";
 import { chooseTypeHints } from "./type-hints.ts";
@@ -38,10 +39,11 @@ export function toGraph(chart: Chart): ImportedGraph {
       const label = [node.name, technology, ...hosts, description].join("\n");
       const sizes = node.sizes ?? (isGroup || kind !== undefined ? undefined : readSizes(label));
       const evidence = store === undefined ? node : { shapeKind: store.shapeKind, technology: store.name, ...node };
+      const name = (node.name === "" && !isGroup ? key : node.name).slice(0, limits.labelLength);
       return {
         key,
         at,
-        name: (node.name === "" && !isGroup ? key : node.name).slice(0, limits.labelLength),
+        name: kind === undefined ? withoutCount(name, sizes) : name,
         ...(isGroup ? { isGroup, ...definedFields({ kind }) } : chooseTypeHints(evidence)),
         ...(parent !== undefined && { parent: parent.key }),
         ...(technology && { caption: technology.slice(0, limits.labelLength) }),
@@ -58,7 +60,7 @@ export function toGraph(chart: Chart): ImportedGraph {
     notes,
     warnings,
   };
-  return sequence ? graph : separateTooling(graph);
+  return sequence ? graph : guessFromPosition(separateTooling(graph));
 }
 
 /** Returns the enclosing groups, innermost first. */

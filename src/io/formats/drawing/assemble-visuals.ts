@@ -5,7 +5,7 @@ import { spend } from "#src/core/util/work-budget.ts";
 import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { areaOf, distanceToBorder, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isSentence, splitLabel } from "./split-label.ts";
-import { namesGroup } from "./type-clues.ts";
+import { namesGroup, roleOfName } from "./type-clues.ts";
 import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** How far a title can be from its frame's top or bottom border, in pixels. */
@@ -93,6 +93,10 @@ function isCard(visual: Visual, members: readonly Visual[], texts: readonly Visu
   if (members.length === 1 && first !== undefined) {
     // Copies that are stacked with a small offset stand for several instances.
     if (areaOf(first.shape.box) > 0.85 * areaOf(visual.shape.box)) return true;
+    // The only product in "Frontend", such as NGINX, is what it runs on.
+    const isRuntime = namesProduct(first.label) && /server|router/.test(roleOfName(first.label) ?? "");
+    const isCode = !namesProduct(name) && /server|source/.test(roleOfName(name) ?? "");
+    if (isRuntime && isCode && visual.isConnected) return true;
     if (namesGroup(name)) return false;
     if (first.label === "" || (first.shape.form === "icon" && !first.isConnected && visual.isConnected)) return true;
   }

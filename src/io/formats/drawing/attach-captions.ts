@@ -4,10 +4,12 @@ import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { addTo } from "#src/core/util/collections.ts";
 import { areaOf, boxAt, distanceBetween, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isLineLabel, isSentence } from "./split-label.ts";
-import { absorb, isExported, type Visual } from "./visual.ts";
+import { absorb, isDrawn, type Visual } from "./visual.ts";
 
 /** The largest gap between a shape and its caption, in pixels. */
 const reach = 36;
+/** The largest gap if a connected shape has no closer text. */
+const farReach = 100;
 
 /** Storing and sorting a pair costs about this many steps of the work budget. */
 const pairSteps = 50;
@@ -19,20 +21,28 @@ export function attachCaptions(visuals: readonly Visual[]): void {
     if (visual.label === "" || visual.role === "decoration") continue;
     for (let next: Visual | undefined = visual; !hasText.has(next); next = next?.parent) hasText.add(next);
   }
-  const findBlank = indexByBox(
-    visuals.filter((visual) => visual.role === "component" && !hasText.has(visual) && !isExported(visual)),
-    pairSteps,
-  );
+  const blanks = visuals.filter((visual) => isDrawn(visual, "component") && !hasText.has(visual));
   const hasShapes = new Set(visuals.filter(({ role }) => role === "component").map(({ parent }) => parent));
   const topTexts = new Map<Visual | undefined, number>();
   for (const { parent } of visuals.filter((one) => one.role === "text" && isAtTop(one))) addTo(topTexts, parent, 1);
-  const pairs = visuals
-    .filter(({ role, parent, label }) => role === "text" && hasShapes.has(parent) && !isSentence(label))
-    .filter((text) => !isExported(text) && !isLineLabel(text.label))
-    .flatMap((text) => findBlank(text.box, reach).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
-    .filter(
-      ({ text, blank, cost }) => Number.isFinite(cost) && canCaption(text, blank, topTexts.get(text.parent) === 1),
-    )
+  const texts = visuals.filter((visual) => isDrawn(visual, "text") && hasShapes.has(visual.parent));
+  attachClosest(texts, blanks, reach, (text, blank) => canCaption(text, blank, topTexts.get(text.parent) === 1));
+}
+
+/** Names the connected shapes and frames that still have no label or known icon after texts that have no other use. */
+export function attachFarCaptions(visuals: readonly Visual[], texts: readonly Visual[]): void {
+  const blanks = visuals.filter((one) => isDrawn(one, "component", "group") && one.isConnected && !one.label);
+  attachClosest(texts, blanks, farReach, (text, { parent, icon }) => text.parent === parent && icon === undefined);
+}
+
+type PairTest = (text: Visual, blank: Visual) => boolean;
+
+function attachClosest(texts: readonly Visual[], blanks: readonly Visual[], gap: number, canPair: PairTest): void {
+  const findBlank = indexByBox(blanks, pairSteps);
+  const pairs = texts
+    .filter(({ label }) => !isSentence(label) && !isLineLabel(label))
+    .flatMap((text) => findBlank(text.box, gap).map((blank) => ({ text, blank, cost: costOf(text.box, blank) })))
+    .filter(({ text, blank, cost }) => Number.isFinite(cost) && canPair(text, blank))
     .sort((a, b) => a.cost - b.cost);
   for (const { text, blank } of pairs) {
     if (text.absorbedBy !== undefined || blank.label !== "") continue;

@@ -3,7 +3,7 @@ import { namesProduct } from "../../text-syntax/name-qualifiers.ts";
 import { areaOf, distanceBetween, findCheapest, gapX, gapY, indexByBox } from "./geometry.ts";
 import { isOnlySizes } from "./read-sizes.ts";
 import { roleOfName } from "./type-clues.ts";
-import { absorb, isDrawn, type Visual } from "./visual.ts";
+import { absorb, isDrawn, type Visual, wholeOf } from "./visual.ts";
 
 /** Shapes with at most this gap look joined, in pixels. */
 export const adjoiningGap = 16;
@@ -14,13 +14,23 @@ export function attachPieces(visuals: readonly Visual[], neighbors: ReadonlyMap<
   for (const piece of visuals) {
     if (!isDrawn(piece, "component", "text")) continue;
     const isSize = piece.icon === undefined && !piece.isConnected && isOnlySizes(piece.label);
-    const host = findCheapest(findHosts(piece.shape.box, adjoiningGap), (near) => {
+    // In a row of copies, often only one has the arrows.
+    const row = piece.role === "component" && !piece.isConnected ? findHosts(piece.box, 2 * piece.box.width) : [];
+    const twin = row.find(
+      (one) =>
+        one.isConnected &&
+        one.label === piece.label &&
+        one.parent === piece.parent &&
+        roleOfName(one.label) === "server",
+    );
+    const touching = findCheapest(findHosts(piece.shape.box, adjoiningGap), (near) => {
       const isSeparate = near === piece || near.absorbedBy !== undefined || neighbors.get(piece)?.has(near);
       return !isSeparate && (isSize || isCopy(piece, near) || isTag(piece, near))
         ? Math.max(gapX(piece.shape.box, near.box), gapY(piece.shape.box, near.box))
         : Number.POSITIVE_INFINITY;
     });
-    if (host === undefined) continue;
+    const host = touching ?? (twin && wholeOf(twin));
+    if (host === undefined || host === piece) continue;
     if (describes(piece.icon ?? "", host)) host.icon ??= piece.icon;
     if (!host.label.includes(piece.label)) host.label += `\n\n${piece.label}`;
     absorb(host, piece);

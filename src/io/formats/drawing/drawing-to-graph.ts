@@ -15,8 +15,9 @@ import type {
 import { adjoiningGap } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
 import { areaOf, distanceBetween, distanceToBorder, findCheapest, indexByBox } from "./geometry.ts";
+import { guessFromPosition, unlabeledName } from "./guess-from-position.ts";
 import { interpretDrawing } from "./interpret-drawing.ts";
-import { readSizes } from "./read-sizes.ts";
+import { readSizes, withoutCount } from "./read-sizes.ts";
 import { separateTooling } from "./separate-tooling.ts";
 import { isMarker, isSentence, listsFields, splitLabel } from "./split-label.ts";
 import type { Link } from "./trace-links.ts";
@@ -103,7 +104,7 @@ export function drawingToGraph(drawing: Drawing, file: string): ImportedGraph {
     guess: `${nameOf(store)} is drawn against ${nameOf(owner)}`,
   }));
   const icons = new Map(items.map(({ shape, icon }) => [shape.key, icon]));
-  return separateTooling({ ...graph, connections: [...graph.connections, ...implied] }, icons);
+  return guessFromPosition(separateTooling({ ...graph, connections: [...graph.connections, ...implied] }, icons));
 }
 
 /** Returns the service that each data store without a line touches. */
@@ -158,7 +159,7 @@ function withoutDuplicates(links: readonly Link[]): Link[] {
 function nameOf({ label, icon, role, children }: Visual): string {
   if (label !== "") return splitLabel(label).name;
   if (icon !== undefined) return capitalize(normalizeSpelling(icon));
-  if (role !== "group") return "Unlabeled shape";
+  if (role !== "group") return unlabeledName;
   const members = children.filter((child) => child.role === "component" && child.label !== "");
   const first = findCheapest(members, ({ box }) => box.x + box.y / 4);
   return first === undefined ? "Group" : `${splitLabel(first.label).name} group`;
@@ -205,7 +206,7 @@ export function toComponent(visual: Visual, skipped: string | undefined, file: s
   const sizes = isGroup ? undefined : readSizes(label);
   return {
     key: shape.key,
-    name,
+    name: withoutCount(name, sizes),
     at: { file, line: shape.line },
     box: shape.box,
     ...(parent !== undefined && { parent: parent.shape.key }),

@@ -127,6 +127,7 @@ describe("several diagrams on one page", () => {
 
   test.each([
     ["an earlier version", ["Users", "API", "MySQL"], 2],
+    ["a sketch with its own client", ["Browser", "NGINX", "Gunicorn"], 2],
     ["a process", ["Placed", "Paid", "Shipped"], 2],
     ["another piece of the system", ["Cron", "Worker", "S3"], 0],
   ])("offers each as a page if the other is %s", (_, names, selected) => {

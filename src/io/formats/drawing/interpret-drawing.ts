@@ -1,8 +1,9 @@
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
+import { appendTo } from "#src/core/util/collections.ts";
 import { assembleVisuals } from "./assemble-visuals.ts";
-import { attachCaptions } from "./attach-captions.ts";
+import { attachCaptions, attachFarCaptions } from "./attach-captions.ts";
 import { attachEnds, type Wire } from "./attach-ends.ts";
 import { attachPieces } from "./attach-pieces.ts";
 import type { Drawing } from "./drawing.ts";
@@ -58,8 +59,12 @@ export function interpretDrawing({ shapes, lines }: Drawing): Interpretation {
     if (isComment && isDrawn(visual, "component")) visual.role = "note";
   }
 
-  for (const text of visuals) {
-    if (text.role !== "text" || text.absorbedBy !== undefined || isExported(text)) continue;
+  const findFreeTexts = () => visuals.filter((visual) => isDrawn(visual, "text"));
+  // Text beside a line labels that line, unless it's capitalized and names a type.
+  const isName = ({ label, box }: Visual) =>
+    (/^\p{Lu}/u.test(label) && parseName(label).kind !== null) || findSegments(box, labelReach).length === 0;
+  attachFarCaptions(visuals, findFreeTexts().filter(isName));
+  for (const text of findFreeTexts()) {
     const center = centerOf(text.box);
     const segment = findCheapest(findSegments(text.box, labelReach), ({ wire, from, to }) => {
       const closest = boxAt(closestOnSegment(center, from, to));
@@ -140,9 +145,7 @@ function mergeClients(visuals: readonly Visual[], wires: readonly Wire[]): void 
     const isUnknownIcon = visual.role === "component" && visual.shape.form === "icon" && visual.icon === undefined;
     if (!isUnknownIcon || called.has(visual) || isExported(visual) || (visual.label !== "" && !namesClient(visual)))
       continue;
-    const key = JSON.stringify([...keys].sort());
-    if (!rows.has(key)) rows.set(key, []);
-    rows.get(key)?.push(visual);
+    appendTo(rows, JSON.stringify([...keys].sort()), visual);
   }
   const findTexts = indexByBox(visuals.filter((visual) => visual.role === "text" && namesClient(visual)));
   for (const row of rows.values()) {

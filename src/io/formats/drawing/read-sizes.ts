@@ -47,3 +47,9 @@ export function readSizes(label: string): ImportedSizes | undefined {
 
 export const isOnlySizes = (text: string): boolean =>
   readSizes(`\n${text}`) !== undefined && readAmounts(text.replace(/[()]/g, ""), true).rest === 0;
+
+/** Removes a count such as "(x3)" that became a setting, because the name wouldn't follow a change to it. */
+export function withoutCount(name: string, sizes: ImportedSizes | undefined): string {
+  const count = `(?:[x×] ?${sizes?.instances}|${sizes?.instances} ?(?:[x×]|instances|pods))`;
+  return sizes?.instances ? name.replace(new RegExp(` ?[([]${count}[)\\]]|,? ${count}$`, "i"), "") || name : name;
+}

@@ -42,7 +42,7 @@ const findBest = (pages: readonly GraphPage[]): GraphPage | undefined =>
 
 const typedIn = (graph: ImportedGraph) =>
   includedComponents(graph)
-    .map(({ key, ...component }) => ({ key, kind: resolveKind({ key, ...component }).kind }))
+    .map((one) => ({ key: one.key, kind: one.kindGuess ? "undecided" : resolveKind(one).kind }))
     .filter(({ kind }) => kind !== "undecided");
 
 /** A page shows the architecture if it connects many components of different known types. */
@@ -54,16 +54,19 @@ function scoreOf(graph: ImportedGraph): number {
 }
 
 /**
- * Returns the best diagram if each of the others is a version or detail of it, or isn't an architecture. Otherwise, the
- * diagrams may be the pieces of one system.
+ * Returns the best diagram if each of the others is a version or detail of it, has separate clients, or isn't an
+ * architecture. Otherwise, the diagrams may be the pieces of one system.
  */
 function findMainDiagram(diagrams: readonly GraphPage[]): GraphPage | undefined {
   const best = findBest(diagrams);
-  const names = new Set(best && includedComponents(best.graph).map(({ name }) => name));
+  const names = new Set(best && includedComponents(best.graph).map(({ name }) => name.toLowerCase()));
+  const hasClients = (graph: ImportedGraph) => typedIn(graph).some(({ kind }) => kind === "client");
+  const isComplete = best !== undefined && hasClients(best.graph);
   const isRedundant = ({ graph }: GraphPage) => {
     const included = includedComponents(graph);
-    const shared = included.filter(({ name }) => names.has(name)).length;
+    const shared = included.filter(({ name }) => names.has(name.toLowerCase())).length;
     return (
+      (isComplete && hasClients(graph)) ||
       shared >= included.length / 2 ||
       (shared > 0 && included.length <= names.size / 2) ||
       typedIn(graph).length < included.length / 4

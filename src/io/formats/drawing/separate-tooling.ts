@@ -5,10 +5,13 @@ import { roleOfName } from "./type-clues.ts";
 
 const pipelineTool =
   /\b(?:ci ?[/-]? ?cd|github actions?|gitlab (?:ci|runner)|jenkins|circle ?ci|travis ci|argo ?cd|flux ?cd|spinnaker|code ?(?:build|deploy|pipeline|commit)|cloud (?:build|deploy)|azure (?:devops|pipelines)|(?:build|deploy(?:ment)?|release|ci) pipeline|terraform|cloud ?formation|cdk|pulumi|ansible|sonarqube)\b/i;
+/** Code, packaging, and process managers. The whole name must match, because "Docker API" serves requests. */
+const buildTool =
+  /^(?:(?:shared|common) (?:packages?|lib(?:s|rary|raries)?|code|modules?|types|utils)|docker[ -]?(?:compose(?:\.ya?ml)?|file)|helm(?: charts?)?|kubectl|systemd|supervisord|(?:mono|turbo)repo|webpack|maven|gradle|eslint|(?:unit|e2e|integration) tests)\s*$/i;
 const pipelineInput =
   /\b(?:git(?:hub|lab)?|bitbucket|repo(?:sitory)?|source code|vs ?code|dev(?:eloper|ops)?s?|engineers?)\b/i;
 const controlService =
-  /^(?:aws |amazon |azure |google )?(?:iam(?! (?:service|api|server|db|database))|ecr|acr|acm|(?:elastic )?(?:container|artifact|docker|image) registry|docker ?hub|certificates? manager|cloud ?trail|guard ?duty|security hub|systems manager|cost explorer|managed identity|auto ?scaling$)\b|^(?:aws|azure) (?:backup|budgets|config|policy)\b|^(?:rds|db|database|ebs) (?:snapshot|backup)s?$/i;
+  /^(?:aws |amazon |azure |google )?(?:iam(?! (?:service|api|server|db|database))|ecr|acr|acm|(?:elastic )?(?:container|artifact|docker|image) registry|docker ?hub|certificates? manager|cloud ?trail|guard ?duty|security hub|systems manager|cost explorer|health ?checks?(?! \w)|managed identity|auto ?scaling$)\b|^(?:aws|azure) (?:backup|budgets|config|policy)\b|^(?:rds|db|database|ebs) (?:snapshot|backup)s?$/i;
 
 /**
  * Keeps requests out of the tools that deploy and manage a system. A delivery pipeline is skipped, and the connections
@@ -31,6 +34,7 @@ export function separateTooling(graph: ImportedGraph, icons?: ReadonlyMap<string
   );
   const tools = new Set([
     ...matching(pipelineTool, leaves),
+    ...matching(buildTool, leaves),
     ...keysOf(leaves.filter(({ parent }) => frames.has(parent ?? ""))),
   ]);
   const [inputs, controls] = [matching(pipelineInput, leaves), matching(controlService, leaves)];
@@ -41,6 +45,9 @@ export function separateTooling(graph: ImportedGraph, icons?: ReadonlyMap<string
   for (const key of [...tools, ...inputs, ...controls]) system.delete(key);
   const uncalled = [...tools].filter((key) => !callersOf(key).some((caller) => system.has(caller)));
   const pipeline = reachableFrom(uncalled, (key) => callersOf(key).filter((caller) => inputs.has(caller)));
+  // An arrow to a library is an import, and not a call.
+  const senders = new Set(connections.map(({ source }) => source));
+  for (const key of matching(buildTool, leaves)) if (!senders.has(key)) pipeline.add(key);
   const connected = new Set(
     connections.flatMap(({ source, target }) => (pipeline.has(source) ? [] : [source, target])),
   );
@@ -50,7 +57,7 @@ export function separateTooling(graph: ImportedGraph, icons?: ReadonlyMap<string
     ...graph,
     components: components.map((one) =>
       isAside && (pipeline.has(one.key) || (controls.has(one.key) && !connected.has(one.key)))
-        ? { ...one, skipped: "Deploys or manages the system, and serves no requests" }
+        ? { ...one, skipped: "Builds, deploys, or manages the system, and serves no requests" }
         : one,
     ),
     connections: connections.map((one) =>

@@ -103,3 +103,6 @@ export function isLineLabel(label: string): boolean {
 export function isMarker(label: string): boolean {
   return /^(?:(?:step )?\(?\d{1,2}(?:\.\d|[a-z])?[.)'’′]?|[a-z]|[^\p{L}\p{Nd}]{1,4})$/iu.test(label.trim());
 }
+
+/** Returns the name without a number, so that "Worker 1" and "Worker N" match. */
+export const stemOf = (name: string): string => name.slice(0, 80).replace(/ ?(?:\d+|\bN)$/i, "");

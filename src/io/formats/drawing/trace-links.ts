@@ -3,6 +3,7 @@ import { reachableFrom } from "#src/core/util/graph.ts";
 import { spend } from "#src/core/util/work-budget.ts";
 import type { Attachment, Wire } from "./attach-ends.ts";
 import { findCheapest } from "./geometry.ts";
+import { stemOf } from "./split-label.ts";
 import { absorb, isExported, type Visual, wholeOf } from "./visual.ts";
 
 /** Two visuals that a line connects, directly or by way of other lines. */
@@ -38,9 +39,9 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
   const plain = wires.filter((wire) => {
     const [source, target] = [visualAt(wire.source), visualAt(wire.target)];
     if (wire.arrowheads > 0 || wire.line.record !== undefined) return false;
+    if (source === undefined || target === undefined) return true;
     // An unattached line between copies of a shape is a lifeline, or stands for more copies.
-    const isBetweenCopies = sides.every((side) => wire[side]?.isSnapped) && stemOf(source) === stemOf(target);
-    return source === undefined || target === undefined || isBetweenCopies;
+    return sides.every((side) => wire[side]?.isSnapped) && stemOf(source.label) === stemOf(target.label);
   });
   const junctions = wires.flatMap((wire) => sides.flatMap((side) => pieceAt(wire[side]) ?? []));
   const neighbors = new Map<Wire | Visual | undefined, (Wire | Visual)[]>(
@@ -117,10 +118,6 @@ export function traceLinks(wires: readonly Wire[]): Link[] {
   }
   return links;
 }
-
-/** Returns the name without a number, so that "Worker 1" and "Worker N" match. */
-const stemOf = (visual: Visual | undefined): string | undefined =>
-  visual?.label.slice(0, 80).replace(/ ?(?:\d+|\bN)$/i, "");
 
 /** In a tree without arrowheads, the branches are in a row or a column, and the root is the visual outside it. */
 function findHub(visuals: readonly Visual[]): Visual | undefined {

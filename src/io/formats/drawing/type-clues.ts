@@ -16,13 +16,15 @@ export function namesGroup(text: string): boolean {
 /** The name table would read "Elastic IP" as Elasticsearch. */
 export const namesAddress = (name: string): boolean => /^(?:elastic|floating|public|static) ip\b/i.test(name);
 
+/** The engine models a CDN or a reverse proxy as a cache, but people draw it as a router. */
+export const drawnRoleOf = (kind: string): string => (/^(?:cdn|reverse-proxy)$/.test(kind) ? "router" : roleOf(kind));
+
 export function roleOfName(text: string): string | null {
   const { kind } = parseName(text);
-  return kind === null ? null : roleOf(kind);
+  return kind === null ? null : drawnRoleOf(kind);
 }
 
-export const namesDataStore = (text: string): boolean =>
-  ["store", "cache"].includes(roleOfName(text) ?? "") && parseName(text).kind !== "cdn";
+export const namesDataStore = (text: string): boolean => ["store", "cache"].includes(roleOfName(text) ?? "");
 
 /** Returns true for a topic in a frame named "Kafka", or a database in a frame named "Cosmos DB". */
 function isPieceOf(groupName: string, name: string, named: string | null): boolean {
@@ -69,11 +71,15 @@ export function findClues(
     return { hints: technologies, ...(isC4Software && { fallbackKind: "service" }) };
   }
   // A "Kafka consumer" under a Kafka icon only uses the product.
-  if (named === "worker" && parseName(icon).entries.some((entry) => parseName(name).entries.includes(entry))) return {};
+  const isMentioned = parseName(icon).entries.some((entry) => parseName(name).entries.includes(entry));
+  if (named === "worker" && isMentioned && icon !== "database") return {};
+  if (icon === "database" && /\b(?:api|backend)$/i.test(name)) return { hints: technologies };
   if (specialKinds.has(named ?? "")) return { hints: [name, icon] };
-  const isHost = hostKinds.has(depicted);
+  // These stencils are a server with a small emblem, which people use for any server.
+  const isHost = hostKinds.has(depicted) || /^(?:cache|proxy) server$/.test(icon);
   // People reuse icons, but "Python" under a Lambda icon doesn't contradict it.
-  if (namesProduct(name) && (isHost ? icon === "server" : !hostKinds.has(named ?? ""))) return { hints: [name, icon] };
+  if (namesProduct(name) && (isHost ? /^(?:cache |proxy )?server$/.test(icon) : !hostKinds.has(named ?? "")))
+    return { hints: [name, icon] };
   if (named !== null && named !== "client" && /^(?:gateway|storage|stream|proxy)$/.test(icon))
     return { hints: technologies };
   if (isHost) return { hints: technologies, fallbackKind: depicted === "web-server" ? depicted : "service" };

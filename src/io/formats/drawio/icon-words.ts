@@ -11,7 +11,7 @@ const idsByWords: Readonly<Record<string, string>> = {
     cloud service, cloud services classic, worker role, web role, runtime services, application logic`,
   container: "ecs task, ecs service, container instances",
   database: `cylinder, datastore, data storage, direct data, generic database, db, db on instance, db instance,
-    data repositories, enterprise data, data store, server storage`,
+    data repositories, enterprise data, data store, server storage, ios:data`,
   queue: "task queues, queue generic, storage queue, message channel, direct access storage",
   cache: "caches, azure cache, cache node, cache worker",
   "load balancer": "load balancing routing, load balancers, content switch",
@@ -76,6 +76,7 @@ const iconSets: readonly (readonly [prefix: string, pattern: RegExp])[] = [
   ["aws", /^mxgraph\.aws/],
   ["azure", /azure|mscae/],
   ["gcp", /gcp/],
+  ["ios", /^mxgraph\.ios/],
   ["k8s", /kubernetes/],
 ];
 

@@ -178,3 +178,71 @@ describe("bad input", () => {
     );
   });
 });
+
+describe("missing and misleading labels", () => {
+  const graphOf = (...cells: string[]) => readOrThrow(readGraph, mxModel(cells));
+  const read = (...cells: string[]) => summarize(graphOf(...cells));
+  const api = mxVertex("api", "API", [0, 0]);
+  /** Draws calls such as "a>b, b>c" in a row. "?" is an unlabeled box. */
+  const draw = (calls: string) => {
+    const pairs = calls.split(", ").map((call) => call.split(">"));
+    return [
+      ...[...new Set(pairs.flat())].map((id, column) => mxVertex(id, id.replace("?", ""), [400 * column, 0])),
+      ...pairs.map(([source = "", target = ""], index) => mxEdge(`e${index}`, source, target)),
+    ];
+  };
+  const guessesOf = (...cells: string[]) =>
+    graphOf(...cells).components.flatMap(({ name, kind, kindGuess }) => (kindGuess ? `${name}: ${kind}` : []));
+
+  test.each([
+    ["Users>?, ?>Server 1, ?>Server 2", ["Unlabeled load balancer: load-balancer"]],
+    ["Users>?, ?>Cart API, ?>Order API", ["Unlabeled service: service"]],
+    ["Users>?, ?>CDN", ["Unlabeled internet gateway: internet-gateway"]],
+    ["API>?, ?>Worker 1, ?>Worker 2", [expect.stringMatching(/queue: queue$/)]],
+    ["API>?", [expect.stringMatching(/database: relational-database$/)]],
+    ["API>?, API>MySQL", ["Unlabeled service: service"]],
+    ["Beekeeper>Frontend, Frontend>API", ["Beekeeper: client"]],
+    ["Beekeeper>Frontend, Beekeeper>MySQL", []],
+    ["API>DB Job, API>DB worker", ["DB Job: relational-database"]],
+  ])("guesses types from the calls %s", (calls, expected) => {
+    expect(guessesOf(...draw(calls))).toEqual(expected);
+  });
+
+  test.each([
+    ["Actors", "Acme", "api", "client"],
+    ["External services", "api", "Acme", "external-api"],
+  ])("guesses the type of an unknown name in the frame %s", (label, source, target, kind) => {
+    const cells = [mxVertex("f", label, [280, -40, 200, 200]), mxVertex("Acme", "Acme", [300, 0])];
+    expect(guessesOf(api, ...cells, mxEdge("e", source, target))).toEqual([`Acme: ${kind}`]);
+  });
+
+  test("attaches a distant caption to a connected shape", () => {
+    expect(read(...draw("API>?"), mxVertex("t", "Ledger", [440, 130, 80, 20], "text")).edges).toEqual([
+      "API -> Ledger",
+    ]);
+  });
+
+  test.each([
+    ["", "shape=mxgraph.ios7.icons.data", "Database: relational-database"],
+    ["Orders API", "shape=cylinder3", "Orders API: service"],
+    ["Course", "shape=mxgraph.citrix.cache_server", "Course: service"],
+    ["Chat service (x3)", "", "Chat service: service"],
+    ["Chat service (x86)", "", "Chat service (x86): service"],
+  ])("reads the label %j with the style %j", (label, style, node) => {
+    expect(read(api, mxVertex("n", label, [300, 0], style), mxEdge("e", "api", "n")).nodes).toContain(node);
+  });
+
+  test("keeps the name of a box around its runtime", () => {
+    expect(read(...draw("ALB>Client"), mxVertex("n", "Nginx", [400, 15, 40, 30])).edges).toEqual([
+      "ALB -> Client (Nginx)",
+    ]);
+  });
+
+  test("merges a nearby copy that has no arrows", () => {
+    expect(read(...draw("SQS>Worker"), mxVertex("w", "Worker", [400, 100])).nodes).toHaveLength(2);
+  });
+
+  test.each(["Shared packages>API", "API>Common libs", "Docker Compose>API"])("skips the tooling in %s", (call) => {
+    expect(read(...draw(`Users>API, API>MySQL, ${call}`)).nodes).toHaveLength(3);
+  });
+});

@@ -1,7 +1,7 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { centerOf } from "#src/core/design/geometry/box.ts";
 import { boundingBoxOf } from "#src/core/design/geometry/scene.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { appendTo, ascending } from "#src/core/util/collections.ts";
 import { asRecord, asRecords, asString } from "../../import/json-source.ts";
 import { type Drawing, type Line, type Shape, toCoordinate } from "../drawing/drawing.ts";
 import { boxAt, distanceBetween, findCheapest } from "../drawing/geometry.ts";
@@ -23,6 +23,7 @@ const maxIconSide = 260;
 const maxLetteredIconSide = 160;
 
 const minFontSize = 7;
+const ownFontSize = ({ fields }: Element): number => toCoordinate(fields["fontSize"]) || 20;
 
 export const customDataOf = ({ fields }: Element) => asRecord(fields["customData"]);
 
@@ -45,12 +46,12 @@ export function readDrawing(elements: readonly Element[]): Drawing {
   const labeled = elements
     .filter(({ key }) => !wholeKeys.has(key))
     .map((element) => ({ ...element, text: labels.get(element.key)?.text ?? element.text }));
-  const fontSizeOf = (element: Element) => toCoordinate((labels.get(element.key) ?? element).fields["fontSize"]) || 20;
+  const fontSizeOf = (element: Element) => ownFontSize(labels.get(element.key) ?? element);
 
   const shapes: Shape[] = [];
   const icons = findIcons(labeled);
   for (const [key, pieces] of icons) {
-    const texts = pieces.filter(isReadable).sort(ascending((item) => item.box.y));
+    const texts = findReadable(pieces).sort(ascending((item) => item.box.y));
     // Letters inside an icon are artwork if it also has a caption.
     const caption = isCaptioned(pieces) ? texts.slice(-1) : texts;
     shapes.push({
@@ -103,20 +104,12 @@ function isPolygon({ type, points, box }: Element): boolean {
 /** Returns the pieces of each outermost group that is one icon, by the group's key. */
 function findIcons(elements: readonly Element[]): ReadonlyMap<string, readonly Element[]> {
   const groups = new Map<string, Element[]>();
-  for (const element of elements) {
-    for (const id of element.groups) {
-      if (!groups.has(id)) groups.set(id, []);
-      groups.get(id)?.push(element);
-    }
-  }
+  for (const element of elements) for (const id of element.groups) appendTo(groups, id, element);
   const iconGroups = new Set([...groups].filter(([, pieces]) => isIcon(pieces)).map(([id]) => id));
   const icons = new Map<string, Element[]>();
   for (const element of elements) {
     const id = element.groups.findLast((group) => iconGroups.has(group));
-    if (id === undefined) continue;
-    const key = `group:${id}`;
-    if (!icons.has(key)) icons.set(key, []);
-    icons.get(key)?.push(element);
+    if (id !== undefined) appendTo(icons, `group:${id}`, element);
   }
   return icons;
 }
@@ -128,7 +121,7 @@ function isIcon(pieces: readonly Element[]): boolean {
   if (strokes.length < 2 || strokes.every(({ type }) => type === "arrow") || strokes.some(isConnection)) return false;
   if (pieces.some((piece) => customDataOf(piece)["plimsoll"] !== undefined)) return false;
   const { width, height } = boundingBoxOf(strokes.map(({ box }) => box));
-  const texts = pieces.filter(isReadable);
+  const texts = findReadable(pieces);
   const side = Math.max(width, height);
   if (texts.length <= 1) return side <= maxIconSide;
   if (texts.length > 3 || strokes.some(({ text }) => text !== "")) return false;
@@ -136,10 +129,10 @@ function isIcon(pieces: readonly Element[]): boolean {
 }
 
 /** Icons imitate text with tiny type, filler, and single letters. */
-function isReadable({ text, fields }: Element): boolean {
-  return (
-    text.trim().length > 1 && !/^\s*lorem ipsum/i.test(text) && (toCoordinate(fields["fontSize"]) || 20) >= minFontSize
-  );
+function findReadable(pieces: readonly Element[]): Element[] {
+  const texts = pieces.filter(({ text }) => text.trim().length > 1 && !/^\s*lorem ipsum/i.test(text));
+  const minSize = texts.reduce((size, text) => Math.max(size, ownFontSize(text) / 3), minFontSize);
+  return texts.filter((text) => ownFontSize(text) >= minSize);
 }
 
 function isCaptioned(pieces: readonly Element[]): boolean {

@@ -209,3 +209,12 @@ test("reads a frame of tables as a data store, and estimates as a note", () => {
   });
   expect(graph.notes).toMatchObject([{ text: estimates }]);
 });
+
+test("ignores lettering that's much smaller than an icon's caption", () => {
+  const grouped = { groupIds: ["icon"] };
+  const rows = [0, 20, 40, 60].flatMap((y) => [
+    element(`row ${y}`, "rectangle", [0, y, 100, 20], grouped),
+    text(`Value ${y}`, 0, y, { ...grouped, fontSize: 8 }),
+  ]);
+  expect(read(...rows, text("Cache", 0, 85, { ...grouped, fontSize: 28 })).nodes).toEqual(["Cache: cache"]);
+});
