@@ -159,7 +159,8 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
   if (serving.length > 0) {
     const behindEntries = depthsFrom(serving.flatMap(({ outgoing }) => outgoing.map(({ target }) => target)));
     const outer = serving.filter((node) => !behindEntries.has(node));
-    return connectedFirst(outer.length > 0 ? outer : serving.slice(0, 1)).filter(
+    // A public frontend serves its pages without calling anything.
+    return connectedFirst(outer.length > 0 ? outer : serving.slice(0, 1), "web-server").filter(
       ({ incoming }) => !incoming.some(({ source }) => source.role === "source"),
     );
   }
@@ -172,7 +173,7 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
 }
 
 /** A component that calls nothing would take a share of the traffic away from the rest of the design. */
-function connectedFirst(nodes: readonly SketchNode[]): readonly SketchNode[] {
-  const connected = nodes.filter(({ outgoing }) => outgoing.length > 0);
-  return connected.length > 0 ? connected : nodes;
+function connectedFirst(nodes: readonly SketchNode[], exemptKind?: string): readonly SketchNode[] {
+  const isConnected = ({ outgoing }: SketchNode): boolean => outgoing.length > 0;
+  return nodes.some(isConnected) ? nodes.filter((node) => isConnected(node) || node.kind === exemptKind) : nodes;
 }

@@ -274,3 +274,88 @@ test("returns a graph or a located error for damaged source", () => {
     { seed: 53, numRuns: 150 },
   );
 });
+
+const block = (type: string, name: string, ...lines: string[]) =>
+  `resource "${type}" "${name}" {\n${lines.join("\n")}\n}\n`;
+const openBlocks = (...blocks: string[]) => open({ "main.tf": blocks.join("") });
+const task = (name: string, containers: string, ...lines: string[]) =>
+  block(
+    "aws_ecs_task_definition",
+    name,
+    `container_definitions = jsonencode([${containers}])`,
+    "cpu = 1024",
+    "memory = 2048",
+  ) +
+  block(
+    "aws_ecs_service",
+    name,
+    `task_definition = aws_ecs_task_definition.${name}.arn`,
+    'launch_type = "FARGATE"',
+    ...lines,
+  );
+
+test("takes a task's type, product, and workers from the container that isn't a sidecar", () => {
+  const environment = `environment = [{ name = "BROKER_URL", value = aws_elasticache_cluster.tasks.id }, { name = "PASSWORD", value = "hunter2" }]`;
+  const { design, graph } = openBlocks(
+    task(
+      "shop",
+      `{ image = "datadog/agent" }, { image = "nginx" }, { image = "acme/shop", command = ["gunicorn", "-w", "3"], ${environment} }`,
+    ),
+    task("mail", `{ image = "acme/shop", command = ["celery", "-A", "shop", "worker"], ${environment} }`),
+    block("aws_elasticache_cluster", "tasks", 'engine = "redis"', 'node_type = "cache.t4g.small"'),
+  );
+  expect(design.nodes.get("shop")).toMatchObject({
+    product: "Gunicorn",
+    settings: { concurrency: 3, hosting: "fargate" },
+  });
+  expect(design.nodes.get("mail")).toMatchObject({ kind: "worker", product: "Celery" });
+  expect([...design.edges.values()]).toContainEqual(expect.objectContaining({ source: "tasks", target: "mail" }));
+  expect(JSON.stringify(graph)).not.toContain("hunter2");
+});
+
+test.each([
+  ["stock", ["shop -> stock"]],
+  ["stock.shop.local", ["shop -> stock"]],
+  ["stock.example.com", []],
+])("resolves the host %s only if it's private", (host, expected) => {
+  const shop = task("shop", `{ environment = [{ name = "UPSTREAM", value = "http://${host}:80" }] }`);
+  expect(openBlocks(shop, task("stock", "", 'name = "stock"')).calls).toEqual(expected);
+});
+
+test("puts a task queue between a service and its worker", () => {
+  const services = ["api", "worker"].map((name) => block("google_cloud_run_v2_service", name));
+  const { calls, component } = openBlocks(...services, block("google_cloud_tasks_queue", "jobs"));
+  expect(calls).toEqual(["api -> jobs", "jobs -> worker"]);
+  expect(component("worker")?.entryPoint).toBeUndefined();
+});
+
+test("sends users to a public frontend that calls nothing", () => {
+  const apps = ["api", "web"].map((name) =>
+    block(
+      "azurerm_linux_web_app",
+      name,
+      name === "api" ? "app_settings = { DB = azurerm_cosmosdb_account.db.endpoint }" : "",
+    ),
+  );
+  const { design } = openBlocks(...apps, block("azurerm_cosmosdb_account", "db"));
+  expect([...design.edges.values()]).toContainEqual(expect.objectContaining({ source: "users", target: "web" }));
+});
+
+test("skips redirects and tooling, but not a bucket that a policy names by its ARN", () => {
+  const { graph, calls } = openBlocks(
+    block("aws_s3_bucket", "apex", "website { redirect_all_requests_to = var.host }"),
+    block("aws_cloudfront_distribution", "edge", "origin { domain_name = aws_s3_bucket.apex.website_endpoint }"),
+    block("aws_s3_bucket", "source"),
+    block("aws_codepipeline", "ci", "artifact_store { location = aws_s3_bucket.source.bucket }"),
+    block("aws_sns_topic", "alarms"),
+    block("aws_s3_bucket", "catalogs", 'bucket = "acme-catalogs"'),
+    block("aws_lambda_function", "api", "role = aws_iam_role.api.arn"),
+    block(
+      "aws_iam_role",
+      "api",
+      'inline_policy { policy = jsonencode({ Resource = "arn:aws:s3:::acme-catalogs/*" }) }',
+    ),
+  );
+  expect(graph.components.flatMap(({ name, skipped }) => (skipped ? [] : name)).sort()).toEqual(["api", "catalogs"]);
+  expect(calls).toContain("api -> catalogs");
+});

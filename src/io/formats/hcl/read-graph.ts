@@ -89,7 +89,7 @@ function resolveMarks(instances: readonly Instance[]): References {
       const [reason, text] = [reasonOf(value), toPlainText(value)];
       if (reason !== undefined) unresolved.set(path, reason);
       // Part of a script or a JSON document is still useful, but part of a name or a size is wrong.
-      const isDocument = /^\s*[[{]/.test(text) || (callPath.test(path) && /\s/.test(text));
+      const isDocument = /^\s*[[{]|^arn:/.test(text) || (callPath.test(path) && /\s/.test(text));
       if (text !== "" && (reason === undefined || isDocument)) resource.attributes.push({ ...attribute, value: text });
     }
     resource.unresolved = [...unresolved].map(([path, reason]) => ({ path, reason }));

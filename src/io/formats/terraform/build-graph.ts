@@ -1,10 +1,11 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Settings } from "#src/core/design/document.ts";
-import { appendTo, definedFields, unique } from "#src/core/util/collections.ts";
+import { definedFields, groupBy, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ImportedComponent, ImportedConnection, ImportedGraph } from "#src/io/import/imported-graph.ts";
 import { addReferenceLinks, type Link, Links, selectLinks } from "./find-links.ts";
 import { callPath } from "./find-references.ts";
+import { findSkipReason, type LinkIndex } from "./find-skip-reason.ts";
 import { addFirewallLinks } from "./firewall-rules.ts";
 import { type Component, type FoldedResources, foldResources, isPermission } from "./fold-resources.ts";
 import { LimitReader } from "./limit-reader.ts";
@@ -12,18 +13,14 @@ import { nameResources } from "./name-components.ts";
 import { readRoutes } from "./read-routes.ts";
 import { countGoogleZones, readSizes } from "./read-sizes.ts";
 import { readVendorUnits } from "./read-vendor-units.ts";
-import { type Attribute, type References, type Resource, textOf, valuesOf, withoutIndexes } from "./resource.ts";
+import { containerType, readWorkloads } from "./read-workloads.ts";
+import { type Attribute, type References, type Resource, sets, textOf, valuesOf, withoutIndexes } from "./resource.ts";
 import { tiers } from "./resource-types.ts";
-import { listUnreadLimits } from "./unread-limits.ts";
+import { withUnreadLimits } from "./unread-limits.ts";
 
 type NameOf = (component: Component) => string;
 
-const databaseKinds: ReadonlySet<string> = new Set(["relational-database", "document-store", "cache"]);
-/** Types that are on no request's path unless something connects to them. */
-const skippedIfUnconnected: ReadonlyMap<string, string> = new Map([
-  ["dns", "No DNS record points to a component"],
-  ["secrets-store", "No component refers to it"],
-]);
+const enginePattern = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i;
 
 export function buildGraph(references: References): ImportedGraph {
   const resources = [...references.keys()];
@@ -32,13 +29,20 @@ export function buildGraph(references: References): ImportedGraph {
   addReferenceLinks(folded, found);
   const exposed = addFirewallLinks(folded, found);
   const links = selectLinks(found.all, folded);
-  const [incoming, outgoing] = [new Map<Component, Link[]>(), new Map<Component, Link[]>()];
-  for (const link of links.filter(({ role }) => role !== "administration")) {
-    appendTo(incoming, link.target, link);
-    appendTo(outgoing, link.source, link);
-  }
+  const calls = links.filter(({ role }) => role !== "administration");
+  const [incoming, outgoing] = [groupBy(calls, ({ target }) => target), groupBy(calls, ({ source }) => source)];
   const names = nameResources(folded.components.map(({ resource }) => resource));
   const nameOf: NameOf = ({ resource }) => names.get(resource) ?? resource.address;
+  const reasons = new Map(folded.components.map((each) => [each, findSkipReason(each, incoming, outgoing, folded)]));
+  const outlineOf = (each: Component) => {
+    const entry = incoming.has(each) || reasons.get(each) ? undefined : describeEntry(each, exposed.has(each));
+    const [name, kind] = [nameOf(each), kindOf(each, incoming.get(each) ?? [])];
+    return { name, kind, ...(entry && { exposure: `${name} ${entry}` }) };
+  };
+  const active = folded.components.filter((each) => !reasons.get(each) && outlineOf(each).kind !== "task-scheduler");
+  const workloads = readWorkloads(new Map(active.map((each) => [each, outlineOf(each)])), calls, folded);
+  const inferred = new Map(workloads.components.map((each) => [each.key, each]));
+  const isWorker = ({ resource }: Component): boolean => inferred.get(resource.address)?.kind === "worker";
 
   const groups = new Map<string, ImportedComponent>();
   const [used, routeSettings] = [new Set<Attribute>(), new Map<Link | undefined, Settings>()];
@@ -55,37 +59,31 @@ export function buildGraph(references: References): ImportedGraph {
     const routes = component.tier < tiers.compute ? (outgoing.get(component) ?? []) : [];
     if (routes.length > 0)
       for (const [index, each] of readRoutes(routes, read, folded).entries()) routeSettings.set(routes[index], each);
-    const kind = kindOf(component, callers);
-    const skipped =
-      callers.length > 0 || outgoing.has(component)
-        ? undefined
-        : (skipReason(component) ?? describeTooling(component, folded));
-    const entryPoint =
-      skipped === undefined && callers.length === 0 ? describeEntry(component, exposed.has(component)) : undefined;
-    const engine = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i.exec(
-      textOf([resource], "engine", "database_version") ?? "",
-    );
-    const product =
-      textOf([resource], "load_balancer_type") === "network"
-        ? "NLB"
-        : textOf([resource], "fifo_queue") === "true"
-          ? "SQS FIFO"
-          : type.product;
+    const { name, exposure, kind: statedKind } = outlineOf(component);
+    // A serverless platform sets the capacity, whatever its container runs. A cache can hold a worker's jobs.
+    const isOpen = statedKind === "cache" || (statedKind === "service" && containerType.test(resource.type));
+    const program: Partial<ImportedComponent> = (isOpen ? inferred.get(resource.address) : undefined) ?? {};
+    const { kind = statedKind, hints = [] } = program;
+    const isTask = containerType.test(resource.type) && callers.length === 0;
+    const skipped = reasons.get(component) ?? (isTask ? inferred.get(resource.address)?.skipped : undefined);
+    const [engine = ""] = enginePattern.exec(textOf([resource], "engine", "database_version") ?? "") ?? [];
+    const isNetwork = textOf([resource], "load_balancer_type") === "network";
+    const product = isNetwork ? "NLB" : textOf([resource], "fifo_queue") === "true" ? "SQS FIFO" : type.product;
     const settings = {
+      ...program.settings,
       ...readVendorUnits(resource.type, kind, read, callers.length),
       ...(callsInOrder(outgoing.get(component) ?? []) && { passesTo: "in-order" }),
     };
     const imported = {
       key: resource.address,
-      name: nameOf(component),
+      name,
       kind,
-      hints: [product, engine?.[0] ?? ""].filter((hint) => hint !== ""),
+      hints: unique([kind !== "cache" && sizes.hosting ? hints : [], product, engine, hints].flat()).filter(Boolean),
       caption: sizes.instanceClass ?? resource.type,
-      sizes,
+      sizes: { ...program.sizes, ...sizes },
       ...(Object.keys(settings).length > 0 && { settings }),
-      ...definedFields({ parent, skipped, guess: resource.guess }),
-      ...(entryPoint !== undefined && { entryPoint: `${nameOf(component)} ${entryPoint}` }),
-      ...(resource.at && { at: resource.at }),
+      ...definedFields({ parent, skipped, guess: resource.guess, kindGuess: program.kindGuess, at: resource.at }),
+      ...definedFields({ entryPoint: isWorker(component) ? undefined : exposure, unread: program.unread }),
     };
     return [imported, read];
   });
@@ -97,29 +95,20 @@ export function buildGraph(references: References): ImportedGraph {
     (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
   );
   const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
+  const truncated = "The resources have too many references, so some connections are missing.";
+  const declared = links.map((link) => toConnection(link, nameOf, routeSettings.get(link)));
+  const guessed = guessTargets(active, incoming, outgoing, nameOf, isWorker);
   return {
     // Components share resources, so an attribute is unread only after all of them have been read.
-    components: [
-      ...groups.values(),
-      ...components.map(([each, read]) => ({ ...each, unread: listUnreadLimits(read) })),
-    ],
-    connections: [
-      ...links.map((link) => toConnection(link, nameOf, routeSettings.get(link))),
-      ...guessConnections(folded.components, incoming, outgoing, nameOf),
-      ...guessOrigin(folded.components, outgoing, nameOf),
-    ],
-    warnings: [
-      ...(found.isTruncated
-        ? [{ message: "The resources have too many references, so some connections are missing." }]
-        : []),
-      ...(unreadTypes.length === 0 ? [] : [{ message }]),
-    ],
+    components: [...groups.values(), ...components.map(([each, read]) => withUnreadLimits(each, read))],
+    connections: mergeConnections([...declared, ...guessed], workloads.connections, active),
+    warnings: [...(found.isTruncated ? [{ message: truncated }] : []), ...(unreadTypes[0] ? [{ message }] : [])],
   };
 }
 
 /** Resources that architecture diagrams rarely show, so leaving them out needs no warning. */
 const plumbingType =
-  /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health|backend|attach/;
+  /^(?:random|null|local|tls|time|terraform|template|archive)_|iam|role|polic|acl|rule|route|subnet|vpc|network|firewall|security|secgroup|_ip$|eip|address|dhcp|group|log|alarm|monitor|insights|kms|key|cert|acm|ssm|ecr|registry|association|attachment|mapping|permission|subscription|notification|target|config|s3_|object|api_?gateway|ecs_cluster|project|origin_access|identity|probe|health|backend|attach|dashboard|_account$|_code|cloudbuild|discovery|app_environment|task_def|caf_name/;
 
 /** Resources that only configure the one that they're attached to. */
 const configurationType =
@@ -144,46 +133,18 @@ function kindOf({ resource, type }: Component, callers: readonly Link[]): string
 
 /** A gateway calls its authorizer before its backend, instead of splitting the requests between them. */
 function callsInOrder(links: readonly Link[]): boolean {
-  return links.length === 2 && links.some(({ target }) => isAuthorizer(target));
-}
-
-function isAuthorizer({ resource, type }: Component): boolean {
-  return type.kind === "serverless-function" && /authori[sz]er/i.test(resource.address);
-}
-
-function skipReason({ resource, type }: Component): string | undefined {
-  if (textOf([resource], "default_url_redirect.https_redirect") === "true") return "Only redirects to HTTPS";
-  if (textOf([resource], "hash_key") === "LockID") return "Only locks Terraform state";
-  return skippedIfUnconnected.get(type.kind);
-}
-
-const toolingPath = /^(?:s3_bucket|source_archive|build_config|artifact|alarm_actions)|(?:^|_)(?:logs?|logging)[._]/;
-
-/** Returns a reason if a bucket or topic only supports deployment or monitoring. */
-function describeTooling(
-  { resource, type }: Component,
-  { neighborsOf, references }: FoldedResources,
-): string | undefined {
-  if (type.kind !== "object-storage" && type.kind !== "pub-sub") return undefined;
-  if (/(?:tf|terraform)[-_]?state/.test(`${resource.name} ${textOf([resource], "bucket", "name")}`))
-    return "Only stores Terraform state";
-  const uses = neighborsOf(resource).flatMap((other) => references.get(other) ?? []);
-  const isTooling = uses.some(({ target, path }) => target === resource && toolingPath.test(path ?? ""));
-  return isTooling ? "Only used for code, logs, or alarms" : undefined;
-}
-
-function sets({ attributes, unresolved = [] }: Resource, path: string): boolean {
-  return [...attributes, ...unresolved].some((each) => each.path === path);
+  const functions = links.filter(({ target }) => target.type.kind === "serverless-function");
+  return links.length === 2 && functions.some(({ target }) => /authori[sz]er/i.test(target.resource.address));
 }
 
 /** Completes a sentence that starts with the component's name, if traffic from outside arrives there. */
 function describeEntry({ resource, resources, tier }: Component, isExposed: boolean): string | undefined {
   const isInternal =
     textOf([resource], "internal") === "true" ||
-    (resource.type === "azurerm_lb" && sets(resource, "frontend_ip_configuration.subnet_id")) ||
+    (resource.type === "azurerm_lb" && sets([resource], /^frontend_ip_configuration.subnet_id/)) ||
     textOf(resources, "load_balancing_scheme")?.startsWith("INTERNAL") === true;
   if (tier < tiers.compute) return isInternal ? undefined : "takes traffic from the internet";
-  if (tier !== tiers.compute) return undefined;
+  if (tier !== tiers.compute || textOf([resource], "ingress")?.includes("INTERNAL")) return undefined;
   if (isExposed) return "allows web traffic from any address";
   const hasUrl = resources.some(({ type }) =>
     /function_url|_web_app$|_app_service$|apprunner|cloud_run_(?:v2_)?service$|beanstalk|app_engine/.test(type),
@@ -235,41 +196,55 @@ function endsOf({ resource: source }: Component, { resource: target }: Component
   return { key: `${source.address} -> ${target.address}`, source: source.address, target: target.address };
 }
 
-/** With only one application, a database or a balancer that nothing links to can only be for that application. */
-function guessConnections(
+/** Connects a CDN, balancer, or queue that leads nowhere, if only one component can be its target. */
+function guessTargets(
   components: readonly Component[],
-  incoming: ReadonlyMap<Component, readonly Link[]>,
-  outgoing: ReadonlyMap<Component, readonly Link[]>,
+  incoming: LinkIndex,
+  outgoing: LinkIndex,
   nameOf: NameOf,
+  isWorker: (component: Component) => boolean,
 ): readonly ImportedConnection[] {
-  const [application, another] = components.filter(({ tier }) => tier === tiers.compute);
-  if (application === undefined || another !== undefined) return [];
-  const guess = `${nameOf(application)} is the only application in the file`;
-  return components.flatMap((component) => {
-    if (databaseKinds.has(component.type.kind) && !incoming.has(component))
-      return { ...endsOf(application, component), guess };
-    const isIdle = component.tier === tiers.balancer && !outgoing.has(component) && !incoming.has(application);
-    return isIdle && skipReason(component) === undefined ? { ...endsOf(component, application), guess } : [];
+  const roles: readonly (readonly [kind: string, role: string, matches: (each: Component) => boolean])[] = [
+    ["cdn", "possible origin", ({ type }) => /load-balancer|api-gateway|object-storage/.test(type.kind)],
+    ["load-balancer", "application", (each) => each.tier === tiers.compute && !isWorker(each)],
+    ["queue", "worker", isWorker],
+  ];
+  return roles.flatMap(([kind, role, matches]) => {
+    const [target, another] = components.filter(matches);
+    if (!target || another || (role === "application" && incoming.has(target))) return [];
+    return components
+      .filter(
+        (each) => kindOf(each, incoming.get(each) ?? []) === kind && !outgoing.get(each)?.some((link) => !link.role),
+      )
+      .filter((each) => !incoming.get(each)?.some(({ source }) => source === target))
+      .map((each) => ({ ...endsOf(each, target), guess: `${nameOf(target)} is the only ${role} in the file` }));
   });
 }
 
-/** A CDN module usually lists its origins in a dynamic block, which a plan omits. */
-function guessOrigin(
+/** Adds what the workloads show. Functions, buckets, and topics often have no caller, so they get no guessed one. */
+function mergeConnections(
+  declared: readonly ImportedConnection[],
+  inferred: readonly ImportedConnection[],
   components: readonly Component[],
-  outgoing: ReadonlyMap<Component, readonly Link[]>,
-  nameOf: NameOf,
 ): readonly ImportedConnection[] {
-  const [origin, another] = components.filter(
-    ({ tier, type }) => tier === tiers.balancer || tier === tiers.gateway || type.kind === "object-storage",
-  );
-  if (origin === undefined || another !== undefined) return [];
-  const guess = `${nameOf(origin)} is the only possible origin in the file`;
-  return components.flatMap((cdn) =>
-    cdn.type.kind === "cdn" && !outgoing.has(cdn) ? { ...endsOf(cdn, origin), guess } : [],
-  );
+  const merged = new Map(declared.map((each) => [each.key, each]));
+  const byKey = new Map(components.map((each) => [each.resource.address, each]));
+  const consumed = new Set(declared.flatMap(({ source, settings }) => (settings?.["condition"] ? [] : source)));
+  const usedByTools = new Set(declared.flatMap(({ source, target }) => (byKey.has(source) ? [] : target)));
+  for (const { settings, consumerEvidence, ...call } of inferred) {
+    const [source, target] = [byKey.get(call.source), byKey.get(call.target)];
+    if (!source || !target || source.tier !== tiers.compute || merged.has(endsOf(target, source).key)) continue;
+    const isCallable = containerType.test(target.resource.type) || /^(?:relat|document|cache)/.test(target.type.kind);
+    const isQueued = target.type.kind === "queue" && (consumerEvidence !== undefined || consumed.has(call.target));
+    if (!(isCallable || isQueued) || (call.guess && target.tier === tiers.data && usedByTools.has(call.target)))
+      continue;
+    const { key } = endsOf(source, target);
+    merged.set(key, { ...definedFields({ settings, consumerEvidence }), ...(merged.get(key) ?? call), key });
+  }
+  return [...merged.values()];
 }
 
-export interface Location {
+interface Location {
   readonly network: Resource | undefined;
   /** Set only if all instances are in one zone. */
   readonly zone: string | undefined;
@@ -279,15 +254,8 @@ export interface Location {
 const networkType = /^(?:aws_(?:default_)?vpc|google_compute_network|azurerm_virtual_network)$/;
 /** Resources that lead from a component to its network. */
 const networkLinkType = /_(?:subnet|subnetwork|subnet_group|security_group|compute_router)$/;
-const zonePaths = [
-  "availability_zone",
-  "availability_zones",
-  "zone",
-  "zones",
-  "location_id",
-  "preferred_cache_cluster_azs",
-  "default_node_pool.zones",
-];
+const zonePaths = `availability_zone availability_zones zone zones location_id preferred_cache_cluster_azs
+  default_node_pool.zones`.split(/\s+/);
 
 /** Returns the network and the zone that a component runs in. */
 function locateComponent({ resources }: Component, { references }: FoldedResources, isReplicated: boolean): Location {

@@ -2,7 +2,7 @@ import { fromBase64 } from "#src/core/util/base64.ts";
 import { appendTo, groupBy } from "#src/core/util/collections.ts";
 import { singular } from "#src/core/util/words.ts";
 import { ConfigReferences } from "./config-references.ts";
-import { type Attribute, type Reference, type References, type Resource, withoutIndexes } from "./resource.ts";
+import { type Attribute, type Reference, type References, type Resource, textOf, withoutIndexes } from "./resource.ts";
 
 /** Attributes whose value names what a component calls: variables, startup scripts, definitions, and policies. */
 export const callPath =
@@ -14,6 +14,7 @@ const identifierPath =
 const namePaths = new Set(["id", "name", "bucket", "function_name", "identifier", "cluster_identifier", "family"]);
 /** Types that code addresses by name instead of by host. */
 const namedType = /_(?:bucket|table|queue|topic|stream|secret|bus|storage_account|dataset|subscription|eventhub)$/;
+const arnPattern = /^arn:[\w-]*:(\w+):[^:]*:[^:]*:(?:secret:|table\/|stream\/)?(.*?)[-/*]*$/;
 const maxTextLength = 100_000;
 const maxPrefixes = 8;
 const maxSharers = 20;
@@ -108,6 +109,12 @@ class ValueIndex {
     const tokens = new Set(decode(path, value.slice(0, maxTextLength)).split(/[\s"'`,;=()[\]{}<>@?&\\]+/));
     const found = [...tokens].flatMap((token) => {
       const identified = this.findByIdentifier(token, from);
+      // Source code and plans have no ARNs yet, but a policy can spell one out.
+      const [, service, name = ""] = arnPattern.exec(token.slice(0, 300).toLowerCase()) ?? [];
+      if (identified.length === 0 && service !== undefined)
+        return (this.byName.get(name) ?? []).filter(
+          (each) => each.type.includes(service) && namedType.test(each.type) && !textOf([each], "arn"),
+        );
       if (identified.length > 0 || !isCall) return identified;
       const named = this.byName.get(token.toLowerCase().replace(/^(?:s3|gs):\/\/([^/]*).*/, "$1")) ?? [];
       // In a longer text, a short word that happens to be a resource's name is no reference.

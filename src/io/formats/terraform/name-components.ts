@@ -1,44 +1,31 @@
-import { addTo } from "#src/core/util/collections.ts";
+import { groupBy } from "#src/core/util/collections.ts";
 import { type Resource, textOf, withoutIndexes } from "./resource.ts";
 import { findResourceType } from "./resource-types.ts";
 
 /** Resource names that modules use for their only resource of a type. */
-const placeholder = /^(?:this(?:_\w+)?|main|default|example|test|self|resource|_)$/;
+const placeholder =
+  /^(?:this(?:_\w+)?|main|default|example|test|self|resource|instance|cluster|service|bucket|prod(?:uction)?|_)$/;
 const typeNames: ReadonlyMap<string, string> = new Map([
   ["aws_internet_gateway", "Internet gateway"],
   ["aws_nat_gateway", "NAT gateway"],
 ]);
-const cloudNamePaths = [
-  "name",
-  "function_name",
-  "identifier",
-  "cluster_identifier",
-  "replication_group_id",
-  "cluster_id",
-  "bucket",
-  "domain_name",
-  "cluster_name",
-  "tags.Name",
-];
+const cloudNamePaths = `name function_name identifier cluster_identifier replication_group_id cluster_id bucket
+  domain_name cluster_name tags.Name`.split(/\s+/);
 
 /** Gives each resource the most readable name that no other resource has. */
 export function nameResources(resources: readonly Resource[]): ReadonlyMap<Resource, string> {
   const names = new Map<Resource, string>();
   const taken = new Set<string>();
-  const instanceCounts = countBy(resources.map(({ address }) => withoutIndexes(address)));
-  const candidates = new Map(
-    resources.map((resource) => [
-      resource,
-      candidatesOf(resource, instanceCounts.get(withoutIndexes(resource.address)) === 1),
-    ]),
-  );
+  const instances = groupBy(resources, ({ address }) => withoutIndexes(address));
+  const isOnly = ({ address }: Resource): boolean => instances.get(withoutIndexes(address))?.length === 1;
+  const candidates = new Map(resources.map((resource) => [resource, candidatesOf(resource, isOnly(resource))]));
   for (let round = 0; names.size < resources.length; round++) {
     const unnamed = resources.filter((resource) => !names.has(resource));
     const proposed = unnamed.map((resource) => candidates.get(resource)?.[round]);
-    const counts = countBy(proposed);
+    const rivals = groupBy(proposed, (name) => name);
     for (const [index, resource] of unnamed.entries()) {
       const name = proposed[index];
-      const isFree = name !== undefined && name !== "" && counts.get(name) === 1 && !taken.has(name);
+      const isFree = name !== undefined && name !== "" && rivals.get(name)?.length === 1 && !taken.has(name);
       if (name !== undefined && !isFree) continue;
       names.set(resource, name ?? resource.address);
       taken.add(name ?? resource.address);
@@ -69,6 +56,7 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
     typeName ?? (isPlaceholder || key !== "" ? "" : name),
     isReadable ? cloudName : "",
     base === "" ? "" : join(base, key),
+    key === "" && !placeholder.test(moduleName) ? moduleName : "",
     isPlaceholder || moduleName === "" ? "" : join(moduleName, name, key),
     isPlaceholder ? join(describeType(type), key) : "",
     join(`${type}.${name}`, key),
@@ -80,10 +68,4 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
 function describeType(type: string): string {
   const words = type.slice(type.indexOf("_") + 1).replaceAll("_", " ");
   return findResourceType(type)?.component?.product || words.replace(/^[a-z]{2,3}\b/, (word) => word.toUpperCase());
-}
-
-function countBy<Key>(keys: readonly Key[]): ReadonlyMap<Key, number> {
-  const counts = new Map<Key, number>();
-  for (const key of keys) addTo(counts, key, 1);
-  return counts;
 }

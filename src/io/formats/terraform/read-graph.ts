@@ -1,6 +1,7 @@
-import { fail, succeed } from "#src/core/util/result.ts";
+import { fail } from "#src/core/util/result.ts";
 import type { GraphReader } from "#src/io/import/graph-reader.ts";
 import { asRecord, parseJsonDocuments } from "#src/io/import/json-source.ts";
+import { catchReadError } from "../workloads/read-error.ts";
 import { buildGraph } from "./build-graph.ts";
 import { findReferences } from "./find-references.ts";
 import { readResources } from "./read-resources.ts";
@@ -19,8 +20,8 @@ export const readGraph: GraphReader = ({ files }) => {
     for (const resource of read.value) if (!resources.has(resource.address)) resources.set(resource.address, resource);
     configurations.push(root["configuration"]);
   }
-  const graph = buildGraph(findReferences([...resources.values()], configurations));
-  if (graph.components.length > 0) return succeed(graph);
+  const graph = catchReadError(() => buildGraph(findReferences([...resources.values()], configurations)));
+  if (!graph.ok || graph.value.components.length > 0) return graph;
   const message =
     resources.size === 0
       ? "The file has no resources, so run “terraform show -json” on a plan or state that has some."

@@ -168,7 +168,7 @@ function* fromStateV3(root: JsonRecord): Generator<Instance> {
   }
 }
 
-function flatten(values: unknown, sensitive: unknown): Attribute[] {
+export function flatten(values: unknown, sensitive?: unknown): Attribute[] {
   const attributes: Attribute[] = [];
   const add = (value: unknown, mask: unknown, keys: readonly string[]): void => {
     if (value === null || value === undefined || value === "" || keys.length > maxDepth) return;
@@ -181,7 +181,8 @@ function flatten(values: unknown, sensitive: unknown): Attribute[] {
     // Flat attributes store the length of each list under "#", and of each map under "%".
     if (keys.at(-1) === "#" || keys.at(-1) === "%") return;
     const path = keys.filter((key) => !/^\d+$/.test(key)).join(".");
-    attributes.push({ path, block: keys.slice(0, 2).join("."), value: String(value), isSensitive: mask === true });
+    const block = keys.slice(0, 2).join(".");
+    attributes.push({ path, key: keys.join("."), block, value: String(value), isSensitive: mask === true });
   };
   add(asRecord(values), sensitive, []);
   return attributes;

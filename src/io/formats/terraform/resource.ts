@@ -4,6 +4,8 @@ import { asNumber } from "#src/io/import/json-source.ts";
 export interface Attribute {
   /** The dotted path without list indexes, such as "ingress.from_port". */
   readonly path: string;
+  /** The path with list indexes. */
+  readonly key: string;
   /** The top-level block with its index, such as "ingress.0". */
   readonly block: string;
   readonly value: string;
@@ -48,18 +50,20 @@ export function valuesOf({ attributes }: Resource, path: string): string[] {
 
 /** Returns the value at the first path that any of the resources sets. */
 export function textOf(resources: readonly Resource[], ...paths: readonly string[]): string | undefined {
-  for (const path of paths)
-    for (const resource of resources) {
-      const [value] = valuesOf(resource, path);
-      if (value !== undefined) return value;
-    }
-  return undefined;
+  return paths.flatMap((path) => resources.flatMap((resource) => valuesOf(resource, path)))[0];
 }
 
 /** Returns the first positive number at these paths. Providers store 0 for a setting that isn't used. */
 export function numberOf(resources: readonly Resource[], ...paths: readonly string[]): number | undefined {
   const values = paths.flatMap((path) => resources.flatMap((resource) => valuesOf(resource, path)));
   return values.map(asNumber).find((number) => number !== undefined && number > 0);
+}
+
+/** Whether a matching attribute is set, even to an unknown value. */
+export function sets(resources: readonly Resource[], pattern: RegExp): boolean {
+  return resources.some((each) =>
+    [...each.attributes, ...(each.unresolved ?? [])].some(({ path }) => pattern.test(path)),
+  );
 }
 
 export function withoutIndexes(address: string): string {

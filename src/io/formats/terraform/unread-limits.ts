@@ -1,5 +1,5 @@
 import { definedFields } from "#src/core/util/collections.ts";
-import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
+import type { ImportedComponent } from "#src/io/import/imported-graph.ts";
 import { callPath } from "./find-references.ts";
 import { attributesOf, type LimitReader, providerDefault } from "./limit-reader.ts";
 
@@ -20,22 +20,22 @@ function isSizingPath(path: string): boolean {
 const sizeValue = /^(?:[\d.]*[1-9][\d.]* ?[a-z]{0,4}|db\.\w+|(?!i-)[a-z][\w.-]*\d[\w.-]*)$/i;
 
 /** Lists the sizing attributes that no reader used, except those with default values. Each is listed only once. */
-export function listUnreadLimits({ resources, used }: LimitReader): readonly UnreadLimit[] {
-  return resources.flatMap((resource) => {
+export function withUnreadLimits(component: ImportedComponent, { resources, used }: LimitReader): ImportedComponent {
+  const unread = resources.flatMap((resource) => {
     const unused = [...attributesOf(resource).values()].flat().flatMap((attribute) => {
       const { path, value, isSensitive } = attribute;
       const isOff = value === "0" && offPath.test(path);
       if (used.has(attribute) || value.length > 40 || !(isOff || sizeValue.test(value))) return [];
       used.add(attribute);
-      const reason = isSensitive
-        ? "Marked as sensitive"
-        : isOff
-          ? "It's 0, but the design keeps it running"
-          : undefined;
+      const offReason = isOff ? "It's 0, but the design keeps it running" : undefined;
+      const reason = isSensitive ? "Marked as sensitive" : offReason;
       return value === providerDefault(resource, path) ? [] : { path, reason };
     });
+    // The number of records, rules, or listeners sets no capacity.
+    const isCounted = resource === resources[0] || /_instance$|_node_/.test(resource.type);
     return [...unused, ...(resource.unresolved ?? [])]
-      .filter(({ path }) => isSizingPath(path))
+      .filter(({ path }) => isSizingPath(path) && (isCounted || !/^(?:count|for_each)$/.test(path)))
       .map(({ path, reason }) => ({ attribute: path, ...definedFields({ reason, at: resource.at }) }));
   });
+  return { ...component, unread: [...unread, ...(component.unread ?? [])] };
 }

@@ -227,5 +227,5 @@ function findJobQueue(worker: Member, targets: readonly Member[]): Member | unde
     [target.workload.name, ...(worker.calls.get(target)?.variables ?? [])].join(" ");
   const named = candidates.find((target) => queueNames.test(namesOf(target)));
   if (named !== undefined || activeCallers(worker).length > 0) return named;
-  return onlyItem(candidates.filter(({ workload }) => !/cache|session/i.test(workload.name)));
+  return onlyItem(candidates.filter(({ workload }) => !/(?<!elasti)cache|session/i.test(workload.name)));
 }
