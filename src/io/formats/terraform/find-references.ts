@@ -146,7 +146,8 @@ class ValueIndex {
       path === "resource_id" ? [value.split("/").at(-1) ?? "", value.split("/")[0] ?? ""] : [value, path];
     const candidates = this.byName.get(name.toLowerCase().replace(/:\d{1,6}$/, ""));
     if (candidates === undefined || /^(?:tags|tags_all|labels)(?:\.|$)/.test(path)) return [];
-    const words = new Set(context.replace("load_balancer", "elb").split(/[._]/).map(singular));
+    const typeName = context.replace("load_balancer", "elb").replace("artifact_store", "bucket");
+    const words = new Set(typeName.split(/[._]/).map(singular));
     const scoreOf = ({ type }: Resource): number => type.split("_").filter((word) => words.has(singular(word))).length;
     return mainOf(
       candidates.filter((candidate) => scoreOf(candidate) > 0),
