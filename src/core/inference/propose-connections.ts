@@ -166,7 +166,8 @@ function proposeCall(target: SketchNode, reached: readonly SketchNode[]): Propos
   if (
     isCode(target) &&
     !isDeadEnd(target) &&
-    target.outgoing.every((edge) => edge.target.role === "broker" && reached.includes(edge.target))
+    target.outgoing.every((edge) => edge.target.role === "broker") &&
+    reached.some((node) => downstream.has(node))
   )
     return null;
   const fronts = callers.filter((node) => isFront(node) || node.kind === "web-server");

@@ -154,7 +154,8 @@ function takesRequests(node: SketchNode): boolean {
 
 /** A published port behind a proxy is usually for debugging, so only the outermost entry points get traffic. */
 function findEntries(declared: readonly SketchNode[], others: readonly SketchNode[]): readonly SketchNode[] {
-  const isUncalled = ({ incoming }: SketchNode) => incoming.length === 0;
+  const isUncalled = ({ incoming, kind }: SketchNode) =>
+    incoming.every(({ source }) => kind === "cdn" && source.role === "store");
   const serving = declared.filter(takesRequests);
   if (serving.length > 0) {
     const behindEntries = depthsFrom(serving.flatMap(({ outgoing }) => outgoing.map(({ target }) => target)));

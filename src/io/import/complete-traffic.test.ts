@@ -120,6 +120,11 @@ describe("one rate", () => {
     ["Users --> LB --> Shop & A[Admin API]", { shop: 495, "admin-api": 5 }],
     ["Users --> Nginx --> Shop & A[Admin API]", { shop: 495, "admin-api": 5 }],
     ["Users --> API --> Menu & Reviews & Venues & Hours", { menu: 125, hours: 125 }],
+    [
+      "Users --> API; API -->|read| Data; API -->|write| Data; subgraph Data; Postgres; Replica; end",
+      { postgres: 50, replica: 500 },
+    ],
+    ["Users --> API --> Postgres; Feed --> Loader --> Postgres", { api: 500, feed: 0 }],
     ["Users --> CDN --> S3", { s3: 50 }],
   ])("in %s gives %j", (lines, rates) => expect(chart(lines).rates).toMatchObject(rates));
 });

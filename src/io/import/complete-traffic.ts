@@ -7,6 +7,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { proposeConnections } from "#src/core/inference/propose-connections.ts";
+import { isService, roleOf } from "#src/core/inference/sketch.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
@@ -35,14 +36,18 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
     );
   if (proposals.length === 0) return design;
   const likely = proposals.filter(({ isLikely }) => isLikely);
-  const needsAll = likely.length < proposals.length && measureCoverage(connect(likely))?.isPartial === true;
+  const coverage = likely.length < proposals.length ? measureCoverage(connect(likely)) : null;
+  const reachesData = [...design.nodes.values()].some(
+    ({ id, kind }) => roleOf(kind) === "store" && kind !== "object-storage" && !coverage?.unreached.includes(id),
+  );
   return connect(
     proposals.filter(({ source, target, reverses, reason, isLikely }) => {
       const nodeId = target.record.id;
       const title = `Calls from ${nodeName(design, source.record.id)} to ${nodeName(design, nodeId)}`;
       const at = added.get(nodeId)?.at;
       const text = reverses === undefined ? reason : `${reason}, so the arrow is reversed`;
-      const isOn = isLikely || needsAll;
+      // Once requests reach a database, code that nothing calls is more likely a batch job.
+      const isOn = isLikely || (coverage?.isPartial === true && !(reachesData && isService(target)));
       return rows.toggle(
         isOn ? "guessed" : "skipped",
         { id: `reach:${nodeId}`, title, reason: text, nodeId, ...(at && { at }) },

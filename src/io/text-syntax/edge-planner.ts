@@ -6,6 +6,8 @@ import { edgeSettingsSchema } from "#src/core/design/edge-settings.ts";
 import { confirmGuesses, isExplicitlyDisplayOnly, userSettings } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
+import { tokenize } from "#src/core/inference/tokens.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -142,7 +144,7 @@ export class EdgePlanner {
       if (planned.meaning === "shows") return [planned[end]];
       const { ids, note } = this.#groups.resolve(planned, end);
       if (note !== null) this.#warn({ at: planned.at, text: note });
-      return ids;
+      return end === "target" ? this.#forOperation(ids, planned.label) : ids;
     });
     const ids: string[] = [];
     for (const source of sources) {
@@ -153,6 +155,17 @@ export class EdgePlanner {
       }
     }
     return ids;
+  }
+
+  /** In a group of a primary and its replicas, a "write" arrow goes to the primary and a "read" arrow to the replicas. */
+  #forOperation(ids: readonly string[], label = ""): readonly string[] {
+    const replicas = ids.filter((id) => this.#role(id) === "replica");
+    if (replicas.length === 0 || replicas.length === ids.length) return ids;
+    const operation = labeledOperation({
+      label: tokenize(label),
+      record: { id: "", source: "", target: "", name: label },
+    });
+    return operation === null ? ids : ids.filter((id) => replicas.includes(id) === (operation === "read"));
   }
 
   #draw({ meaning, at, label, isLiteral, isFallback, flow, source, target }: PlannedEdge): readonly string[] {
