@@ -122,7 +122,7 @@ describe("one rate", () => {
     ["Users --> API --> Menu & Reviews & Venues & Hours", { menu: 125, hours: 125 }],
     [
       "Users --> API; API -->|read| Data; API -->|write| Data; subgraph Data; Postgres; Replica; end",
-      { postgres: 50, replica: 500 },
+      { postgres: 50, replica: 450 },
     ],
     ["Users --> API --> Postgres; Feed --> Loader --> Postgres", { api: 500, feed: 0 }],
     ["Users --> CDN --> S3", { s3: 50 }],
