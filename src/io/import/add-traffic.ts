@@ -4,7 +4,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
-import { sum } from "#src/core/util/collections.ts";
+import { descending, sum } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
@@ -136,7 +136,8 @@ function connectClient(
   if (!rows.toggle("guessed", { id: clientRowId, title, reason, nodeId: client.id, ...(at && { at }) }, true))
     return null;
   draft.nodes.set(client.id, client);
-  for (const { id: target } of entries) {
+  // A page loads before it calls an API.
+  for (const { id: target } of entries.toSorted(descending(({ kind }) => Number(kind === "cdn")))) {
     const id = draft.newId(`${client.id}-to-${target}`);
     draft.edges.set(id, { id, source: client.id, target, guessed: {} });
   }

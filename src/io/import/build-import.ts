@@ -89,7 +89,8 @@ export function buildImport(
   design = inferTraffic(valid.value);
   // Traces and sequence diagrams list every call.
   const listsCalls = graphs.some((each) => isMeasuredGraph(each) || each.sequence !== undefined);
-  if (!listsCalls && current === undefined) design = guessCdnHits(connectUnreached(design, added, rows), rows);
+  if (!listsCalls && current === undefined && typedRates(choices).length > 0)
+    design = guessCdnHits(connectUnreached(design, added, rows), rows);
   design = reviewGuesses(design, { isNew, locate, components, rows });
   const traced = graphs.flatMap(({ journeys = [] }) => journeys);
   const isMeasured = traced.some(({ ratePerSecond }) => ratePerSecond !== undefined);
