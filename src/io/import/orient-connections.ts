@@ -32,6 +32,7 @@ export function orientConnections(
   for (const { source, target } of calls)
     callers.set(target, (callers.get(target) ?? new Set<BuiltNode>()).add(source));
   const deliverers = new Set(calls.map(({ source }) => source));
+  const consumers = new Set(calls.flatMap(({ connection, source }) => (connection.consumerEvidence ? source : [])));
   const hasEntryPoints = links.some(({ source, target }) => source.component.entryPoint ?? target.component.entryPoint);
 
   const evidenceOf = ({ connection, source, target }: Link): string | null => {
@@ -41,7 +42,7 @@ export function orientConnections(
     if (isMeasured || isDisplayOnly || roleOf(target.node.kind) !== "broker" || roleOf(kind) !== "server") return null;
     const incoming = callers.get(source) ?? new Set();
     if (kind === "task-scheduler" || target.node.kind === "log-pipeline" || producingText.test(label)) return null;
-    if (incoming.has(target)) return null;
+    if (incoming.has(target) || consumers.has(source)) return null;
     if (consumingLabel.test(label)) return `The connection is labeled “${label}”`;
     // A source that draws an arrow out of the broker shows the flow of messages, so an arrow into it is a publish.
     if (deliverers.has(target)) return null;

@@ -62,7 +62,7 @@ export class ProjectLoader {
     isRequired: boolean,
   ): Environment | undefined {
     const exact = this.find(path, at);
-    const file = exact ?? this.find(`${path}.example`, at) ?? this.find(`${path}.sample`, at);
+    const file = exact ?? ["example", "sample", "template"].flatMap((end) => this.find(`${path}.${end}`, at) ?? [])[0];
     if (file === undefined) {
       if (isRequired) this.warnMissing(path, at, "connections");
       return undefined;

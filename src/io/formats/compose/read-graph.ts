@@ -10,7 +10,7 @@ import type {
 import { folderOf } from "../../import/paths.ts";
 import { buildGraph, checkWorkloadCount } from "../workloads/build-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
-import { isUnsetAddress } from "../workloads/guess-calls.ts";
+import { isUnsetAddress } from "../workloads/find-addresses.ts";
 import { catchReadError, ReadError } from "../workloads/read-error.ts";
 import type { AddressResolver, Backend, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
@@ -163,9 +163,7 @@ function addLinks(services: readonly Service[]): void {
       for (const item of itemsAt(node, key)) link(item.text?.split("service:")[1], item, key);
   }
   for (const [image, routeKey, evidence] of discoveringProxies) {
-    const proxy = services.find(
-      ({ id, workload }) => workload.skipped === undefined && image.test(workload.image ?? id),
-    );
+    const proxy = services.find(({ id, workload }) => !workload.skipped && image.test(workload.image ?? id));
     for (const { workload } of proxy === undefined ? [] : services) {
       const settings = [...(workload.labels ?? []), ...workload.variables];
       const route = settings.find(({ name }) => routeKey.test(name));
@@ -224,16 +222,10 @@ function createResolver(services: readonly Service[]): AddressResolver {
 }
 
 function warnUnset(workloads: readonly Workload[]): ImportWarning[] {
-  const variable = workloads.flatMap(({ variables, skipped }) =>
-    skipped ? [] : (variables.find(isUnsetAddress) ?? []),
-  )[0];
+  const variable = workloads.flatMap(({ variables, skipped }) => (skipped ? [] : variables)).find(isUnsetAddress);
   if (variable === undefined) return [];
-  return [
-    {
-      message: `${variable.name} has no value, so some connections might be missing. Import the .env file too.`,
-      at: variable.at,
-    },
-  ];
+  const { name, at } = variable;
+  return [{ message: `${name} has no value, so some connections might be missing. Import the .env file too.`, at }];
 }
 
 type Items = Pick<ImportedGraph, "components" | "connections">;

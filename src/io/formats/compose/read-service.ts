@@ -1,12 +1,14 @@
-import { definedFields, minBy, sumBy } from "#src/core/util/collections.ts";
+import { definedFields, minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { baseName } from "../../import/paths.ts";
 import { configFile } from "../../import/size-limits.ts";
+import { isInfrastructureImage } from "../workloads/classify-workload.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { SourceText, Variable, Workload } from "../workloads/workload.ts";
 import { countAt, fieldsAt, itemsAt, nodeAt, textAt, textsAt, type YamlNode } from "../workloads/yaml-node.ts";
 import type { Environment } from "./interpolate.ts";
 import { type ProjectLoader, unsetTag } from "./load-project.ts";
+import { type BuildStage, parseDockerfile } from "./parse-dockerfile.ts";
 
 export interface Project {
   readonly root: YamlNode;
@@ -42,17 +44,26 @@ export function readService(name: string, service: YamlNode, project: Project): 
   const kind = textAt(service, "labels", "plimsoll.kind");
   const exportedName = textAt(service, "labels", "plimsoll.name");
   const isLocalBuild = service.fields?.has("build") === true && !context?.includes(":");
+  const stage = kind === undefined ? readStage(service, project) : undefined;
+  // The source view can't redact a Dockerfile, so its values cite the build.
+  const { at } = nodeAt(service, "build") ?? service;
+  const commandOf = (key: string, text: string | undefined) =>
+    nodeAt(service, key) || !text ? itemsAt(service, key) : [{ text, at }];
+  const defaults = [...(stage?.env ?? "").matchAll(/(?:\n(\w+) |\s(\w+)=)(?:"(.*?)"|(\S*))/g)].map(
+    ([, spaced = "", name = spaced, quoted = "", text = quoted]) => ({ name, text, at: { ...at } }),
+  );
   return {
     key: serviceKey(name),
     name: exportedName ?? name,
     at: service.at,
-    command: ["entrypoint", "command"]
-      .flatMap((key) => itemsAt(service, key))
-      .map(({ text = "", at }) => ({ text, at })),
+    command: [
+      ...commandOf("entrypoint", stage?.entrypoint),
+      ...commandOf("command", nodeAt(service, "entrypoint") ? undefined : stage?.cmd),
+    ].map(({ text = "", at }) => ({ text, at })),
     // Build arguments count, because frontends get their URLs that way.
-    variables: readVariables(service, "env_file", ["build.args", "environment"], project),
+    variables: readVariables(service, "env_file", ["build.args", "environment"], project, defaults),
     labels: readVariables(service, "label_file", ["labels", "deploy.labels"], project),
-    configs: readConfigs(service, project),
+    configs: readConfigs(service, project, stage?.copy),
     ports: [
       ...ports.map(({ target }) => target),
       ...textsAt(service, "expose").map((port) => Number.parseInt(port, 10)),
@@ -63,7 +74,7 @@ export function readService(name: string, service: YamlNode, project: Project): 
       kind,
       isExported: kind === undefined ? undefined : true,
       product: textAt(service, "labels", "plimsoll.product"),
-      image: textAt(service, "image"),
+      image: stage && isInfrastructureImage(stage.image) ? stage.image : textAt(service, "image"),
       buildName: isLocalBuild ? baseName(context ?? "").replace(/^\.+$/, "") : undefined,
       caption: isLocalBuild && !service.fields?.has("image") ? `build ${context ?? "."}`.slice(0, 60) : undefined,
       exposure:
@@ -74,14 +85,25 @@ export function readService(name: string, service: YamlNode, project: Project): 
   };
 }
 
+function readStage(service: YamlNode, { loader }: Project): BuildStage | undefined {
+  const build = nodeAt(service, "build");
+  if (build === undefined) return undefined;
+  const { text: context = ".", at } = nodeAt(build, "context") ?? build;
+  const file = loader.find(`${context}/${textAt(build, "dockerfile") ?? "Dockerfile"}`, at);
+  const text = (textAt(build, "dockerfile_inline") ?? file?.text ?? "").slice(0, 50_000);
+  loader.budget.spend(0, 5 * text.length, at);
+  return parseDockerfile(text, textAt(build, "target"));
+}
+
 /** The values in the mappings override those in the files. */
 function readVariables(
   service: YamlNode,
   filesKey: string,
   mappings: readonly string[],
   { environment, loader }: Project,
+  defaults: readonly Variable[] = [],
 ): Variable[] {
-  const variables = new Map<string, Variable>();
+  const variables = new Map(defaults.map((variable) => [variable.name, variable]));
   for (const file of itemsAt(service, filesKey)) {
     const path = file.text ?? textAt(file, "path") ?? "";
     const outer = textAt(file, "format") === "raw" ? "raw" : [environment, variables];
@@ -98,13 +120,13 @@ function readVariables(
 const usualConfigs = ["nginx.conf", "default.conf", "default.conf.template", "haproxy.cfg", "Caddyfile", "envoy.yaml"];
 
 const proxyConfigTargets =
-  /\/etc\/(?:nginx|haproxy|caddy|envoy)(?:\/(?:conf\.d|templates|sites-enabled))?(?:\/[\w.-]*(?:\.conf|\.cfg|\.ya?ml|\.template|Caddyfile))?\/?$/;
+  /\/etc\/(?:nginx|haproxy|caddy|envoy)(?:\/(?:conf\.d|templates|sites-enabled)(?:\/\w+)?)?(?:\/[\w.-]*(?:\.conf|\.cfg|\.ya?ml|\.template|Caddyfile))?\/?$/;
 
-function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[] {
-  const readPath = (path: string | undefined, { at }: YamlNode): SourceText[] => {
+function readConfigs(service: YamlNode, { root, loader }: Project, copies = ""): SourceText[] {
+  const readPath = (path: string | undefined, { at }: YamlNode, target = ""): SourceText[] => {
     if (path === undefined) return [];
     const paths = configFile.test(path) ? [path] : usualConfigs.map((name) => `${path}/${name}`);
-    return paths
+    return unique(proxyConfigTargets.test(target) ? [path, ...paths] : paths)
       .flatMap((candidate) => loader.find(candidate, at) ?? [])
       .map((file) => ({ text: file.text, at: { file: file.path, line: 1 } }));
   };
@@ -112,8 +134,8 @@ function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[]
     const source = volume.text?.split(":")[0] ?? textAt(volume, "source") ?? "";
     // A mount of the whole project is source code, and any other name without a slash is a volume.
     const isPath = /^\.\.?\/./.test(source) || (textAt(volume, "type") === "bind" && source !== ".");
-    const configs = readPath(isPath ? source : undefined, volume);
     const target = volume.text?.split(":")[1] ?? textAt(volume, "target") ?? "";
+    const configs = readPath(isPath ? source : undefined, volume, target);
     if (isPath && configs.length === 0 && proxyConfigTargets.test(target))
       loader.warnMissing(source, volume.at, "routes");
     return configs;
@@ -127,7 +149,11 @@ function readConfigs(service: YamlNode, { root, loader }: Project): SourceText[]
   });
   const context = nodeAt(service, "build", "context");
   const built = context === undefined || /^[./]*$/.test(context.text ?? "") ? [] : readPath(context.text, context);
-  return [...mounted, ...declared, ...built];
+  const copied = copies.split("\n", 50).flatMap((line) => {
+    const [source, target = ""] = line.split(" ").slice(-2);
+    return context && proxyConfigTargets.test(target) ? readPath(`${context.text}/${source}`, context, target) : [];
+  });
+  return [...mounted, ...declared, ...(copied.length > 0 ? copied : built)];
 }
 
 /** Limits that have no setting. */

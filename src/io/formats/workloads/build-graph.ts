@@ -1,18 +1,18 @@
 import { limits } from "#src/core/design/limits.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { ascending, definedFields } from "#src/core/util/collections.ts";
 import type { ImportedComponent, ImportedConnection } from "#src/io/import/imported-graph.ts";
 import { classifyWorkload } from "./classify-workload.ts";
 import { indexBy } from "./collections.ts";
 import { findCallSettings } from "./find-call-settings.ts";
 import { findCalls } from "./find-calls.ts";
 import { findExternals } from "./find-externals.ts";
-import { guessBackends, guessCalls, guessConsumers } from "./guess-calls.ts";
+import { guessBackends, guessCalls, guessConsumers, guessTargets } from "./guess-calls.ts";
 import { parseImageName } from "./image-name.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import { ReadError } from "./read-error.ts";
 import { type LimitedMember, readLimits } from "./read-limits.ts";
 import { reviewCalls } from "./review-calls.ts";
-import { reviewTypes, reviewWebServers } from "./review-types.ts";
+import { reviewGateways, reviewTypes, reviewWebServers } from "./review-types.ts";
 import type { AddressResolver, Workload } from "./workload.ts";
 import { activeCallers, activeTargets, hasTier, isActive, type Member, updateCall } from "./workload-graph.ts";
 
@@ -34,13 +34,15 @@ export function buildGraph(
   const found = findCalls(byWorkload, resolve, budget);
   // A workload's type decides which of its variables count, so a new type needs another search.
   const unresolved = [...found, ...findCalls(byWorkload, resolve, budget, reviewTypes(defined))];
+  const external = guessTargets(defined, unresolved);
   reviewCalls(defined);
-  const members = [...defined, ...findExternals(defined, unresolved)];
+  const members = [...defined, ...findExternals(defined, external)];
   guessCalls(members);
   guessConsumers(members);
   guessBackends(members);
   const clusters = groupClusters(defined);
   const entries = findEntryPoints(defined);
+  reviewGateways(defined);
   reviewWebServers(defined);
   const limited = readLimits(members, resolve, budget);
   return {
@@ -72,12 +74,8 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
         ? activeTargets(member).length > 0 && (member.callers.size === 0 || member.kind === "api-gateway")
         : member.kind === "web-server" || member.tier === "frontend";
     const fronts = serving.filter((member) => isFront(member) && isExternal(member));
-    return new Map(
-      fronts.map((member) => [
-        member,
-        `${member.workload.name} is a ${member.tier === "router" ? "proxy" : "web frontend"}`,
-      ]),
-    );
+    const roleOf = ({ tier }: Member): string => (tier === "router" ? "proxy" : "web frontend");
+    return new Map(fronts.map((member) => [member, `${member.workload.name} is a ${roleOf(member)}`]));
   }
   // Files for development publish the port of every service. If a router fronts some of them, only it takes traffic.
   const isOuter = (member: Member): boolean => activeCallers(member).every(({ tier }) => tier === "client");
@@ -115,7 +113,9 @@ function toComponent(
 
 function toConnections({ member: source, backends }: LimitedMember): ImportedConnection[] {
   const settings = findCallSettings(source, backends);
-  return [...source.calls].map(([target, { at, evidence, guess, skipped, consumerEvidence }]) => ({
+  const checks = new Set(backends.flatMap(({ isCheck, target }) => (isCheck ? target : [])));
+  const calls = [...source.calls].sort(ascending(([{ workload }]) => (checks.has(workload) ? 0 : 1)));
+  return calls.map(([target, { at, evidence, guess, skipped, consumerEvidence }]) => ({
     key: `${source.workload.key}>${target.workload.key}`,
     source: source.workload.key,
     target: target.workload.key,

@@ -21,7 +21,7 @@ export interface Classification {
   readonly hints: readonly string[];
   /** Set if the workload takes messages from a broker. */
   consumerEvidence?: SourceText;
-  readonly skipped?: string;
+  skipped?: string;
 }
 
 type Choice = Pick<Classification, "kind" | "hints" | "kindGuess">;
@@ -50,7 +50,8 @@ const storeNames = /(?:db|database|sql)\d*\b|(?:cache|queue|broker|mq|bus) ?\d*$
 /** Names that have a fixed meaning in a deployment, but not in a sketch. */
 const kindsByName: readonly (readonly [RegExp, string])[] = [
   [/^(?:discovery|naming)(?: server| service)?$/, "service-registry"],
-  [/\b(?:beat|housekeeping)$/, "task-scheduler"],
+  [/\b(?:beat|housekeeping|crond|cronjobs?)$/, "task-scheduler"],
+  [/^(?:seq|log ?server)$/, "monitoring"],
   [/event ?handler$/, "worker"],
 ];
 
@@ -59,6 +60,7 @@ const consumerVariables = /CONSUMER_?GROUP|(?:KAFKA|STREAM)\w{0,40}GROUP/i;
 const productsByPort: ReadonlyMap<number, string> = new Map([
   [1433, "SQL Server"],
   [3306, "MySQL"],
+  [4222, "NATS"],
   [5432, "PostgreSQL"],
   [5672, "RabbitMQ"],
   [6379, "Redis"],
@@ -71,19 +73,30 @@ const productsByPort: ReadonlyMap<number, string> = new Map([
 
 export const productOfPort = (port: number | undefined): string | undefined => productsByPort.get(port ?? 0);
 
+/** Returns false for a language runtime or an operating system, which doesn't say what an image built on it does. */
+export function isInfrastructureImage(reference: string): boolean {
+  const image = parseImageName(reference);
+  const tier = tierOfKind(parseName(productOfImage(image) ?? image.name).kind ?? "service");
+  return isProductImage(image) && /router|store|broker|telemetry/.test(tier);
+}
+
+/** Removes a suffix that only names the type of resource. */
+export const plainName = (name: string): string =>
+  name.slice(0, 200).replace(/(?<=.)[-_](?:dep|depl|deploy|deployment|sts|statefulset|rc|pod|container)$/i, "");
+
 /** Returns the image and the build folder as hints. The slash marks them as images, which count most if they're products. */
 function hintsOf(workload: Workload): string[] {
   const { name, buildName, product } = workload;
   const image = parseImageName(workload.image ?? "");
   // An application's image, such as "etl-kafka", can be named after a product that it only uses.
-  const isOwnCode = buildName !== undefined || tierOfKind(parseName(name).kind ?? "service") === "worker";
+  const isOwnCode = buildName !== undefined || tierOfKind(parseName(plainName(name)).kind ?? "service") === "worker";
   const isUsable = !isOwnCode || findEntries(splitWords(image.name)).length > 0 || image.name === name;
   const hints = [product, productOfImage(image), isUsable && image.name && image.path, buildName && `/${buildName}`];
   return hints.filter((hint): hint is string => Boolean(hint));
 }
 
 function resolve({ key, name }: Workload, hints: readonly string[], kind?: string): ResolvedKind {
-  return resolveKind({ key, name, hints, fallbackKind: "service", ...definedFields({ kind }) });
+  return resolveKind({ key, name: plainName(name), hints, fallbackKind: "service", ...definedFields({ kind }) });
 }
 
 /** Chooses a type from a workload's image, name, and ports. */
@@ -96,13 +109,15 @@ function chooseKind(workload: Workload, spacedName: string, hints: readonly stri
   const tier = tierOfKind(kind);
   // The files deploy it, so it's the self-hosted edition of a hosted product.
   if (kind === "external-api" || (kind === "cdn" && product !== undefined)) return { kind: "service", hints };
+  // That type has an identity provider's cost per request, but a team's own service mostly checks tokens.
+  if (kind === "authentication-service" && product === undefined) return { kind: "service", hints };
   if (kind === "service" && workload.consumerEvidence !== undefined && workload.ports.length === 0)
     return { kind: "worker", hints };
   const isPlainService = kind === "service" && product === undefined;
   if (frontends.test(spacedName) && (kind === "reverse-proxy" || isPlainService)) return { kind: "web-server", hints };
   if (kind === "service")
     return { kind: kindsByName.find(([pattern]) => pattern.test(spacedName))?.[1] ?? kind, hints };
-  const namesProduct = parseName(workload.name).entries.some(
+  const namesProduct = parseName(plainName(workload.name)).entries.some(
     (entry) => entry.nameClass === "product" && entry.kind === kind,
   );
   if (product !== undefined || namesProduct || (tier !== "store" && tier !== "broker")) return { kind, hints };
@@ -148,7 +163,7 @@ function weighEvidence(workload: Workload, spacedName: string, program: Program)
 
 export function classifyWorkload(workload: Workload): Classification {
   const { name, at, command, variables } = workload;
-  const spacedName = splitWords(name.slice(0, 200)).join(" ");
+  const spacedName = splitWords(plainName(name)).join(" ");
   const program = findProgram(workload);
   const { kind, hints, kindGuess } = weighEvidence(workload, spacedName, program);
   const tier = tierOfKind(kind);
@@ -168,8 +183,9 @@ export function classifyWorkload(workload: Workload): Classification {
       kindGuess,
       product: resolve(workload, hints, kind).product,
       isHttpOnly:
-        kindGuess === undefined &&
-        (program.isStatic ?? (/web-server|proxy/.test(kind) && findHttpServer(workload, hints) !== undefined)),
+        (kind === "reverse-proxy" && /(?:nginx|caddy)$/.test(spacedName)) ||
+        (kindGuess === undefined &&
+          (program.isStatic ?? (/web-server|proxy/.test(kind) && findHttpServer(workload, hints) !== undefined))),
       consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
       skipped: findSkipReason(workload),
     }),
@@ -197,7 +213,7 @@ const tools: readonly (readonly [reason: string, pattern: RegExp])[] = [
   [
     "Maintenance tool",
     words(`watchtower autoheal certbot acme-companion letsencrypt docker-gen socket-proxy ofelia cert-manager
-      external-dns`),
+      external-dns sealed-secrets external-secrets argocd cluster-autoscaler controller-manager reloader`),
   ],
   [
     "Telemetry agent",
@@ -207,7 +223,7 @@ const tools: readonly (readonly [reason: string, pattern: RegExp])[] = [
 ];
 
 const oneTimeNames =
-  /(?:^|-)(?:migrat(?:e|ions?|or)|init|initdb|initializer|setup|seed(?:er|s)?|bootstrap|fixtures|flyway|liquibase|create-?(?:buckets?|topics?|db|tables?|users?))(?:-(?:db|data|database|job|runner|schema|topics?|kafka|minio|mongo|postgres))?$|^(?:init|setup|wait-for)-/;
+  /(?:^|-)(?:migrat(?:e|ions?|or)|init|initdb|initializer|setup|seed(?:er|s)?|bootstrap|fixtures|flyway|liquibase|create-?(?:buckets?|topics?|db|tables?|users?|site))(?:-(?:db|data|database|job|runner|schema|topics?|kafka|minio|mongo|postgres))?$|^(?:init|setup|wait-for)-/;
 const testNames = /^(?:(?:unit|integration|e2e)-)?tests?(?:-runner)?$|^(?:e2e|sut|lint)$|-tests$/;
 const oneTimeCommands =
   /(?:\b(?:db:)?migrate(?: (?:deploy|up|--[\w-]+))*|upgrade head|\bdb (?:upgrade|init|seed)|db:(?:seed|prepare|setup))["' ]*$/;
@@ -219,7 +235,7 @@ const toSlug = (text: string): string => text.slice(0, 200).toLowerCase().replac
 function findSkipReason(workload: Workload): string | undefined {
   if (workload.isExported === true || workload.skipped !== undefined) return workload.skipped;
   if (workload.kind !== undefined) return undefined;
-  const name = toSlug(workload.name);
+  const name = toSlug(plainName(workload.name));
   const image = parseImageName(workload.image ?? "");
   const tool = tools.find(([, pattern]) => pattern.test(name) || pattern.test(toSlug(image.name)));
   if (tool !== undefined) return tool[0];

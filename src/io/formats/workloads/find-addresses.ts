@@ -1,5 +1,5 @@
 import { definedFields } from "#src/core/util/collections.ts";
-import type { Address, SourceText } from "./workload.ts";
+import type { Address, SourceText, Variable } from "./workload.ts";
 
 const maxTextLength = 4000;
 
@@ -7,7 +7,8 @@ const addressNames =
   /(?:host|hostname|addr|address|addresse|url|uri|endpoint|server|broker|dsn|seed|node|upstream|target|backend|connect|connection|connectionstring|conn|bootstrap|contact_?point|site|svc|service|api|master|primary|source|proxy|(?:proxy|cgi|grpc)_pass)s?\d*$/;
 /** Settings that give a workload's own address, or the addresses of its callers. */
 const inboundNames =
-  /advertis|listen|cors|origins?(?:$|[^a-z])|allowed|trusted|whitelist|no_?proxy|redirect|callback|virtual_host|letsencrypt|issuer|server_name|(?:^|[^a-z])bind/i;
+  /advertis|listen|cors|origins?(?:$|[^a-z])|allowed|trusted|whitelist|no_?proxy|redirect|callback|virtual_host|letsencrypt|issuer|jwks|server_name|(?:^|[^a-z])bind/i;
+export const publicUrlNames = /FRONT|(?:EXTERNAL|PUBLIC|SITE|WEB|APP|CLIENT|ROOT)_?(?:BASE_)?UR[LI]|^BASE_URL/i;
 const identityNames = /(?:user|username|password|passwd|pwd|_pass|secret|token|key|(?<!host_?|server_?)name|id)$/i;
 
 export function isAddressName(name: string): boolean {
@@ -16,6 +17,10 @@ export function isAddressName(name: string): boolean {
   // The last word can be a qualifier, as in DB_HOST_READ and ENDPOINTS_CATALOG.
   return addressNames.test(words) || /(?:^|[^a-z])(?:host|addr|url|uri|endpoint|connectionstring)s?[^a-z]/.test(words);
 }
+
+/** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
+export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
+  isUnset === true && text === "" && /[a-z]_[a-z]/i.test(name) && isAddressName(name) && !inboundNames.test(name);
 
 /** Returns true for a setting such as POSTGRES_USER, whose value often equals a service's name by coincidence. */
 export function isIdentityName(name: string): boolean {

@@ -21,19 +21,21 @@ export function findCallSettings(source: Member, declared: readonly Backend[]): 
   const groups = findTargetGroups(source.calls.size < 2 ? [] : backends);
   const shares = findShares(backends);
   const isProxy = source.tier === "router";
+  const usesWeights = isProxy && catalog.get(source.kind)?.role === "router";
+  const checks = new Set(backends.flatMap(({ isCheck, target }) => (isCheck && !usesWeights ? target : [])));
   if (isProxy) {
     for (const target of active)
       if (!shares.has(target.workload) && (isApplication(target) || target.tier === "router"))
         shares.set(target.workload, 1);
     // A proxy splits evenly by default.
-    if (new Set([...shares.values()].map((share) => roundToDigits(share, 4))).size < 2) shares.clear();
+    if (checks.size === 0 && new Set([...shares.values()].map((share) => roundToDigits(share, 4))).size < 2)
+      shares.clear();
   }
-  const usesWeights = isProxy && catalog.get(source.kind)?.role === "router";
-  const total = isProxy && !usesWeights ? sumBy([...shares.values()], (share) => share) : 1;
+  const total = isProxy && !usesWeights ? sumBy([...shares], ([target, share]) => (checks.has(target) ? 0 : share)) : 1;
   const settings = new Map<Member, Settings>();
   for (const [target, { fraction }] of source.calls) {
     const share = shares.get(target.workload);
-    const amount = fraction ?? (share && share / total);
+    const amount = fraction ?? (share && share / (checks.has(target.workload) ? 1 : total));
     const entries = [
       ...(byTarget.get(target.workload) ?? []).toReversed().map((backend) => backend.settings ?? {}),
       definedFields({

@@ -1,6 +1,6 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import { indexBy } from "./collections.ts";
-import { findAddresses, isIdentityName, splitConfig } from "./find-addresses.ts";
+import { findAddresses, isIdentityName, isUnsetAddress, splitConfig } from "./find-addresses.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import {
   type Address,
@@ -20,7 +20,7 @@ import {
   maxGeneralWorkers,
 } from "./workload-graph.ts";
 
-/** An address that leads to no workload in the files. */
+/** An address that leads to no workload in the files. The host is empty if the variable is unset. */
 export interface UnresolvedAddress {
   readonly caller: Member;
   readonly variable: Variable;
@@ -91,6 +91,7 @@ export function findCalls(
       if (isInfrastructure && isShared(variable) && usersOf.get(at)?.some(isApplication)) continue;
       const call = { evidence: "URLs", at, variables: [name] };
       const addresses = findAddresses(name, text);
+      if (isUnsetAddress(variable)) unresolved.push({ caller, variable, address: { host: "" } });
       for (const address of addresses) {
         const isLocal = localHosts.test(address.host);
         const isFromHost = address.host === "host.docker.internal" || browserVariables.test(name);

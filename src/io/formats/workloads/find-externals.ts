@@ -1,22 +1,21 @@
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { definedFields } from "#src/core/util/collections.ts";
-import type { SourceLocation } from "#src/io/import/imported-graph.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
 import { productOfPort, tierOfKind } from "./classify-workload.ts";
 import { indexBy } from "./collections.ts";
 import { isAddressName } from "./find-addresses.ts";
 import type { UnresolvedAddress } from "./find-calls.ts";
-import { type Address, emptySettings } from "./workload.ts";
-import { activeTargets, addCall, isActive, isApplication, type Member } from "./workload-graph.ts";
+import { type Address, emptySettings, type Variable } from "./workload.ts";
+import { activeTargets, addCall, isActive, isApplication, isBackingService, type Member } from "./workload-graph.ts";
 
 const productsByScheme: readonly (readonly [RegExp, string])[] = [
-  [/^postg/, "PostgreSQL"],
+  [/^postg|^pg(?:host)?$/, "PostgreSQL"],
   [/^mysql/, "MySQL"],
   [/^mariadb/, "MariaDB"],
   [/^(?:sqlserver|mssql)/, "SQL Server"],
-  [/^mongodb/, "MongoDB"],
+  [/^mongo/, "MongoDB"],
   [/^rediss?$/, "Redis"],
-  [/^amqps?$/, "RabbitMQ"],
+  [/^(?:amqps?|rabbit(?:mq)?)$/, "RabbitMQ"],
   [/^kafka$/, "Kafka"],
   [/^nats$/, "NATS"],
 ];
@@ -25,6 +24,7 @@ const productsByDomain: readonly (readonly [RegExp, string])[] = [
   [/\.cache\.amazonaws\.com$/, "ElastiCache"],
   [/^sqs\..*\.amazonaws\.com$/, "Amazon SQS"],
   [/\.database\.windows\.net$/, "Azure SQL"],
+  [/\.postgres\.database\.azure\.com$|\.neon\.tech$/, "PostgreSQL"],
   [/\.servicebus\.windows\.net$/, "Azure Service Bus"],
   [/\.mongodb\.net$/, "MongoDB Atlas"],
 ];
@@ -34,6 +34,17 @@ export function productOfAddress({ host, port, scheme = "" }: Address): string |
   const find = (table: typeof productsByScheme, text: string) => table.find(([pattern]) => pattern.test(text))?.[1];
   return find(productsByDomain, host) ?? find(productsByScheme, scheme) ?? productOfPort(port);
 }
+
+/** Falls back to the variable's name, as in MYSQL_HOST. The product of DB_HOST is "database". */
+export function productOfVariable({ address, variable: { name } }: UnresolvedAddress): string | undefined {
+  const words = /^http/.test(address.scheme ?? "") ? [] : name.toLowerCase().split(/[_.-]/);
+  const named = words.map((scheme) => productOfAddress({ host: "", scheme })).find(Boolean);
+  const isDatabase = words.some((word) => /^(?:db|database|datasource)$/.test(word));
+  return productOfAddress(address) ?? named ?? (isDatabase ? "database" : undefined);
+}
+
+export const productNamesOf = ({ product, kind }: Member): string[] =>
+  [product ?? [], /^(?:relational-database|document-store)$/.test(kind) ? "database" : []].flat();
 
 /** Returns the payment, messaging, or AI provider that a variable such as STRIPE_SECRET_KEY is for. */
 function findProvider(name: string): string | undefined {
@@ -57,38 +68,25 @@ const maxExternals = 100;
 /** Adds the components that the workloads call but the files don't define, and returns them. */
 export function findExternals(members: readonly Member[], unresolved: readonly UnresolvedAddress[]): Member[] {
   const externals = new Map<string, Member>();
-  const add = (
-    caller: Member,
-    name: string,
-    at: SourceLocation,
-    caption: string,
-    details: { product?: string; guess?: string; skipped?: string },
-  ): void => {
-    const { product, guess, skipped } = details;
-    const hints = product === undefined ? [] : [product];
+  const add = (caller: Member, name: string, { name: caption, at }: Variable, details: Partial<Member>): void => {
+    const hints = [details.product ?? []].flat();
     const key = `external.${name}`;
     if (!externals.has(key) && externals.size < maxExternals) {
       const { kind } = resolveKind({ key, name, hints, fallbackKind: "service" });
       const workload = { key, name, at, caption, ...emptySettings() };
       const links = { calls: new Map(), callers: new Set<Member>() };
-      externals.set(key, {
-        workload,
-        kind,
-        tier: tierOfKind(kind),
-        hints,
-        ...links,
-        ...definedFields({ product, guess, skipped }),
-      });
+      externals.set(key, { workload, kind, tier: tierOfKind(kind), hints, ...links, ...details });
     }
     const external = externals.get(key);
     if (external !== undefined)
       addCall(caller, external, { at, evidence: "URLs", ...definedFields({ guess: external.guess }) });
   };
 
+  const defined = new Set(members.flatMap(productNamesOf));
   for (const { caller, variable, address } of unresolved) {
     if (!isActive(caller) || !(isApplication(caller) || caller.tier === "router")) continue;
-    const product = productOfAddress(address);
-    const { name, at } = variable;
+    const product = productOfVariable({ caller, variable, address });
+    const { name } = variable;
     if (address.scheme === undefined && !isAddressName(name)) continue;
     // Text before an "@" can be part of a password that only looks like a host.
     const text = variable.text.toLowerCase();
@@ -96,15 +94,19 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
     if (product !== undefined) {
       // The address can be a default that the files override in a way that can't be read here.
       if (activeTargets(caller).some((target) => target.product === product && target.guess === undefined)) continue;
+      // A name alone is weak evidence, because applications have variables for products that they only support.
+      const hasStores = activeTargets(caller).some((target) => isBackingService(target) && target.guess === undefined);
+      const isCovered = defined.has(product) || activeTargets(caller).flatMap(productNamesOf).includes(product);
+      if (productOfAddress(address) === undefined && (isCovered || hasStores)) continue;
       const guess = `${caller.workload.name} has a ${product} address in ${name}`.replace(/ a ([AE])/, " an $1");
-      const isNamed = !isSecret && /^[a-z]/.test(address.host) && !/^sqs\./.test(address.host);
-      add(caller, isNamed ? (address.host.split(".")[0] ?? product) : product, at, name, { product, guess });
+      const isNamed = !isSecret && /^[a-z]/.test(address.host) && !/^(?:sqs|host)\./.test(address.host);
+      add(caller, isNamed ? (address.host.split(".")[0] ?? product) : product, variable, { product, guess });
     } else if (
       !isSecret &&
       /^[a-z][^.]*(?:\..*\.svc(?:\..*)?)?$/.test(address.host) &&
       (address.port ?? address.scheme)
     ) {
-      add(caller, address.host.split(".")[0] ?? "", at, name, { skipped: "Not defined in these files" });
+      add(caller, address.host.split(".")[0] ?? "", variable, { skipped: "Not defined in these files" });
     }
   }
 
@@ -116,7 +118,7 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
     for (const [product, [variable]] of providers) {
       if (variable === undefined) continue;
       const guess = `${caller.workload.name} has a variable named ${variable.name}`;
-      add(caller, product, variable.at, variable.name, { product, guess });
+      add(caller, product, variable, { product, guess });
     }
   }
   return [...externals.values()];

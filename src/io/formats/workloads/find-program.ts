@@ -51,7 +51,7 @@ const programs: readonly (readonly [RegExp, Program])[] = [
     runs("http[-.]server|serve -s|(?:npx|ng) serve|vite|react-scripts start|file-server"),
     { kind: "web-server", isStatic: true },
   ],
-  [runs("nginx -g"), { product: "NGINX" }],
+  [runs("nginx -g|nginx-entrypoint\\S*"), { product: "NGINX" }],
   [runs("node|nodemon|pm2-runtime|tsx|ts-node|npm|yarn|pnpm"), { product: "Node.js" }],
   [runs("java|mvnw?|gradlew?"), { product: "Java" }],
   [runs("dotnet"), { product: "ASP.NET" }],

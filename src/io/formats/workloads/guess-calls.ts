@@ -1,9 +1,11 @@
 import { splitWords } from "#src/core/component-api/names/name-table.ts";
 import { mentionsRedis } from "#src/core/inference/names/product-families.ts";
 import { singular } from "#src/core/util/words.ts";
+import { plainName } from "./classify-workload.ts";
 import { indexBy, onlyItem } from "./collections.ts";
-import { isAddressName } from "./find-addresses.ts";
-import type { Variable } from "./workload.ts";
+import { publicUrlNames } from "./find-addresses.ts";
+import type { UnresolvedAddress } from "./find-calls.ts";
+import { productNamesOf, productOfVariable } from "./find-externals.ts";
 import {
   activeCallers,
   activeTargets,
@@ -12,13 +14,15 @@ import {
   isActive,
   isApplication,
   isBackingService,
+  isOwnGateway,
   isReplica,
   type Member,
   maxGeneralWorkers,
   updateCall,
 } from "./workload-graph.ts";
 
-const genericTerms = /^(?:service|svc|server|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
+const genericTerms =
+  /^(?:prod|staging|dev|service|svc|srv|server|sql|base|api|app|v\d+|db|database|cache|host|url|uri|addr|address|endpoint)$/;
 
 const isGuessable = (member: Member): boolean => isActive(member) && member.workload.isExported !== true;
 
@@ -30,13 +34,9 @@ const isNear = (caller: Member, store: Member): boolean =>
 function subjectOf(name: string, product = ""): string {
   const productName = splitWords(product).join("");
   const isProduct = (word: string): boolean => word.length > 3 && productName.startsWith(word);
-  const words = splitWords(name.slice(0, 200)).filter((word) => !genericTerms.test(word) && !isProduct(word));
+  const words = splitWords(plainName(name)).filter((word) => !genericTerms.test(word) && !isProduct(word));
   return words.map(singular).join("");
 }
-
-/** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
-export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
-  isUnset === true && text === "" && /[a-z]_[a-z]/i.test(name) && isAddressName(name);
 
 /** Keeps the number of guesses linear in the size of the files. */
 const maxGuessedCallers = 20;
@@ -46,7 +46,6 @@ export function guessCalls(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
   const applications = members.filter(isApplication);
   const backing = members.filter(isBackingService);
-  guessFromVariableNames(applications, members);
 
   const bySubject = indexBy(applications, ({ workload }) => [subjectOf(workload.name)]);
   const servers = applications.filter(({ tier }) => tier === "app");
@@ -74,6 +73,8 @@ export function guessCalls(all: readonly Member[]): void {
     for (const caller of callers.slice(0, maxGuessedCallers))
       if (isNear(caller, store) && caller.isHttpOnly !== true) addCall(caller, store, { at, guess });
   }
+
+  guessBrokerUsers(members);
 
   const primaries = indexBy(
     backing.filter((store) => !isReplica(store)),
@@ -139,39 +140,61 @@ function guessRoutes(members: readonly Member[], applications: readonly Member[]
   }
 }
 
-/** Connects a variable that has no value, such as REDIS_URL, to the only component that its name can mean. */
-function guessFromVariableNames(callers: readonly Member[], members: readonly Member[]): void {
-  const targets = members.filter((member) => isBackingService(member) || member.tier === "app");
-  const byWord = indexBy(targets, ({ workload, product, kind, tier }) => [
-    subjectOf(workload.name),
-    ...(tier === "app" ? [] : [subjectOf(product ?? ""), subjectOf(product ?? "").replace(/(?:sql|db)$/, "")]),
-    ...(/^(?:relational-database|document-store)$/.test(kind) ? ["(database)"] : []),
-  ]);
-  for (const caller of callers) {
-    for (const { name, at } of caller.workload.variables.filter(isUnsetAddress)) {
-      const subject = subjectOf(name.replace(/CONNECTION_?STRING|BOOTSTRAP|BROKERS|SERVERS/i, ""));
-      const key = /^(?:DB|DATABASE|SPRING_DATASOURCE)_/i.test(name) ? "(database)" : subject;
-      const target = key === "" ? undefined : onlyItem(byWord.get(key) ?? []);
-      const guess = `${caller.workload.name} has a variable named ${name}`;
-      if (target !== undefined && !caller.calls.has(target)) addCall(caller, target, { at, guess, variables: [name] });
-    }
-  }
+/** Connects an unset variable or an undefined host to the only component that it can mean, and returns the others. */
+export function guessTargets(all: readonly Member[], unresolved: readonly UnresolvedAddress[]): UnresolvedAddress[] {
+  const targets = all.filter((member) => isGuessable(member) && (isBackingService(member) || member.tier === "app"));
+  const bySubject = indexBy(targets, ({ workload, product = "", tier }) =>
+    [subjectOf(workload.name), tier === "app" ? "" : subjectOf(product)].filter(Boolean),
+  );
+  const byProduct = indexBy(targets, productNamesOf);
+  return unresolved.filter((item) => {
+    const { caller, variable, address } = item;
+    const { name, at } = variable;
+    if (!isGuessable(caller) || !isApplication(caller) || /\.(?!.*svc|cluster|local$)/.test(address.host)) return true;
+    const product = productOfVariable(item);
+    const subject = subjectOf(address.host.split(".")[0] ?? "", product);
+    // Kustomize and Helm add a prefix to a Service's name, but not to the addresses in variables.
+    const stores = byProduct.get(product ?? "")?.slice(0, maxGuessedCallers);
+    const store = onlyItem(stores?.filter(({ workload }) => subjectOf(workload.name).includes(subject)) ?? []);
+    const named = onlyItem(bySubject.get(address.host ? subject : subjectOf(name)) ?? []);
+    const target = store ?? (named?.tier === "app" && (product || publicUrlNames.test(name)) ? undefined : named);
+    if (target === undefined) return true;
+    addCall(caller, target, { at, guess: `${caller.workload.name} has a variable named ${name}`, variables: [name] });
+    return false;
+  });
 }
 
+/** The name of a queue or topic implies the only broker. If only workers use it, the outermost code publishes. */
+function guessBrokerUsers(members: readonly Member[]): void {
+  const broker = onlyItem(members.filter(({ tier }) => tier === "broker"));
+  if (broker === undefined) return;
+  const code = members.filter((member) => isApplication(member) || isOwnGateway(member));
+  for (const member of code) {
+    const { name, at } = member.workload.variables.find(({ name }) => /(?:QUEUE|TOPIC)(?:_NAME)?$/i.test(name)) ?? {};
+    if (at) addCall(member, broker, { at, guess: `${member.workload.name} has a variable named ${name}` });
+  }
+  const isOuter = (member: Member) =>
+    member.workload.exposure ?? activeCallers(member).some(({ workload }) => workload.exposure);
+  const producer = onlyItem(code.filter((member) => member.tier !== "frontend" && isOuter(member)));
+  const { name, at } = broker.workload;
+  if (producer && activeCallers(broker).every(onlyConsumes))
+    addCall(producer, broker, { at, guess: `Nothing else publishes to ${name}` });
+}
+
+const takesRequests = (member: Member): boolean => member.workload.ports.length > 0 || activeCallers(member).length > 0;
+const onlyConsumes = (member: Member): boolean => !takesRequests(member) && !producerNames.test(member.workload.name);
+
 const producerNames = /produc[ei]|publish|api|server|web|^app$|backend/i;
+const jobQueueNames = /celery_+broker|bull|sidekiq|(?:job|task|async)s?[-_](?:queue|broker|rabbit|mq)/i;
 const queueNames = /broker|queue|celery|bull|sidekiq|job|task/i;
 
 /** Marks the calls that take messages from a broker. Redis becomes a queue if it's the only source of a worker's jobs. */
 export function guessConsumers(all: readonly Member[]): void {
   const members = all.filter(isGuessable);
-  const takesRequests = (member: Member): boolean =>
-    member.workload.ports.length > 0 || activeCallers(member).length > 0;
   for (const broker of members.filter(({ tier }) => tier === "broker")) {
-    const users = activeCallers(broker).filter(({ tier }) => tier === "app");
+    const users = activeCallers(broker).filter((user) => hasTier(user, "app", "router"));
     if (!users.some(takesRequests)) continue;
-    for (const user of users.filter(
-      (user) => user.kind === "service" && !takesRequests(user) && !producerNames.test(user.workload.name),
-    )) {
+    for (const user of users.filter((user) => user.kind === "service" && onlyConsumes(user))) {
       const { name, at } = user.workload;
       Object.assign(user, { kind: "worker", tier: "worker" });
       user.consumerEvidence ??= { text: `${name} has no ports, and nothing calls it`, at };
@@ -181,11 +204,10 @@ export function guessConsumers(all: readonly Member[]): void {
   for (const member of members) {
     const { consumerEvidence } = member;
     if (consumerEvidence === undefined) continue;
-    const targets = activeTargets(member);
-    const redis = targets.some(({ tier }) => tier === "broker") ? undefined : findJobQueue(member, targets);
-    if (redis !== undefined) Object.assign(redis, { kind: "queue", tier: "broker" });
-    for (const broker of targets.filter(({ tier }) => tier === "broker"))
+    for (const broker of findJobQueues(member)) {
+      if (broker.tier !== "broker") Object.assign(broker, { kind: "queue", tier: "broker" });
       updateCall(member, broker, { consumerEvidence });
+    }
   }
   for (const stream of members.filter(({ kind }) => kind === "stream")) divideTopics(stream);
   for (const broker of members.filter(({ kind }) => kind === "queue")) {
@@ -215,7 +237,10 @@ function divideTopics(stream: Member): void {
   }
 }
 
-function findJobQueue(worker: Member, targets: readonly Member[]): Member | undefined {
+/** If a name singles out a worker's job queue, the worker publishes to its other brokers. */
+function findJobQueues(worker: Member): readonly Member[] {
+  const targets = activeTargets(worker);
+  const brokers = targets.filter(({ tier }) => tier === "broker");
   const candidates = targets.filter(
     (target) =>
       isGuessable(target) &&
@@ -225,7 +250,9 @@ function findJobQueue(worker: Member, targets: readonly Member[]): Member | unde
   );
   const namesOf = (target: Member): string =>
     [target.workload.name, ...(worker.calls.get(target)?.variables ?? [])].join(" ");
-  const named = candidates.find((target) => queueNames.test(namesOf(target)));
-  if (named !== undefined || activeCallers(worker).length > 0) return named;
-  return onlyItem(candidates.filter(({ workload }) => !/(?<!elasti)cache|session/i.test(workload.name)));
+  const own = [...brokers, ...candidates].filter((target) => jobQueueNames.test(namesOf(target)));
+  if (brokers.length > 0) return own.length === 1 ? own : brokers;
+  const named = [...own, ...candidates.filter((target) => queueNames.test(namesOf(target)))];
+  if (named.length > 0 || activeCallers(worker).length > 0) return named.slice(0, 1);
+  return [onlyItem(candidates.filter(({ workload }) => !/(?<!elasti)cache|session/i.test(workload.name))) ?? []].flat();
 }

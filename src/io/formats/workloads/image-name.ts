@@ -27,6 +27,7 @@ const imageProducts: readonly (readonly [RegExp, string])[] = [
   [/\/(?:pgvector|pgvecto-rs|spilo.*|pgautoupgrade|paradedb|postgres(?:ql)?-(?:\d+|repmgr|ha).*)$/, "PostgreSQL"],
   [/\/(?:redismod|redis-stack.*)$/, "Redis"],
   [/\/(?:cp-server|confluent-local|cp-enterprise-kafka)$/, "Kafka"],
+  [/\/nats-streaming$/, "NATS"],
   [/^debezium\/(?:.*connect|server)$/, "Debezium"],
   [/^jaegertracing\//, "Jaeger"],
   [/\/(?:opentelemetry-collector.*|otel-lgtm)$/, "OpenTelemetry collector"],

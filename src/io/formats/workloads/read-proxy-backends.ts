@@ -38,6 +38,12 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
     return timeouts.some(Boolean) ? { timeoutMs: Math.max(...timeouts.map((ms) => ms ?? nginxTimeoutMs)) } : {};
   };
   const settingsByHost = new Map([...passes].map(([host, routes]) => [host, settingsOf(routes)]));
+  const checks = options.find(/^auth_request$/).slice(0, 20);
+  // A host that also has the catch-all route serves users' requests too.
+  const pathsOf = (host: string) => passes.get(host)?.map(({ parent }) => parent?.text.split(" ").at(-1) ?? "/") ?? [];
+  const isCheck = (host: string): boolean =>
+    !pathsOf(host).includes("/") && pathsOf(host).some((path) => checks.some(({ text }) => text.startsWith(path)));
+  const checkHosts = new Set([...passes.keys()].filter(isCheck));
   const pooled = options
     .find(/^server(?:_template)?$/)
     .reverse()
@@ -52,12 +58,13 @@ export function readProxyBackends(options: WorkloadOptions, resolve: HostResolve
           target,
           targetGroup,
           weight,
+          isCheck: checkHosts.has(targetGroup),
           settings: key === "upstream" ? (settingsByHost.get(targetGroup) ?? {}) : settingsOf([server]),
         };
       });
     });
   const direct = [...settingsByHost].flatMap(([host, settings]) =>
-    resolve(host).map((target) => ({ target, settings })),
+    resolve(host).map((target) => ({ target, settings, isCheck: checkHosts.has(host) })),
   );
   return [...pooled, ...direct];
 }

@@ -84,6 +84,20 @@ test("any options give positive sizes, and keep a password out of the graph", ()
   );
 });
 
+test("any Dockerfile gives a graph that keeps its secrets out", () => {
+  const line = fc.tuple(
+    words("FROM from CMD ENTRYPOINT ENV COPY #"),
+    fc.array(words(`nginx a AS \\ [" ", "] gunicorn -w 2 /etc/nginx PASSWORD=hunter2`)),
+  );
+  fc.assert(
+    fc.property(fc.array(line), (lines) => {
+      const text = `FROM python\n${lines.map((parts) => parts.flat().join(" ")).join("\n")}`;
+      const { graph } = readDeployment(readCompose, { "compose.yaml": "services: {a: {build: .}}", Dockerfile: text });
+      expect(JSON.stringify(graph)).not.toContain("hunter2");
+    }),
+  );
+});
+
 test("any route or scaling values give a design that keeps secrets out", () => {
   const amount = words("0 1 50 101 999999999 -1 1e999 250m 2s hunter2");
   fc.assert(

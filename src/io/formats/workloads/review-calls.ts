@@ -1,4 +1,6 @@
 import { isBackingKind } from "#src/core/inference/sketch.ts";
+import { plainName } from "./classify-workload.ts";
+import { publicUrlNames } from "./find-addresses.ts";
 import {
   activeCallers,
   activeTargets,
@@ -15,15 +17,22 @@ import {
 } from "./workload-graph.ts";
 
 const telemetryStores = /^(?:search-index|time-series-database|data-warehouse|object-storage)$/;
+const maintenanceNames = /backups?(?:[-_]?(?:job|cron|db))*$|[-_](?:operator|provisioner)$/i;
 /** With more senders than this, the connections to a telemetry backend hide the request paths. */
 const maxTelemetrySenders = 3;
 
 /** Removes or skips the calls that aren't on a request path, and turns those that point backward. */
 export function reviewCalls(members: readonly Member[]): void {
   const reviewed = members.filter(({ workload }) => workload.isExported !== true);
-  for (const source of reviewed) inheritFromJobs(source);
+  for (const member of reviewed) {
+    const { name, kind, exposure } = member.workload;
+    const isUnused = (kind ?? exposure) === undefined && member.callers.size === 0;
+    if (isUnused && maintenanceNames.test(plainName(name))) member.skipped ??= "Maintenance tool";
+    inheritFromJobs(member);
+  }
   for (const source of reviewed) {
     const backing = activeTargets(source).filter(isBackingService).slice(0, 20);
+    const isWebProxy = source.tier === "router" && hasRoutes(source);
     for (const [target, call] of [...source.calls]) {
       if (!isActive(source) || !isActive(target)) continue;
       const verdict = judgeCall(source, target, call, backing);
@@ -33,12 +42,20 @@ export function reviewCalls(members: readonly Member[]): void {
         addCall(target, source, source.tier === "store" ? call : { at: call.at, guess });
       }
       if (verdict === "start-order") updateCall(source, target, { skipped: "Only sets the start order" });
+      else if (isWebProxy && isBackingKind(target.kind) && !carriesQueries(source, call))
+        updateCall(source, target, { skipped: "Not a route for users' requests" });
     }
   }
   for (const backend of reviewed.filter((member) => member.tier === "telemetry")) {
     const senders = activeCallers(backend).filter((sender) => sender.tier !== "telemetry");
     if (senders.length > maxTelemetrySenders) for (const sender of senders) removeCall(sender, backend);
   }
+}
+
+/** A web proxy reaches a data store only for its admin page, or has its address only from shared variables. */
+function carriesQueries({ isHttpOnly }: Member, { evidence = "", address }: Call): boolean {
+  if (/routes|labels|VIRTUAL_HOST/.test(evidence) || /^http/.test(address?.scheme ?? "")) return false;
+  return evidence === "configuration files" || isHttpOnly !== true;
 }
 
 /** A service that waits for a migration uses the database that the migration waits for. */
@@ -48,7 +65,7 @@ function inheritFromJobs(source: Member): void {
   for (const [job, call] of [...source.calls].slice(0, 20)) {
     if (isActive(job) || call.isDependency !== true || !/once/.test(job.skipped ?? "")) continue;
     for (const store of activeTargets(job))
-      if (store.tier === "store" && !kinds.has(store.kind)) addCall(source, store, call);
+      if (isBackingService(store) && !kinds.has(store.kind)) addCall(source, store, call);
   }
 }
 
@@ -88,14 +105,12 @@ function judgeCall(
     return "start-order";
   if (source.tier === "client" || source.tier === "router") return "keep";
   if (call.isDependency !== true) {
-    const isOwnUrl =
-      call.evidence === "URLs" && call.variables?.every((name) => /(?:EXTERNAL|PUBLIC|SITE)_URL/i.test(name));
-    if (isOwnUrl && target.tier === "router" && source.tier !== "frontend") return "remove";
-    // A backend has its frontend's URL for links and CORS.
-    const isBackLink = target.calls.has(source) || call.variables?.every((name) => /FRONT|CLIENT|APP_URL/i.test(name));
-    return target.tier === "frontend" && source.tier === "app" && call.evidence === "URLs" && isBackLink
-      ? "remove"
-      : "keep";
+    // A backend has its site's URL for links and CORS.
+    const isLink = call.variables?.every((name) => publicUrlNames.test(name));
+    const isFrontend = target.tier === "frontend" || target.kind === "web-server";
+    const isBackLink =
+      (isLink && (isFrontend || target.tier === "router")) || (target.tier === "frontend" && target.calls.has(source));
+    return isBackLink && call.evidence === "URLs" && source.tier !== "frontend" ? "remove" : "keep";
   }
   if (target.tier === "router") {
     if (target.calls.has(source)) return "remove";
@@ -117,5 +132,5 @@ function judgeCall(
 
 /** Returns true if the router states its own routes, so a component that waits for it is one of its clients. */
 function hasRoutes(router: Member): boolean {
-  return [...router.calls].some(([target, call]) => isApplication(target) && call.guess === undefined);
+  return [...router.calls].some(([target, call]) => (isApplication(target) || target.tier === "router") && !call.guess);
 }

@@ -156,3 +156,90 @@ test.each([
   });
   expect(others).toEqual([first, first]);
 });
+
+describe("Dockerfiles", () => {
+  const stages = `FROM --platform=linux/amd64 python:3 AS base\r\nENV DB_HOST db\r\nCMD ["gunicorn", \\\r\n # Two cores\r\n "-w", "2"]
+    FROM base AS jobs\nCMD celery worker\nFROM base`;
+  test.each([
+    ["build: .", { kind: "service", sizes: { workers: expect.anything() } }],
+    ["build: {context: ., target: jobs}", { kind: "worker" }],
+    ["build: ., command: celery beat", { kind: "task-scheduler" }],
+    ["build: ., entrypoint: ./run", { hints: [] }],
+  ])("%s selects the command and inherits variables", (fields, expected) => {
+    const files = { "compose.yaml": `services: {shop: {${fields}}, ${db}}`, Dockerfile: stages };
+    const { component, calls } = readDeployment(readGraph, files);
+    expect(component("shop")).toMatchObject(expected);
+    expect(calls).toEqual(["shop -> db"]);
+  });
+
+  test("a base image and a copied file give the routes, and auth_request precedes them", () => {
+    const { graph } = readDeployment(readGraph, {
+      "compose.yaml": `services: {door: {build: door, ports: [80]}, hall: {build: hall, environment: [VIRTUAL_HOST=a]},
+        shop: {image: shop}, blog: {image: blog}, guard: {image: guard}}`,
+      "door/Dockerfile": "FROM nginxproxy/nginx-proxy:1.7",
+      "hall/Dockerfile": "FROM nginx\nCOPY routes /etc/nginx/conf.d/default.conf",
+      "hall/routes": `auth_request /check;\nlocation / { proxy_pass http://shop; }
+        location /blog { proxy_pass http://blog; }\nlocation = /check { proxy_pass http://guard; }`,
+    });
+    expect(graph.connections[1]?.target).toBe("services.guard");
+    const rates = callRates(importGraph(graph, { ratePerSecond: 500 }).design);
+    expect(rates).toMatchObject({ "door-to-hall": 500, "hall-to-guard": 500, "hall-to-shop": 250 });
+  });
+});
+
+describe("incomplete evidence", () => {
+  test.each([
+    ["client-deployment: {image: acme/a}", "web-server"],
+    ["bus-depl: {image: nats-streaming}", "pub-sub"],
+    ["identity-service: {image: acme/a}", "service"],
+    ["identity: {image: keycloak/keycloak}", "authentication-service"],
+    ["crond: {image: acme/a}", "task-scheduler"],
+    ["frontend: {image: acme/a, environment: [API_ADDR=api:80]}", "service"],
+  ])("%s has the type %s", (line, kind) => {
+    expect(Object.values(read(line, "api: {build: .}").kinds)[0]).toBe(kind);
+  });
+
+  test.each([
+    ["SHOP_DATABASE_URL", db, ["api -> db?"]],
+    ["REDIS_URL=redis://redis-service", "prod-redis: {image: redis}", ["api -> prod-redis?"]],
+    ["DB_URL=postgres://orders-db", "users-db: {image: postgres}", ["api -> orders-db?"]],
+    ["MONGO_URI", "blog: {build: .}", ["api -> MongoDB?"]],
+    ["SHOP_WEB_URL", "shop-web: {build: .}", []],
+  ])("resolves %s beside %s", (variable, other, expected) => {
+    const { calls } = read(`api: {build: ., environment: ["${variable}"]}`, "users: {build: .}", other);
+    expect(calls.filter((call) => call.startsWith("api"))).toEqual(expected);
+  });
+
+  test("a proxy and a backup don't use the application's shared variables", () => {
+    const { calls, skipped } = read(
+      "api: {image: shop, environment: &all {DB_HOST: db}}",
+      "shop-nginx: {image: shop, ports: [80], environment: *all, depends_on: [api]}",
+      "shop-backup: {image: shop, environment: *all}",
+      db,
+    );
+    expect(calls.filter((call) => call.startsWith("shop-nginx"))).toEqual(["shop-nginx -> api"]);
+    expect(skipped).toEqual({ "shop-backup": "Maintenance tool" });
+  });
+
+  test("a queue's name implies the broker, and its admin route gets no traffic", () => {
+    const { design } = build(
+      "traefik: {image: traefik, ports: [80]}",
+      "gateway: {build: ., labels: [traefik.enable=true], environment: [AUTH_ADDR=auth:80]}",
+      "auth: {build: ., environment: [MYSQL_HOST=sql.example.com]}",
+      "mq: {image: rabbitmq, labels: [traefik.enable=true]}",
+      "clips: {build: ., environment: [VIDEO_QUEUE=video]}",
+    );
+    expect(callRates(design)).toMatchObject({ "traefik-to-gateway": 500, "mq-to-clips": 50 });
+    expect(design.nodes.get("gateway")?.kind).toBe("service");
+  });
+
+  test("a worker consumes only from its job queue", () => {
+    const { design } = build(
+      "api: {build: ., ports: [80], environment: &all {CELERY_BROKER_URL: 'redis://redis', KAFKA_BROKERS: kafka}}",
+      "jobs: {build: ., command: celery worker, environment: *all}",
+      "redis: {image: redis}",
+      "kafka: {image: apache/kafka}",
+    );
+    expect([...design.edges.keys()].filter((id) => id.endsWith("to-jobs"))).toEqual(["redis-to-jobs"]);
+  });
+});

@@ -11,6 +11,7 @@ import {
   isActive,
   isApplication,
   isBackingService,
+  isOwnGateway,
   isReplica,
   type Member,
 } from "./workload-graph.ts";
@@ -92,6 +93,16 @@ function findServiceEvidence(member: Member): string | undefined {
   return store && `${name} calls ${store.workload.name}`;
 }
 
+/** A gateway of unknown software with nothing to choose between is the application itself. */
+export function reviewGateways(members: readonly Member[]): void {
+  for (const member of members.filter(isOwnGateway)) {
+    const targets = activeTargets(member);
+    if (targets.filter(isApplication).length > 1 || !targets.some(isBackingService)) continue;
+    const reason = `${member.workload.name} uses a data store or broker, and routes to at most one service`;
+    Object.assign(member, { kind: "service", tier: "app", kindGuess: { reason, alternative: member.kind } });
+  }
+}
+
 /** Static files can't query a database or make an RPC, so a web server that does is an application. */
 export function reviewWebServers(members: readonly Member[]): void {
   for (const member of members.filter(({ kind, kindGuess }) => kind === "web-server" && kindGuess !== undefined)) {
@@ -101,7 +112,7 @@ export function reviewWebServers(members: readonly Member[]): void {
       const { variables = [], guess } = member.calls.get(target) ?? {};
       // NGINX templates also take addresses from variables, but such images usually listen on port 80.
       const isServerSide = guess === undefined && variables.some((variable) => !browserVariables.test(variable));
-      return isBackingKind(target.kind) || (isServerSide && member.workload.ports.some((port) => port > 443));
+      return isBackingKind(target.kind) || (isServerSide && !member.workload.ports.includes(80));
     });
     if (target === undefined) continue;
     member.kind = "service";

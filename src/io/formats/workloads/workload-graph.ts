@@ -36,6 +36,9 @@ export const hasTier = (member: Member, ...tiers: readonly Tier[]): boolean => t
 /** Returns true for the team's own code, which can call anything. */
 export const isApplication = (member: Member): boolean => hasTier(member, "frontend", "app", "worker");
 
+export const isOwnGateway = ({ kind, kindGuess, product }: Member): boolean =>
+  kind === "api-gateway" && kindGuess !== undefined && product === undefined;
+
 export const isBackingService = (member: Member): boolean => hasTier(member, "store", "broker");
 
 export const isReplica = ({ workload }: Member): boolean =>

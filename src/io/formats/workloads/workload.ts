@@ -25,6 +25,8 @@ export interface Backend {
   readonly route?: string;
   /** Relative to the route's other backends. Defaults to 1. */
   readonly weight?: number;
+  /** True if the proxy asks it about each request before routing it. */
+  readonly isCheck?: boolean;
   /** Connection settings, such as `timeoutMs` and `retries`. Invalid values are left out. */
   readonly settings?: Settings;
 }
