@@ -1,19 +1,19 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 
 const production = /^(?:prod|production|prd|live)\d*$/i;
-const nonProduction =
-  /^(?:stag(?:e|ing)|stg|(?:pre|non)-?prod(?:uction)?|dev(?:elop(?:ment)?)?|test(?:s|ing)?|qa|uat|local|sandbox|preview)\d*$/i;
+const staging = /^(?:stag(?:e|ing)|stg|pre-?prod(?:uction)?|uat)\d*$/i;
+const development = /^(?:non-?prod(?:uction)?|dev(?:elop(?:ment)?)?|test(?:s|ing)?|qa|local|sandbox|preview)\d*$/i;
 
 const tokenize = (name: string): readonly string[] => name.match(/(?:(?:pre|non)-)?[a-z\d]+/gi) ?? [];
 
 /** Returns the last word in a path that names an environment, such as "prod" in "k8s/prod-eu". */
 export const environmentIn = (path: string): string | undefined =>
-  tokenize(path).findLast((word) => production.test(word) || nonProduction.test(word));
+  tokenize(path).findLast((word) => production.test(word) || staging.test(word) || development.test(word));
 
-/** Returns -1 for production, 1 for another environment, and 0 if the name doesn't say. */
+/** Returns -1 for production, 1 for staging, 2 for another environment, and 0 if the name doesn't say. */
 export function rankEnvironment(name: string): number {
   const word = environmentIn(name);
-  return word === undefined ? 0 : production.test(word) ? -1 : 1;
+  return word === undefined ? 0 : production.test(word) ? -1 : staging.test(word) ? 1 : 2;
 }
 
 /** Returns the index of the only page with a name, or -1. "prod" and "overlays/production" also find "production". */

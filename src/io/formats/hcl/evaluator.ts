@@ -24,7 +24,7 @@ const maxSteps = 4_000_000;
 const maxDepth = 300;
 const metaArgument = /^(?:count|for_each|depends_on|providers?|lifecycle|provisioner|connection|timeouts)$/;
 
-export function withName(scope: Lookup, name: string, value: Value): Lookup {
+function withName(scope: Lookup, name: string, value: Value): Lookup {
   return (other) => (other === name ? value : scope(other));
 }
 
@@ -73,11 +73,8 @@ export class Evaluator {
         appendTo(lists, block.type, this.fieldsOf(block, scope, true));
       else
         for (const entry of iterate(this.charge(asWhole(this.evaluate(block.attributes.get("for_each"), scope))))) {
-          const fields = this.fieldsOf(
-            content,
-            withIterator(scope, iterator?.type === "name" ? iterator.name : name, entry),
-            true,
-          );
+          const inner = withIterator(scope, iterator?.type === "name" ? iterator.name : name, entry);
+          const fields = this.fieldsOf(content, inner, true);
           // The block might not exist, so none of its values is known.
           if (isUnknown(entry[0])) for (const [key, value] of fields) fields.set(key, marksOf([entry[0], value]));
           appendTo(lists, name, fields);
@@ -150,11 +147,11 @@ export class Evaluator {
 
   private loop({ names, source, key, value, filter, groups }: Loop, outer: Lookup): Value {
     const collection = asWhole(this.evaluate(source, outer));
-    if (collection === null) return invalid;
+    if (collection === null || (typeof collection !== "object" && !isUnknown(collection))) return invalid;
     const gaps: Value[] = [collection].filter(isUnknown);
     const results = new Map<string, Value[]>();
-    if (collection instanceof Map) this.spend(collection.size);
     for (const entry of iterate(collection)) {
+      this.spend(20);
       const scope = withName(withName(outer, names[0], entry[0]), names[1], entry[1]);
       const isIncluded = filter === undefined || this.charge(this.evaluate(filter, scope));
       if (!isUnknown(isIncluded) && !isTrue(isIncluded)) continue;

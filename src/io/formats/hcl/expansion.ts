@@ -181,12 +181,8 @@ export class Expansion {
   }
 
   private addResource(block: Block, call: Call, { scope, index, gaps }: Repetition): Lookup {
-    const {
-      type: mode,
-      labels: [type = "", name = ""],
-      attributes,
-      at,
-    } = block;
+    const { type: mode, attributes, at } = block;
+    const [type = "", name = ""] = block.labels;
     const reference = this.declare({ module: call.address, resource: { mode, type, name }, index, at }, () => {
       const dependencies = this.evaluator.evaluate(attributes.get("depends_on"), scope);
       return new Map([
@@ -212,20 +208,15 @@ export class Expansion {
 
   private callModule(block: Block, from: string, caller: Call, { scope, index, gaps }: Repetition): Value {
     this.evaluator.spend(stepsPerInstance);
-    const {
-      labels: [name = ""],
-      attributes,
-      at,
-    } = block;
+    const { attributes, at } = block;
+    const [name = ""] = block.labels;
     const key = `${caller.address}${caller.address && "."}module.${name}`;
     const address = index === undefined ? key : `${key}[${JSON.stringify(index)}]`;
     const inputOf = (input: string) =>
       attributes.has(input) ? this.evaluator.evaluate(attributes.get(input), scope) : undefined;
-    const [folder, known, callers] = [
-      calledFolder(block),
-      findRegistryModule(sourceOf(block)),
-      [...caller.callers, from],
-    ];
+    const folder = calledFolder(block);
+    const known = findRegistryModule(sourceOf(block));
+    const callers = [...caller.callers, from];
     const gap = unknown(`It comes from module.${name.slice(0, 100)}`);
     const inputs = (): Fields => new Map([...this.evaluator.fieldsOf(block, scope), ...gaps]);
     const skip = (skipped: string): Value => {

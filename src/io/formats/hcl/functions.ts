@@ -90,23 +90,21 @@ const partial: Table<Value> = {
 /** These need known arguments, whose items can be unknown. */
 const collections: Table<Value> = {
   "!": (value) => !isTrue(value),
-
   alltrue: (list) => callFunction("&&", itemsOf(list)),
   anytrue: (list) => callFunction("||", itemsOf(list)),
   compact: (list) => ifCountable(itemsOf(list).filter((item) => !isEmpty(item))),
   concat: (...lists) => lists.flatMap(itemsOf),
   contains: (list, item) => indexOf(list, item) >= 0 || ifKnown(itemsOf(list), () => false),
   distinct: (list) => [...new Map(itemsOf(list).map((item) => [identityOf(item), item])).values()],
-  element: (list, index) => memberOf(list, Number(index) % itemsOf(list).length),
+  element: (list, index) => itemsOf(list).at(Number(index) % itemsOf(list).length) ?? invalid,
   flatten: (list) => ifCountable(flatten(list)),
   index: (list, item) => (indexOf(list, item) < 0 ? invalid : indexOf(list, item)),
   join: (separator, list) =>
     bounded(sizeOf(separator) * itemsOf(list).length, () => itemsOf(list).map(toText).join(toText(separator))),
   keys: (map) => entriesOf(map).map(([key]) => key),
-  length: (value) =>
-    value === null ? invalid : (typeof value === "string" ? toPlainText(value) : itemsOf(value)).length,
+  length: (value) => (typeof value === "string" ? [...toPlainText(value)] : itemsOf(value)).length,
   merge: (...maps) => toFields(maps.flatMap(entriesOf)),
-  one: (list) => itemsOf(list)[0] ?? null,
+  one: (list) => (itemsOf(list).length > 1 ? invalid : (itemsOf(list)[0] ?? null)),
   reverse: (list) => itemsOf(list).toReversed(),
   setproduct: (...lists) =>
     bounded(
@@ -118,14 +116,15 @@ const collections: Table<Value> = {
         ),
     ),
   setunion: (...lists) => toSet(lists.flatMap(itemsOf)),
-  slice: (list, start, end) => itemsOf(list).slice(Number(start), Number(end)),
+  slice: (list, start, end) =>
+    Number(end) > itemsOf(list).length ? invalid : itemsOf(list).slice(Number(start), Number(end)),
   sort: (list) => itemsOf(list).map(toText).sort(),
   sum: (list) => callFunction("+", itemsOf(list)),
-  tobool: (value) => (value === null ? null : isTrue(value)),
-  tolist: (list) => (list === null ? null : [...itemsOf(list)]),
+  tobool: (value) => (/^(?:true|false|[01])$/.test(toPlainText(value)) ? isTrue(value) : invalid),
+  tolist: (list) => [...itemsOf(list)],
   tomap: (map) => map,
-  tonumber: (value) => (value === null ? null : callFunction("+", [value])),
-  toset: (list) => (list === null ? null : toSet(itemsOf(list))),
+  tonumber: (value) => callFunction("+", [value]),
+  toset: (list) => toSet(itemsOf(list)),
   values: itemsOf,
   zipmap: (keys, values) => toFields(itemsOf(keys).map((key, index) => [key, memberOf(values, index)])),
 };
@@ -166,7 +165,7 @@ const strings: Table<string> = {
   trimsuffix: (text, end) => (text.endsWith(end) ? text.slice(0, text.length - end.length) : text),
   upper: (text) => text.toUpperCase(),
   yamldecode: (text) =>
-    bounded(text.length, () => fromJson(parseYaml(text, { logLevel: "error", merge: true, uniqueKeys: false }))),
+    bounded(text.length, () => fromJson(parseYaml(text, { logLevel: "error", version: "1.1", uniqueKeys: false }))),
 };
 
 /** Calls an operator or a pure function. Any other function has an unknown result with its arguments' references. */
@@ -175,10 +174,18 @@ export function callFunction(name: string, args: Value[]): Value {
     values.length < (table[name]?.length ?? 0) ? invalid : (table[name]?.(...values) ?? null);
   if (Object.hasOwn(partial, name)) return apply(partial, args);
   if (args.map(asWhole).some(isUnknown)) return marksOf(args);
-  if (Object.hasOwn(collections, name)) return apply(collections, args);
+  if (Object.hasOwn(collections, name)) {
+    // `try` depends on these errors, as in `try(tolist(var.a), [var.a])`.
+    if (args.includes(null) && name !== "merge") return name.startsWith("to") ? null : invalid;
+    const needsCollection = !/^(?:!|length|tobool|tonumber)$/.test(name) && args.length > 0;
+    return needsCollection && typeof args[name === "join" ? 1 : 0] !== "object" ? invalid : apply(collections, args);
+  }
   if (Object.hasOwn(numbers, name)) {
     const operands = args.map((arg) => Number(toPlainText(arg) || Number.NaN));
-    return operands.every(Number.isFinite) ? apply(numbers, operands) : invalid;
+    const result = operands.every(Number.isFinite) ? apply(numbers, operands) : invalid;
+    // Terraform has 512-bit numbers, so `ceil(50 * 1.1)` is 55. A quotient keeps its digits for a later product.
+    const isInexact = typeof result === "number" && /^[-+*]$/.test(name) && operands.filter(Boolean).length > 1;
+    return isInexact ? Number(result.toPrecision(15)) : result;
   }
   if (!Object.hasOwn(strings, name)) return unsupported(`${name.slice(0, 60)}()`, args);
   try {

@@ -38,6 +38,7 @@ export class SourceError extends Error {
 }
 
 const maxDepth = 100;
+const maxValues = 300_000;
 const blanks = /[^\S\n]+|(?:#|\/\/)[^\n]*|\/\*[\s\S]*?\*\//y;
 const blankLines = new RegExp(`\\s+|${blanks.source}`, "y");
 const identifier = /[\p{L}_][\p{L}\p{N}_-]*(?:::[\w-]+)*/uy;
@@ -58,6 +59,7 @@ class Parser {
   private readonly lineAt: (offset: number) => number;
   private offset = 0;
   private depth = 0;
+  private values = 0;
   /** A line break ends an expression, except in parentheses and brackets. */
   private spansLines = false;
 
@@ -177,6 +179,8 @@ class Parser {
   }
 
   private term(): Expression {
+    if (++this.values > maxValues)
+      throw new SourceError(`${this.file.path} has more than 300,000 values, so split it.`);
     const token =
       this.match(/["([{]|<<-?[\w-]{1,100}[ \t]*\n|\d+(?:\.\d+)?(?:e[+-]?\d+)?/iy) ??
       this.match(identifier) ??

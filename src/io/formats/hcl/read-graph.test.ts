@@ -47,6 +47,10 @@ test.each<[string, unknown]>([
   ['format("%s-%02d", upper("a"), element(range(1, 4), 4))', "A-02"],
   ['yamldecode("a: [1]").a == jsondecode(jsonencode([1]))', true],
   ["[false && var.a, length([var.a]), { a = var.a, b = 2 }.b]", [false, 1, 2]],
+  ["[ceil(50 * 1.1), floor(100 * 0.57), 1 / 3 * 3, element([1, 2], -1)]", [55, 57, 1, 2]],
+  ["tolist(toset([10, 9]))", [9, 10]],
+  ['try(tolist("a"), values(null), one([1, 2]), slice([1], 0, 2), tobool("a"), [for n in "a" : n], 7)', 7],
+  ['yamldecode("a: yes").a', true],
 ])("evaluates %s", (source, expected) => {
   expect(toJson(evaluate(source))).toEqual(expected);
 });
@@ -201,6 +205,25 @@ test("maps known registry modules and lists the others", () => {
   expect([component("api")?.sizes?.instances, component("db")?.sizes?.readReplicas]).toEqual([3, 1]);
   expect(component("db")?.guess).toMatch(/terraform-aws-modules\/rds-aurora/);
   expect(component("module.ci")?.skipped).toMatch(/remote module/);
+});
+
+test.each([
+  ["opensearch/aws", 'cluster_config = { instance_type = "m5.large.search" }', { sizes: { instances: 3, zones: 2 } }],
+  ["ecs/aws//modules/service", "desired_count = 20", { sizes: { autoscaling: { min: 1, max: 20 } } }],
+  ["eks/aws", "eks_managed_node_groups = { a = {} }", { sizes: { autoscaling: { min: 1, max: 3 } } }],
+  ["elasticache/aws", "create_cluster = true\nnum_cache_nodes = 4", { sizes: { instances: 4 } }],
+  [
+    "dynamodb-table/aws",
+    'billing_mode = "PROVISIONED"\nread_capacity = 5\nautoscaling_enabled = true\nautoscaling_read = { max_capacity = 90 }',
+    { settings: { readUnits: 90 } },
+  ],
+])("applies the inputs and defaults of %s", (source, body, expected) => {
+  const text = `module "shop" {\nsource = "terraform-aws-modules/${source}"\n${body}\n}`;
+  expect(open({ "main.tf": text }).component("shop")).toMatchObject(expected);
+});
+
+test("prefers staging to development", () => {
+  expect(open({ "dev/a.tf": web(""), "staging/a.tf": web("") }).graph.pages?.selected).toBe(1);
 });
 
 test("keeps secrets out of the design, the preview, and the source view", () => {

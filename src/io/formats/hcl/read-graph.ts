@@ -1,3 +1,4 @@
+import { limits } from "#src/core/design/limits.ts";
 import { definedFields, descending, sumBy, unique } from "#src/core/util/collections.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import type { GraphReader, ReadInput } from "#src/io/import/graph-reader.ts";
@@ -7,6 +8,7 @@ import { buildGraph } from "../terraform/build-graph.ts";
 import { callPath, findReferences } from "../terraform/find-references.ts";
 import { type Instance, toResources } from "../terraform/read-resources.ts";
 import type { Reference, References, Resource } from "../terraform/resource.ts";
+import { findResourceType } from "../terraform/resource-types.ts";
 import { Expansion } from "./expansion.ts";
 import { SourceError } from "./parse-hcl.ts";
 import { type Environment, Project } from "./project.ts";
@@ -35,11 +37,12 @@ function readEnvironment(input: ReadInput): ImportedGraph {
   const names = environments.map(({ name }) => name);
   const page = input.pageName === undefined ? input.page : findPage(names, input.pageName);
   const requested = environments[page ?? -1];
+  const hasStaging = names.some((name) => rankEnvironment(name) === 1);
   // Another environment never stands in for production.
   const candidates = requested
     ? [requested]
     : environments
-        .toSorted(descending(rank))
+        .toSorted(descending((each) => rank(each, hasStaging)))
         .filter((each, _, [best = each]) => rankEnvironment(best.name) >= 0 || rankEnvironment(each.name) < 0)
         .slice(0, maxCandidates);
   let problem = new SourceError("A variable file has no resources, so import its folder instead.");
@@ -65,16 +68,18 @@ function readEnvironment(input: ReadInput): ImportedGraph {
   throw problem;
 }
 
-/** Prefers production, then anything but an example, then the largest. */
-function rank({ name, size }: Environment): number {
-  return (
-    size && 2 * Number(rankEnvironment(name) < 0) + Number(!/example|sample|\btests?\b/.test(name)) + size / (size + 1)
-  );
+/** Prefers production, then anything but an example or a stage before staging, then the largest. */
+function rank({ name, size }: Environment, hasStaging: boolean): number {
+  const isMinor = /example|sample|\btests?\b/.test(name) || (hasStaging && rankEnvironment(name) > 1);
+  return size && 2 * Number(rankEnvironment(name) < 0) + Number(!isMinor) + size / (size + 1);
 }
 
 /** Turns the marks in attributes into references and unresolved values. */
 function resolveMarks(instances: readonly Instance[]): References {
   const byId = toResources(instances);
+  // Reading their sizes would take seconds, only for the import to reject them.
+  if (unique(byId).filter((each) => each && findResourceType(each.type)?.depth === 0).length > limits.nodes)
+    throw new SourceError("The Terraform source has more than 5,000 components, so import one module at a time.");
   const fromSource = new Map<Resource, Reference[]>();
   for (const resource of unique(byId).filter((each) => each !== undefined)) {
     const references: Reference[] = [];

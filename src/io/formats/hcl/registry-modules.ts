@@ -1,5 +1,8 @@
 import { iterate } from "./evaluator.ts";
-import { type Fields, fromJson, type Lookup, marksOf, toPlainText, unknown, type Value } from "./values.ts";
+import { callFunction } from "./functions.ts";
+import { entriesOf, type Fields, fromJson, type Lookup, marksOf, toPlainText, unknown, type Value } from "./values.ts";
+
+type Add = (type: string, name: string, fields: object) => string;
 
 /** The resource that a module creates. Most inputs have the names of its attributes. */
 interface StandIn {
@@ -10,11 +13,7 @@ interface StandIn {
   /** Supporting resources by the input that lists them, each with its attribute that refers to this resource. */
   readonly children?: Readonly<Record<string, readonly [StandIn | string, string]>>;
   /** Adds the resources that depend on several inputs. */
-  readonly extend?: (
-    fields: Fields,
-    add: (type: string, name: string, fields: object) => string,
-    owner: string,
-  ) => void;
+  readonly extend?: (fields: Fields, add: Add, owner: string) => void;
 }
 
 const ecsService: StandIn = {
@@ -35,16 +34,16 @@ const ecsService: StandIn = {
   },
   children: { autoscaling_policies: ["aws_appautoscaling_policy", "resource_id"] },
   extend: (fields, add, owner) => {
-    const limits = {
-      min_capacity: take(fields, "autoscaling_min_capacity") ?? 1,
-      max_capacity: take(fields, "autoscaling_max_capacity") ?? 10,
-    };
+    const bound = (name: string, fallback: number): Value =>
+      callFunction(name, [take(fields, `autoscaling_${name}_capacity`) ?? fallback, fields.get("desired_count") ?? 1]);
+    const limits = { min_capacity: bound("min", 1), max_capacity: bound("max", 10) };
     if (take(fields, "enable_autoscaling") === false) fields.delete("autoscaling_policies");
     else add("aws_appautoscaling_target", "this", { ...limits, resource_id: owner });
   },
 };
 const nodeGroup: StandIn = {
   type: "aws_eks_node_group",
+  defaults: { min_size: 1, max_size: 3, desired_size: 1 },
   renames: Object.fromEntries(["min_size", "max_size", "desired_size"].map((name) => [name, `scaling_config.${name}`])),
 };
 
@@ -59,7 +58,16 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
     children: { scaling_policies: ["aws_autoscaling_policy", "autoscaling_group_name"] },
   },
   cloudfront: "aws_cloudfront_distribution",
-  "dynamodb-table": { type: "aws_dynamodb_table", defaults: { billing_mode: "PAY_PER_REQUEST" } },
+  "dynamodb-table": {
+    type: "aws_dynamodb_table",
+    defaults: { billing_mode: "PAY_PER_REQUEST" },
+    extend: (fields, add, resource_id) => {
+      for (const use of take(fields, "autoscaling_enabled") === true ? ["read", "write"] : []) {
+        const limits = Object.fromEntries(entriesOf(take(fields, `autoscaling_${use}`)));
+        add("aws_appautoscaling_target", use, { ...limits, resource_id, scalable_dimension: `table:${use}` });
+      }
+    },
+  },
   "ec2-instance": { type: "aws_instance", defaults: { instance_type: "t3.micro" } },
   ecs: { type: "aws_ecs_cluster", children: { services: [ecsService, "cluster"] } },
   "ecs/cluster": "aws_ecs_cluster",
@@ -72,7 +80,12 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
       self_managed_node_groups: [nodeGroup, "cluster_name"],
     },
   },
-  elasticache: { type: "aws_elasticache_replication_group", defaults: { engine: "redis" } },
+  elasticache: {
+    type: "aws_elasticache_replication_group",
+    defaults: { engine: "redis" },
+    extend: (fields) =>
+      fields.get("create_cluster") && fields.set("num_cache_clusters", take(fields, "num_cache_nodes")),
+  },
   elb: "aws_elb",
   eventbridge: "aws_cloudwatch_event_bus",
   lambda: {
@@ -91,9 +104,18 @@ const standIns: Readonly<Record<string, StandIn | string>> = {
   "memory-db": "aws_memorydb_cluster",
   "msk-kafka-cluster": {
     type: "aws_msk_cluster",
-    renames: { broker_node_instance_type: "broker_node_group_info.instance_type" },
+    renames: {
+      broker_node_instance_type: "broker_node_group_info.instance_type",
+      broker_node_storage_info: "broker_node_group_info.storage_info",
+    },
   },
-  opensearch: "aws_opensearch_domain",
+  opensearch: {
+    type: "aws_opensearch_domain",
+    extend: (fields) => {
+      const defaults = fromJson({ instance_count: 3, instance_type: "r6g.large.search", zone_awareness_enabled: true });
+      fields.set("cluster_config", callFunction("merge", [defaults, take(fields, "cluster_config")]));
+    },
+  },
   rds: { type: "aws_db_instance", defaults: { multi_az: false } },
   "rds-aurora": {
     type: "aws_rds_cluster",
@@ -142,14 +164,9 @@ type Declare = (type: string, name: string, fields: () => Fields) => string;
 /** Declares a known module's resources and returns its outputs. The inputs are read later, because they can use them. */
 export function declareRegistryModule(module: string, inputs: () => Fields, declare: Declare): Lookup {
   const create = (row: StandIn | string, name: string, read: () => Fields, group?: string): string => {
-    const {
-      type,
-      defaults = {},
-      renames = {},
-      children = {},
-      extend,
-    }: StandIn = typeof row === "string" ? { type: row } : row;
-    const add = (childType: string, childName: string, values: object): string =>
+    const standIn: StandIn = typeof row === "string" ? { type: row } : row;
+    const { type, defaults = {}, renames = {}, children = {}, extend } = standIn;
+    const add: Add = (childType, childName, values) =>
       declare(childType, name === "this" ? childName : `${name}_${childName}`, () => new Map(Object.entries(values)));
     const owner = declare(type, name, () => {
       const fields: Fields = new Map([...(fromJson(defaults) as Fields), ...read()]);
@@ -185,7 +202,6 @@ export function declareRegistryModule(module: string, inputs: () => Fields, decl
               security_group_id: ownGroup,
             });
           }
-
       return fields.set("security_group", ownGroup);
     });
     return owner;

@@ -38,7 +38,8 @@ export const isTrue = (value: Value): boolean => /^(?:true|1)$/.test(toPlainText
 const sets = new WeakSet<Value[]>();
 
 export function toSet(items: readonly Value[]): Value[] {
-  const set = itemsOf(new Map(items.map((item) => [identityOf(item), item])));
+  const set = itemsOf(new Map(items.map((item) => [identityOf(item).replace(/"$/, ""), item])));
+  if (set.every((item) => typeof item === "number")) set.sort((a, b) => a - b);
   sets.add(set);
   return set;
 }
