@@ -6,7 +6,7 @@ import { fieldsAt, itemsAt, nodeAt, type OptionalNode, textAt, type YamlNode } f
 import { BuildResource } from "./build-resource.ts";
 import { isKustomization } from "./kustomization-file.ts";
 import { irrelevantKinds, type ManifestFiles } from "./manifest-files.ts";
-import { applyOperation, editAt, mergePatch } from "./patches.ts";
+import { applyOperation, editAt, hasSchema, mergePatch } from "./patches.ts";
 import {
   addAffixes,
   addCommonLabels,
@@ -105,7 +105,7 @@ function generate(kind: "ConfigMap" | "Secret", entry: YamlNode, { files, resour
     return text ?? "";
   };
   for (const item of [...itemsAt(entry, "envs"), ...itemsAt(entry, "env")])
-    for (const [, key = "", text = ""] of read(item).matchAll(/^[ \t]*([\w.-]+)=(.*)/gm))
+    for (const [, key = "", text = ""] of read(item).matchAll(/^[ \t]*([\w.-]+)(?:=(.*)|$)/gm))
       fields.set(key, { at: item.at, text });
   for (const { text: literal = "", at } of itemsAt(entry, "literals")) {
     const [, key = "", , text = ""] = /^([^=]*)=(["']?)(.*)\2$/s.exec(literal) ?? [];
@@ -123,11 +123,9 @@ function generate(kind: "ConfigMap" | "Secret", entry: YamlNode, { files, resour
     : undefined;
   if (behavior === "replace") for (const key of ["data", "stringData"]) existing?.edit(key, () => undefined);
   const metadata = toMapping(entry, { name, namespace, labels: nodeAt(entry, "options", "labels") });
+  const generated = toMapping(entry, { apiVersion: "v1", kind, metadata, [dataKey]: data });
   if (existing) existing.edit(dataKey, addPairs(data), true);
-  else
-    resources.push(
-      new BuildResource(toMapping(entry, { apiVersion: "v1", kind, metadata, [dataKey]: data }), files.budget),
-    );
+  else resources.push(new BuildResource(generated, files.budget));
 }
 
 const applyPatch: Step = (entry, { files, resources, skip }) => {
@@ -146,9 +144,8 @@ const applyPatch: Step = (entry, { files, resources, skip }) => {
     if (textAt(entry, "options", "allowNameChange") !== "true") identity.push(["metadata", "name"]);
     for (const resource of targeted ?? select(toMapping(patch, { kind: textAt(patch, "kind"), name, namespace }))) {
       const { node } = resource;
-      const hasSchema = /^(?:(?:apps|batch)\/)?v1$/.test(textAt(node, "apiVersion") ?? "");
       const changes = identity.reduce((other, path) => editAt(other, path, () => nodeAt(node, ...path)), patch);
-      const patched = nodeAt(patch, "op") ? applyOperation(node, patch) : mergePatch(node, changes, hasSchema);
+      const patched = nodeAt(patch, "op") ? applyOperation(node, patch) : mergePatch(node, changes, hasSchema(node));
       if (patched) resource.replace(patched);
       else if (resources.includes(resource)) resources.splice(resources.indexOf(resource), 1);
     }

@@ -100,13 +100,8 @@ function matchesSelector(labels: OptionalNode, selector: string): boolean {
   return (selector.slice(0, 1000).match(/(?:\([^()]*\)|[^,(])+/g) ?? []).every((term) => {
     const [, not, key = "", operator, list = ""] = /^(!?)([\w./-]*) *(!=|==?|in|notin)?(.*)/.exec(term.trim()) ?? [];
     const value = textAt(labels, key);
-    const isFound =
-      value !== undefined &&
-      (!operator ||
-        list
-          .replace(/[()\s]/g, "")
-          .split(",")
-          .includes(value));
+    const values = list.replace(/[()\s]/g, "").split(",");
+    const isFound = value !== undefined && (!operator || values.includes(value));
     return isFound !== (not === "!" || operator === "!=" || operator === "notin");
   });
 }

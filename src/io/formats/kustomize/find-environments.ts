@@ -38,13 +38,8 @@ function scanDefinitions({ text }: SourceFile): readonly Definition[] {
       (key) => new RegExp(`[\\s{,"]${key}"?: *["']?([\\w.-]+)`).exec(metadata)?.[1],
     );
     const kind = /(?:^kind|\bkind"|[{,] ?kind): *["']?(\w+)/m.exec(document)?.[1];
-    return name
-      ? {
-          id: `${kind} ${name}`,
-          namespace,
-          isWorkload: /\bcontainers"?:/.test(document) && /\bimage"?:/.test(document),
-        }
-      : [];
+    const isWorkload = /\bcontainers"?:/.test(document) && /\bimage"?:/.test(document);
+    return name ? { id: `${kind} ${name}`, namespace, isWorkload } : [];
   });
 }
 
@@ -73,25 +68,17 @@ function findUnits({ files, findFile }: ReadInput): { units: readonly Unit[]; un
         collect(roots.get(file), key).flatMap((entry) => loader.find(nodeAt(entry, "path") ?? entry, true) ?? []),
       );
   const included = new Map([...roots.keys()].map((file) => [file, listedIn(file, "resources bases components")]));
-  const listed = new Set(
-    [...included].flatMap(([file, bases]) => [
-      ...bases,
-      ...listedIn(file, "patches patchesStrategicMerge transformers generators"),
-    ]),
-  );
+  const fileKeys = "resources bases components patches patchesStrategicMerge transformers generators";
+  const listed = new Set([...roots.keys()].flatMap((file) => listedIn(file, fileKeys)));
   const isEnvironment = (folder: string): boolean =>
     !isBase(folder) && (isEnvironmentName(baseName(folder)) || overlayNameIn(folder) === baseName(folder));
   // One environment can be the base of another, but "apps/prod" is only a part of "clusters/prod".
   const parts = new Set(
     [...included].flatMap(([file, bases]) => bases.filter(({ path }) => labelOf(path) === labelOf(file.path))),
   );
-  const overlays = [...roots].flatMap(([file, root]) =>
-    textAt(root, "kind") !== "Component" &&
-    !parts.has(file) &&
-    (!listed.has(file) || isEnvironment(folderOf(file.path)))
-      ? file
-      : [],
-  );
+  const overlays = [...roots.keys()]
+    .filter((file) => textAt(roots.get(file), "kind") !== "Component" && !parts.has(file))
+    .filter((file) => !listed.has(file) || isEnvironment(folderOf(file.path)));
   const loose = files.filter((file) => !roots.has(file) && !listed.has(file));
   const folders = [...roots.keys()].map(({ path }) => folderOf(path));
   const unlisted = loose.filter(

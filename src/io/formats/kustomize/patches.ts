@@ -52,11 +52,12 @@ const mergeKeys: ReadonlyMap<string, readonly string[]> = new Map([
   ["topologySpreadConstraints", ["topologyKey"]],
 ] as [string, readonly string[]][]);
 
-/**
- * Applies a strategic merge patch. Returns undefined if it deletes the value.
- * @param hasSchema false for a custom resource, whose merge keys Kustomize doesn't know
- */
-export function mergePatch(base: OptionalNode, patch: YamlNode, hasSchema: boolean, key = ""): OptionalNode {
+/** Returns false for a custom resource, whose fields and merge keys Kustomize doesn't know. */
+export const hasSchema = (resource: YamlNode): boolean =>
+  /^(?:(?:apps|batch|autoscaling|policy|networking\.k8s\.io)\/)?v\d\w*$/.test(textAt(resource, "apiVersion") ?? "");
+
+/** Applies a strategic merge patch. Returns undefined if it deletes the value. */
+export function mergePatch(base: OptionalNode, patch: YamlNode, mergesLists: boolean, key = ""): OptionalNode {
   const marker = patch.items?.find(({ fields }) => fields?.size === 1 && fields.has("$patch"));
   const directive = textAt(marker ?? patch, "$patch");
   if (directive === "delete" || (patch.text ?? patch.items ?? patch.fields) === undefined) return undefined;
@@ -64,13 +65,13 @@ export function mergePatch(base: OptionalNode, patch: YamlNode, hasSchema: boole
   if (patch.fields !== undefined) {
     const fields = new Map(kept?.fields);
     for (const [name, value] of patch.fields) {
-      const merged = name === "$patch" ? undefined : mergePatch(fields.get(name), value, hasSchema, name);
+      const merged = name === "$patch" ? undefined : mergePatch(fields.get(name), value, mergesLists, name);
       if (merged === undefined) fields.delete(name);
       else fields.set(name, merged);
     }
     return { at: kept?.at ?? patch.at, fields };
   }
-  const keys = hasSchema ? mergeKeys.get(key) : undefined;
+  const keys = mergesLists ? mergeKeys.get(key) : undefined;
   if (patch.items === undefined || keys === undefined) return patch;
   const idOf = (item: YamlNode): string =>
     [...keys.map((name) => textAt(item, name)), textAt(item, "protocol") ?? "TCP"].join();
@@ -78,7 +79,7 @@ export function mergePatch(base: OptionalNode, patch: YamlNode, hasSchema: boole
   const patched = patch.items.flatMap((item) => {
     const earlier = remaining.get(idOf(item));
     remaining.delete(idOf(item));
-    return item === marker ? [] : (mergePatch(earlier, item, hasSchema) ?? []);
+    return item === marker ? [] : (mergePatch(earlier, item, mergesLists) ?? []);
   });
   return { at: patch.at, items: [...patched, ...remaining.values()] };
 }

@@ -74,6 +74,7 @@ const service = (name: string): Texts => ({
 test.each<[Texts, string | undefined, string]>([
   [{ "dev/a.yaml": app("api", "dev"), "prod/a.yaml": api, "db.yaml": db }, "dev,prod", "db.yaml,prod/a.yaml"],
   [{ "a.pre-prod.yaml": api, "a.prod.yaml": api, "db.yaml": db }, "pre-prod,prod", "db.yaml,a.prod.yaml"],
+  [{ "dev/a.yaml": api, "dev/db.yaml": db, "staging/a.yaml": api }, "dev,staging", "staging/a.yaml"],
   [{ "eu/a.yaml": api, "us/a.yaml": api, "us/db.yaml": db }, "eu,us", "us/a.yaml,us/db.yaml"],
   [
     { "all.yaml": `${api}\n---\n${db}`, "k8s/a.yaml": api, "k8s/db.yaml": db },
@@ -101,6 +102,15 @@ test.each<[Texts, string | undefined, string]>([
 ])("finds the environments of layout %#", (texts, names, files) => {
   const { pages, nodes } = read(texts);
   expect([pages?.names.join(), nodes.map(({ at }) => at.file).join()]).toEqual([names, files]);
+});
+
+test("sets the images of a custom resource, and the labels that a spread constraint selects", () => {
+  const { nodes } = read({
+    "kustomization.yaml": "resources: [a.yaml, b.yaml]\ncommonLabels: {app: new}\nimages: [{name: b, newName: redis}]",
+    "a.yaml": api.replace("containers", "topologySpreadConstraints: [{labelSelector: {matchLabels: {app: a}}}], $&"),
+    "b.yaml": "kind: ScaledJob\nspec: {jobTargetRef: {template: {spec: {containers: [{image: b}]}}}}",
+  });
+  expect(nodes.flatMap((node) => flatten(node)).join()).toMatch(/labelSelector.matchLabels.app=new.*image=redis/);
 });
 
 test("selects a page by its short name or path, and rejects an unknown one", () => {

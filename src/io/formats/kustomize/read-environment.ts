@@ -2,7 +2,7 @@ import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import type { ReadInput } from "#src/io/import/graph-reader.ts";
 import type { ImportedGraph, ImportWarning } from "#src/io/import/imported-graph.ts";
-import { describeMissingPage, findPage, rankEnvironment } from "#src/io/import/pages.ts";
+import { describeMissingPage, environmentIn, findPage, rankEnvironment } from "#src/io/import/pages.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import { ReadError } from "../workloads/read-error.ts";
 import type { YamlNode } from "../workloads/yaml-node.ts";
@@ -16,12 +16,12 @@ interface EnvironmentManifests extends Pick<ImportedGraph, "warnings" | "pages">
   readonly budget: ReadBudget;
 }
 
-/** Returns the manifests of the selected environment. The default is production, or else the largest one. */
+/** Returns the manifests of the selected environment. The default is the largest of those closest to production. */
 export function readEnvironment(input: ReadInput): EnvironmentManifests {
   const { environments, unlisted } = findEnvironments(input);
   const names = environments.map(({ name }) => name);
   const [best] = environments
-    .toSorted(ascending(({ name }) => name.length))
+    .toSorted(ascending(({ name }) => name.length - (environmentIn(name)?.length ?? 0)))
     .sort(ascending(({ files }) => -Number(files.some(isKustomization))))
     .sort(ascending(({ workloadCount }) => -workloadCount))
     .sort(ascending(({ name }) => rankEnvironment(name)));

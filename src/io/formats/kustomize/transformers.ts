@@ -1,7 +1,6 @@
 import { indexBy } from "../workloads/collections.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
 import {
-  countAt,
   fieldsAt,
   itemsAt,
   nodeAt,
@@ -11,17 +10,15 @@ import {
   type YamlNode,
 } from "../workloads/yaml-node.ts";
 import { type BuildResource, matchesPattern } from "./build-resource.ts";
-import { type Edit, editAt, mapValues, valueAt } from "./patches.ts";
+import { type Edit, editAt, hasSchema, mapValues, valueAt } from "./patches.ts";
 
 const controllers = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet"];
 
-const podPathOf = ({ kind }: BuildResource): string | undefined =>
-  [...controllers, "ReplicationController", "Job"].includes(kind)
-    ? "spec/template/"
-    : new Map([
-        ["CronJob", "spec/jobTemplate/spec/template/"],
-        ["Pod", ""],
-      ]).get(kind);
+const podPaths: ReadonlyMap<string, string> = new Map([
+  ...[...controllers, "ReplicationController", "Job"].map((kind) => [kind, "spec/template/"] as const),
+  ["CronJob", "spec/jobTemplate/spec/template/"],
+  ["Pod", ""],
+]);
 
 export function setNamespace(resource: BuildResource, namespace: YamlNode): void {
   if (namespace.text && !/^(?:ClusterRole.*|PersistentVolume|(?:Storage|Priority|Ingress)Class)$/.test(resource.kind))
@@ -40,8 +37,10 @@ export const addPairs =
     pairs ? { at: pairs.at, fields: new Map([...fieldsAt(map), ...fieldsAt(pairs)]) } : map;
 
 export function addToTemplates(resource: BuildResource, field: "labels" | "annotations", pairs: OptionalNode): void {
-  for (const path of ["", podPathOf(resource) ?? "", resource.kind === "CronJob" ? "spec/jobTemplate/" : ""])
+  for (const path of ["", podPaths.get(resource.kind) ?? "", resource.kind === "CronJob" ? "spec/jobTemplate/" : ""])
     resource.edit(`${path}metadata/${field}`, addPairs(pairs), true);
+  if (field === "labels" && nodeAt(resource.node, "spec", "volumeClaimTemplates")?.items)
+    resource.edit("spec/volumeClaimTemplates/metadata/labels", addPairs(pairs), true);
 }
 
 export function addCommonLabels(resource: BuildResource, pairs: OptionalNode): void {
@@ -51,6 +50,11 @@ export function addCommonLabels(resource: BuildResource, pairs: OptionalNode): v
     resource.edit("spec/selector", add, true);
   else if ([...controllers, "PodDisruptionBudget"].includes(kind))
     resource.edit("spec/selector/matchLabels", add, controllers.includes(kind));
+  // These are the selectors of affinity rules, spread constraints, and network peers.
+  const addToSelector = (value: YamlNode, key: string): YamlNode =>
+    /^(?:label|pod)Selector$/.test(key) ? editAt(value, ["matchLabels"], add) : value;
+  if (/^(?:Deployment|StatefulSet|NetworkPolicy)$/.test(kind))
+    resource.replace(mapValues(resource.node, addToSelector));
 }
 
 export function addLabels(resource: BuildResource, entry: YamlNode): void {
@@ -71,8 +75,11 @@ export function setImage(resource: BuildResource, entry: YamlNode): void {
     const newVersion = `${newTag ? `:${newTag}` : ""}${digest ? `@${digest}` : ""}`;
     return { at: entry.at, text: `${newName ?? name}${newVersion || version}` };
   };
-  for (const list of ["containers", "initContainers"])
-    resource.edit(`${podPathOf(resource) ?? "spec/template/"}spec/${list}/image`, edit);
+  const [lists, pod] = [["containers", "initContainers"], podPaths.get(resource.kind)];
+  const editList = (node: YamlNode, key: string) => (lists.includes(key) ? editAt(node, ["image"], edit) : node);
+  if (pod !== undefined) for (const list of lists) resource.edit(`${pod}spec/${list}/image`, edit);
+  // A custom resource can have containers anywhere.
+  else if (!hasSchema(resource.node)) resource.replace(mapValues(resource.node, editList));
 }
 
 /** Splits a path such as "spec.containers.[name=api].args[0]". */
@@ -88,7 +95,7 @@ export function applyReplacement(resources: readonly BuildResource[], entry: Yam
   const whole = owner ? valueAt(owner.node, toSteps(textAt(source, "fieldPath"))) : nodeAt(entry, "sourceValue");
   if (whole === undefined) return false;
   const separator = textAt(source, "options", "delimiter");
-  const piece = separator && whole.text?.split(separator)[countAt(source, "options", "index") ?? 0];
+  const piece = separator && whole.text?.split(separator)[Number(textAt(source, "options", "index") ?? 0)];
   const value = piece ? { at: whole.at, text: piece } : whole;
   for (const target of itemsAt(entry, "targets")) {
     const [delimiter, index = "0", create] = ["delimiter", "index", "create"].map((key) =>
@@ -110,6 +117,8 @@ export function applyReplacement(resources: readonly BuildResource[], entry: Yam
   return true;
 }
 
+const fieldsWithVars = /^(?:env|args|command|mountPath|ports|labels|annotations|host|tls|server)$/;
+
 /** @param owners the resource that each entry of `vars` refers to */
 export function expandVars(
   resources: readonly BuildResource[],
@@ -129,9 +138,10 @@ export function expandVars(
     });
     return text === undefined ? node : { at: node.at, text };
   };
-  const expandField = (node: YamlNode, key: string): YamlNode =>
-    /^(?:env|args|command|mountPath|ports|labels|annotations|hosts?)$/.test(key) ? mapValues(node, expand) : node;
-  for (const resource of resources) resource.replace(mapValues(resource.node, expandField));
+  for (const resource of resources) {
+    const keys = hasSchema(resource.node) ? fieldsWithVars : /^(?:labels|annotations)$/;
+    resource.replace(mapValues(resource.node, (node, key) => (keys.test(key) ? mapValues(node, expand) : node)));
+  }
 }
 
 /** The kind that a field refers to, and the field's path. */
@@ -166,7 +176,7 @@ export function updateReferences(resources: readonly BuildResource[], custom: re
     [...names].map((name) => `${kind} ${namespace} ${name}`),
   );
   for (const resource of resources) {
-    const pod = podPathOf(resource);
+    const pod = podPaths.get(resource.kind);
     const references = [
       ...(pod === undefined ? [] : podReferences.map(([kind, path]) => [kind, `${pod}spec/${path}`])),
       ...(referencesByKind.get(resource.kind) ?? []),
