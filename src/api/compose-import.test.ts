@@ -192,9 +192,9 @@ test.each([
 
 test("lists a shared limit once, and no secret", () => {
   const api = "api: {build: ., env_file: .env, command: run --password max_hunter2=1 --max-jobs 3 --port 80}";
-  const env = "WEB_CONCURRENCY=2\nRATE_LIMIT=10/s\nPOOL_PASSWORD=1234\nMAX_AGE=0";
+  const env = "WEB_CONCURRENCY=2\nRATE_LIMIT=10/s\nPOOL_PASSWORD=1234\nMAX_AGE=0\nSLOWLOG_MAX_LEN=9\nCATALOG_MAXCONN=5";
   const { unread } = open({ ...project("db: {image: postgres, env_file: .env}", api), ".env": env });
-  expect(unread).toEqual(["api RATE_LIMIT", "api --max-jobs"]);
+  expect(unread).toEqual(["api RATE_LIMIT", "api CATALOG_MAXCONN", "api --max-jobs"]);
 });
 
 test.each([
@@ -235,6 +235,15 @@ describe("proxies", () => {
     const { calls, unread } = openProxy(image, config, labels);
     const shares = ["blue", "green"].map((id) => calls[id]?.["weight"] ?? calls[id]?.["calls"]);
     expect([shares, unread]).toEqual([[0.9, 0.1], []]);
+  });
+
+  test("reads a timeout in days, and lists only the options that can limit traffic", () => {
+    const config = `worker_connections 99; client_max_body_size 9m; add_header Cache-Control "max-age=60";
+      location / { proxy_pass http://blue; proxy_read_timeout 7d; }`;
+    expect(openProxy("nginx", config)).toMatchObject({
+      calls: { blue: { timeoutMs: 604_800_000 } },
+      unread: ["edge worker_connections"],
+    });
   });
 
   test("gives each NGINX location its own timeout, and lists a limit per client", () => {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { simulationBehavior } from "#src/core/compile/simulation/simulation-behavior.ts";
 import { failureSteps } from "#src/core/design/failure-answers.ts";
 import { checklistOf } from "#src/core/what-if/drill/checklist.ts";
 import { buildDrill, type Drill } from "#src/core/what-if/drill/drill.ts";
@@ -36,8 +37,8 @@ function analyzeOutages(text: DesignText) {
 
 const plain = (text: string) => text.replace(/[\u00a0\u202f]/gu, " ");
 
-function answersTo(scope: string, target: string): Drill["answers"] {
-  const { context, found: results } = analyzeOutages(shop);
+function answersTo(scope: string, target: string, text = shop): Drill["answers"] {
+  const { context, found: results } = analyzeOutages(text);
   const consequence = results.consequences.find(({ loss }) => loss.scope === scope && loss.target === target);
   const drill = consequence === undefined ? null : buildDrill(context, consequence);
   if (drill === null) throw new Error(`No drill for ${scope} ${target}`);
@@ -71,6 +72,21 @@ test("the drill for one of three instances reports detection after two health ch
   expect(answers.detect).toContain("utilization of api rises from 50% to 75%");
   expect(answers.respond).toBe("The other 2 instances of api handle its requests.");
   expect(answers.prevent).toContain("the busiest component is api, at 75% utilization");
+});
+
+test("a connection's health check overrides its caller's in the drill and the simulator", () => {
+  const text: DesignText = {
+    ...shop,
+    edges: [
+      ["client", "lb"],
+      ["lb", "api", { healthCheckIntervalMs: 7000, failedChecks: 3 }],
+    ],
+  };
+  expect(answersTo("instance", "api", text).detect).toContain("detect the failure within 21 s.");
+  const simulated = [shop, text].map(
+    (each) => simulationBehavior(reportOf(each).analysis.compiled, [], false).nodes[2],
+  );
+  expect(simulated).toMatchObject([{ detectionMs: 10_000 }, { detectionMs: 21_000 }]);
 });
 
 test("the drill for all instances reports 270,000 failed requests in 30 minutes at 150 req/s", () => {

@@ -3,7 +3,7 @@ import type { Design, ParseWarning, Problem } from "#src/core/design/document.ts
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { appendTo, ascending, definedFields } from "#src/core/util/collections.ts";
+import { appendTo, ascending, definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { fail } from "#src/core/util/result.ts";
 import type { FormatReader } from "../formats/format-reader.ts";
 import type { ReadableFormat } from "../formats/formats.ts";
@@ -137,11 +137,8 @@ function withFolderDetails(source: ImportSource, all: readonly IdentifiedFile[])
       : [file.format?.title, "it or its folder separately"];
     if (format !== undefined || /^values.*\.ya?ml$/.test(baseName(file.path))) unused.push(file.source);
     if (format === undefined) continue;
-    const [key, message] = [
-      nearMiss?.expected ?? format,
-      `Skipped ${file.path} (${format}). To use it, import ${advice}.`,
-    ];
-    if (!warnings.has(key)) warnings.set(key, { message });
+    const message = `Skipped ${file.path} (${format}). To use it, import ${advice}.`;
+    getOrCreate(warnings, nearMiss?.expected ?? format, () => ({ message }));
   }
   const { graph } = source;
   const title = graph.title ?? all.find(({ folderName }) => folderName)?.folderName;

@@ -47,7 +47,7 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
   if ((machine ?? cpusPerInstance ?? cpuLimit ?? autoscaling) === undefined && cpuRequest !== undefined)
     unread.push({ attribute: "CPU request", reason: "A request isn't a limit, so the default vCPUs apply" });
   if (cpuLimit === undefined && cpusPerInstance !== undefined && (sizes.singleCoreProcesses ?? 0) > cpusPerInstance)
-    unread.push({ attribute: "vCPUs", reason: `Not stated, so the processes share ${cpusPerInstance}` });
+    unread.push({ attribute: "vCPUs", reason: `Not set, so the processes share ${cpusPerInstance}` });
   apply("memory", fieldOf(node, "ramBytes") ? { ramBytes: memoryBytes } : { memoryBytes });
   sized = withValidSettings(sized, { memoryBytesPerInstance: memoryBytes });
   apply("storage", { diskBytes: sizes.storageBytes });
@@ -78,7 +78,8 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
     sized = withValidSettings(sized, { holdsWorkerWhileWaiting: known["holdsWorkerWhileWaiting"] ?? true });
   const target = autoscaling && utilizationAt(sized, autoscaling.targetCpus, autoscaling.targetPerSecond);
   apply("autoscaling", { targetUtilization: clamped("targetUtilization", target) });
-  return { node: sized, unread };
+  // A client's size doesn't limit the system.
+  return { node: sized, unread: roleOf(node.kind) === "source" ? [] : unread };
 }
 
 /** Returns the utilization of an instance that uses this many vCPUs, or serves this rate. */

@@ -87,6 +87,32 @@ describe("routes", () => {
     expect(ratesOf(...apps, ...resources)).toEqual([1900, 100]);
   });
 
+  test("splits traffic by the percentages of a Knative Route", () => {
+    const knative = (kind: string, name: string, spec: Fields) =>
+      resource(kind, name, { spec }, "serving.knative.dev/v1");
+    const annotations = { "autoscaling.knative.dev/max-scale": 20, "autoscaling.knative.dev/min-scale": 1 };
+    const template = { metadata: { annotations }, spec: { containers: [{ image: "acme/app" }] } };
+    const traffic = split.map(({ name, weight }) => ({ configurationName: name, percent: weight }));
+    const resources = [
+      ...split.map(({ name }) => knative("Configuration", name, { template })),
+      knative("Route", "r", { traffic }),
+    ];
+    expect([ratesOf(...resources), analyze(...resources).unread]).toEqual([[1900, 100], ""]);
+  });
+
+  test("reads Traefik's timeout and retries, and lists its rate limit", () => {
+    const services = [{ name: "shop", serversTransport: "r" }];
+    const { callTo, unread } = analyze(
+      ...app("shop"),
+      withSpec("IngressRoute", { routes: [{ services, middlewares: [{ name: "cap" }, { name: "r" }] }] }),
+      withSpec("Middleware", { retry: { attempts: 3, initialInterval: "70ms" } }),
+      withSpec("Middleware", { rateLimit: { average: 5 } }, "cap"),
+      withSpec("ServersTransport", { forwardingTimeouts: { responseHeaderTimeout: "4s" } }),
+    );
+    expect(callTo("shop")).toMatchObject({ timeoutMs: 4000, retries: 2, backoffMs: 70 });
+    expect(unread).toMatch(/^\w+: Middleware cap rateLimit$/);
+  });
+
   test("splits a Service's traffic by pods", () => {
     expect(ratesOf(...app("shop"), workload("next", {}, { app: "shop" }), httpRoute([to("shop")]))).toEqual([
       1800, 200,
@@ -160,7 +186,7 @@ describe("routes", () => {
       ingress("shop", { "proxy-read-timeout": 5, "proxy-next-upstream-tries": 2, "limit-rps": 9 }),
     );
     expect(callTo("shop")).toMatchObject({ timeoutMs: 5000, retries: 1 });
-    expect(unread).toMatch(/: Ingress nginx.ingress.kubernetes.io.limit-rps$/);
+    expect(unread).toMatch(/: Ingress limit-rps$/);
   });
 
   test.each([[[gateway, httpRoute([to("shop"), to("next")])]], [[ingress("shop"), ingress("next")]]])(
@@ -261,12 +287,21 @@ describe("sizes", () => {
       metadata: { annotations },
       spec: { containerConcurrency: 10, containers: [{ image: "acme/app" }] },
     };
-    const { design } = analyze(resource("Service", "api", { spec: { template } }, "serving.knative.dev/v1"));
+    const { design, unread } = analyze(resource("Service", "api", { spec: { template } }, "serving.knative.dev/v1"));
     expect(design.nodes.get("api")?.settings).toMatchObject({
       concurrency: 10,
       minInstances: 2,
+      maxInstances: 100,
       targetUtilization: 0.35,
     });
+    expect(unread).toBe("api: max-scale");
+  });
+
+  test("lists a resource once by its name, and no size of a client", () => {
+    const disk = { "ephemeral-storage": "1Gi" };
+    const api = workload("api", { resources: { limits: { cpu: 1, ...disk }, requests: disk } });
+    const client = workload("loadgenerator", { resources, ...env({ API_URL: "http://api" }) });
+    expect(analyze(api, service("api"), client).unread).toBe("api: ephemeral-storage");
   });
 
   test("lists the limits that it doesn't read, and no others", () => {
@@ -291,7 +326,7 @@ describe("sizes", () => {
     );
     expect(graph.components.map(({ unread }) => unread?.map(({ attribute }) => attribute))).toEqual([
       [
-        "main.resources.limits.nvidia.com/gpu",
+        "nvidia.com/gpu",
         "HorizontalPodAutoscaler metrics.memory",
         "HorizontalPodAutoscaler behavior",
         "ResourceQuota r hard",

@@ -110,12 +110,8 @@ function readData(resource: Resource | undefined): ReadonlyMap<string, DataValue
     fieldsAt(resource.node, key).map(
       ([name, { text = "", at }]) => [name, { text: isEncoded ? decodeBase64(text) : text, at, isSecret }] as const,
     );
-  const data = getOrCreate(
-    dataCache,
-    resource,
-    () => new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]),
-  );
-  return data;
+  const read = () => new Map([...entriesOf("data", isSecret), ...entriesOf("stringData", false)]);
+  return getOrCreate(dataCache, resource, read);
 }
 
 function decodeBase64(text: string): string {
@@ -129,18 +125,10 @@ function decodeBase64(text: string): string {
 
 function readConfigs(pod: OptionalNode, namespace: string, manifests: Manifests): SourceText[] {
   const sources = itemsAt(pod, "volumes").flatMap((volume) => [volume, ...itemsAt(volume, "projected", "sources")]);
-  const resources = new Set(
-    sources.flatMap(
-      (source) =>
-        manifests.find("ConfigMap", namespace, textAt(source, "configMap", "name")) ??
-        manifests.find(
-          "Secret",
-          namespace,
-          textAt(source, "secret", "secretName") ?? textAt(source, "secret", "name"),
-        ) ??
-        [],
-    ),
-  );
+  const find = (source: YamlNode) =>
+    manifests.find("ConfigMap", namespace, textAt(source, "configMap", "name")) ??
+    manifests.find("Secret", namespace, textAt(source, "secret", "secretName") ?? textAt(source, "secret", "name"));
+  const resources = new Set(sources.flatMap((source) => find(source) ?? []));
   for (const resource of resources) manifests.budget.spend(readData(resource).size, 0, resource.node.at);
   return [...resources].flatMap((resource) =>
     [...readData(resource)]

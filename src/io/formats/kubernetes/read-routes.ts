@@ -134,12 +134,11 @@ function readRoute({ kind, node, namespace }: Resource, manifests: Manifests): O
         });
       };
       const rules = collect(node, "spec.routes").map((rule) => {
-        const [attempts] = collect(rule, "middlewares").flatMap((item) =>
-          collect(find("Middleware", item), "spec.retry.attempts"),
-        );
+        const [retry] = collect(rule, "middlewares").flatMap((item) => collect(find("Middleware", item), "spec.retry"));
         const transport = find("ServersTransport", collect(rule, "services.serversTransport")[0]);
         const timeoutMs = take(parseDurationMs, transport, "spec", "forwardingTimeouts", "responseHeaderTimeout");
-        const settings = definedFields({ timeoutMs, retries: takeRetries(attempts, 1) });
+        const backoffMs = take(parseDurationMs, retry, "initialInterval");
+        const settings = definedFields({ timeoutMs, retries: takeRetries(nodeAt(retry, "attempts"), 1), backoffMs });
         return { node: rule, destinations: expand(collect(rule, "services"), 1, 0), settings };
       });
       return { gateways: [{ className: "traefik" }], rules };

@@ -1,5 +1,5 @@
 import { definedFields, sumBy, unique } from "#src/core/util/collections.ts";
-import type { ImportedSizes } from "#src/io/import/imported-graph.ts";
+import type { ImportedSizes, UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { onlyItem } from "../workloads/collections.ts";
 import { parseBytes, parseCores } from "../workloads/quantities.ts";
 import {
@@ -65,11 +65,8 @@ export function readScaling(
   const spec = nodeAt(node, "spec");
   const isKeda = kind !== "HorizontalPodAutoscaler";
   const min = takeCount(spec, isKeda ? "minReplicaCount" : "minReplicas") ?? (isKeda ? 0 : 1);
-  const max = Math.max(
-    1,
-    min,
-    takeCount(spec, isKeda ? "maxReplicaCount" : "maxReplicas") ?? (isKeda ? defaultMaxPods : min),
-  );
+  const limit = takeCount(spec, isKeda ? "maxReplicaCount" : "maxReplicas") ?? (isKeda ? defaultMaxPods : min);
+  const max = Math.max(1, min, limit);
   const metrics = itemsAt(spec, isKeda ? "triggers" : "metrics");
   const sourceOf = (item: OptionalNode) =>
     nodeAt(item, "resource") ?? nodeAt(item, "containerResource") ?? nodeAt(item, "metadata");
@@ -95,7 +92,7 @@ export function readScaling(
 }
 
 /** Knative keeps a pod's concurrent requests at 70% of the target by default. */
-export function readKnativeSizes(template: OptionalNode): ImportedSizes {
+export function readKnative(template: OptionalNode): { sizes: ImportedSizes; unread: readonly UnreadLimit[] } {
   const annotations = nodeAt(template, "metadata", "annotations");
   const count = (name: string): number | undefined =>
     takeCount(annotations, `autoscaling.knative.dev/${name}`) ??
@@ -108,13 +105,15 @@ export function readKnativeSizes(template: OptionalNode): ImportedSizes {
       ? (Math.min(1, (count("target") || workers) / workers) * (count("target-utilization-percentage") || 70)) / 100
       : undefined;
   const max = Math.max(min, count("max-scale") || defaultMaxPods);
-  return definedFields({ workers, autoscaling: { min, max, ...definedFields({ targetUtilization }) } });
+  const sizes = definedFields({ workers, autoscaling: { min, max, ...definedFields({ targetUtilization }) } });
+  const reason = `Knative has no limit by default, so Plimsoll assumes ${max} pods`;
+  return { sizes, unread: count("max-scale") ? [] : [{ attribute: "max-scale", reason }] };
 }
 
 const required = "requiredDuringSchedulingIgnoredDuringExecution";
 export const zoneLabel = /kubernetes\.io\/zone$/;
 
-/** Returns the values of a node label that a pod requires, and the nodes that state them. */
+/** Returns the values of a node label that a pod requires, and the nodes that set them. */
 export function findNodeValues(
   pod: OptionalNode,
   label: RegExp,

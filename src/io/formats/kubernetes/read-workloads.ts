@@ -11,7 +11,7 @@ import { readPod } from "./read-pod.ts";
 import {
   findNodeValues,
   parseMemory,
-  readKnativeSizes,
+  readKnative,
   readPlacement,
   readScaling,
   sumCpuRequests,
@@ -58,15 +58,10 @@ export function readWorkloads(manifests: Manifests): Deployed[] {
   const endpoints = indexBy(manifests.ofKind("Endpoints", "EndpointSlice"), ({ namespace, name, node }) => [
     workloadKey({ namespace, name: textAt(node, "metadata", "labels", "kubernetes.io/service-name") ?? name }),
   ]);
-  const defaults = new Map(
-    manifests
-      .ofKind("LimitRange")
-      .flatMap(({ namespace, node }) =>
-        collect(node, "spec.limits").flatMap((item) =>
-          textAt(item, "type") === "Container" ? [[namespace, item] as const] : [],
-        ),
-      ),
-  );
+  const defaults = new Map<string, OptionalNode>();
+  for (const { namespace, node } of manifests.ofKind("LimitRange"))
+    for (const item of collect(node, "spec.limits"))
+      if (textAt(item, "type") === "Container") defaults.set(namespace, item);
   const pins = manifests.all.flatMap(
     ({ node }) => onlyItem(findNodeValues(nodeAt(node, ...inSpec, "spec"), zoneLabel).values) ?? [],
   );
@@ -145,17 +140,16 @@ function readWithPods(
   const { kind, name, node } = resource;
   const pod = readPod(nodeAt(template, "spec"), resource, manifests, defaults);
   const scaling = kind === "ScaledJob" ? resource : scaler;
-  const knative = kind.startsWith("Knative") ? readKnativeSizes(template) : undefined;
+  const knative = kind.startsWith("Knative") ? readKnative(template) : undefined;
   const cpuRequestOf = (container?: string) => sumCpuRequests(nodeAt(template, "spec"), defaults, container);
-  const autoscaling = scaling === undefined ? knative?.autoscaling : readScaling(scaling, cpuRequestOf);
+  const autoscaling = scaling === undefined ? knative?.sizes.autoscaling : readScaling(scaling, cpuRequestOf);
   const replicas = takeCount(node, "spec", "replicas");
   const claimName = collect(template, "spec.volumes.persistentVolumeClaim.claimName")[0]?.text;
   const claim =
     itemsAt(node, "spec", "volumeClaimTemplates")[0] ??
     manifests.find("PersistentVolumeClaim", resource.namespace, claimName)?.node;
-  const trigger = itemsAt(scaling?.node, "spec", "triggers").find((item) =>
-    queueTriggers.test(textAt(item, "type") ?? ""),
-  );
+  const triggers = itemsAt(scaling?.node, "spec", "triggers");
+  const trigger = triggers.find((item) => queueTriggers.test(textAt(item, "type") ?? ""));
   const isOneTime =
     kind === "Job" || (kind === "Pod" && /Never|OnFailure/.test(textAt(template, "spec", "restartPolicy") ?? ""));
   const isTest = /^test/.test(textAt(node, "metadata", "annotations", "helm.sh/hook") ?? "");
@@ -164,19 +158,15 @@ function readWithPods(
   const instances = autoscaling
     ? Math.min(autoscaling.max, Math.max(1, autoscaling.min, replicas ?? 1))
     : replicas || 1;
-  const triggerVariables = itemsAt(scaling?.node, "spec", "triggers").flatMap((item) =>
-    [...(nodeAt(item, "metadata")?.fields ?? [])].map(([key, { text = "", at }]) => ({
-      name: key.slice(0, 200),
-      text,
-      at,
-    })),
+  const triggerVariables = triggers.flatMap((item) =>
+    fieldsAt(item, "metadata").map(([key, { text = "", at }]) => ({ name: key.slice(0, 200), text, at })),
   );
   return {
     ...pod,
     variables: [...pod.variables, ...(trigger === undefined ? [] : triggerVariables)],
     sizes: {
       ...pod.sizes,
-      ...knative,
+      ...knative?.sizes,
       ...readPlacement(template, kind === "DaemonSet" ? undefined : instances, hasOnePinnedZone),
       ...definedFields({
         instances: kind === "DaemonSet" ? undefined : instances,
@@ -190,7 +180,7 @@ function readWithPods(
       unread:
         kind === "DaemonSet"
           ? [{ attribute: "instances", reason: "A DaemonSet has one pod per node, and the node count is unknown" }]
-          : undefined,
+          : knative?.unread,
       skipped: isTest ? "Runs tests" : isOneTime ? "Runs once and exits" : isOff ? "Has 0 replicas" : undefined,
       consumerEvidence: trigger && { text: `KEDA scales ${name} on its backlog`, at: trigger.at },
     }),

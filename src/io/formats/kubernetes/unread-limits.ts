@@ -1,12 +1,13 @@
 import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
+import { parseWhole } from "../workloads/read-proxy-backends.ts";
 import { fieldsAt, nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import type { Resource } from "./manifests.ts";
 
 /** Null for a value that the design gets. Otherwise, the reason that it doesn't. */
 const marks = new WeakMap<YamlNode, string | null>();
 
-export function markRead(...nodes: readonly OptionalNode[]): void {
-  for (const node of nodes) if (node !== undefined && !marks.has(node)) marks.set(node, null);
+export function markRead(node: OptionalNode): void {
+  if (node !== undefined && !marks.has(node)) marks.set(node, null);
 }
 
 export function markUnread(node: OptionalNode, reason: string): void {
@@ -26,7 +27,7 @@ export function take<Value>(
 }
 
 export const takeCount = (parent: OptionalNode, ...path: readonly string[]): number | undefined =>
-  take((text) => (/^\d{1,9}$/.test(text) ? Number(text) : undefined), parent, ...path);
+  take(parseWhole, parent, ...path);
 
 const limitKeys =
   /limit|timeout|retr(?:y|ies)|tries|replica(?:s|count)|concurren|parallel|connections|pool_?size|max[-_]?(?:client|conn|fails)|weight|bandwidth|autoscal|canary-by|circuitbreak|heap|partitions|shards|cpu|memory|\/actions\.|(?:deadline|polling|cooldown)(?:seconds|interval|period)|^(?:resources|size|hard|behavior|connectionPool|outlierDetection|inFlightReq|loadBalancer|healthCheck|fault|mirrors?|requestMirror|traffic|minAvailable|maxUnavailable|updatePolicy|resourcePolicy|jvmOptions|shared_buffers|schedule)$/i;
@@ -34,6 +35,9 @@ const limitKeys =
 const otherKeys =
   /^(?:status|managedFields|env|labels|selector|matchLabels|headers|volumes|lifecycle|securityContext|progressDeadlineSeconds|backoffLimit)$|Probe$|HistoryLimit$|[sS]trategy$|^preferredDuring|^deployment\.kubernetes/;
 const wrapperKeys = /^(?:spec|template|jobTemplate|metadata|annotations|containers|initContainers)$/;
+const resourceKeys = /^(?:resources|limits|requests)$/;
+/** A name is clear without these, as in "ephemeral-storage" or "limit-rps". */
+const qualifiers = /^.*\.(?:limits|requests)\.(?!cpu|memory|storage)|resources\.(?:limits|requests)\.|^[\w.]+\.io\//;
 const perClientKeys = /nginx.*\/limit-(?:rps|rpm|connections|burst)|rate-limit-connections/;
 
 const hasMark = (node: YamlNode): boolean => marks.has(node) || childrenOf(node).some(([, child]) => hasMark(child));
@@ -49,10 +53,10 @@ export function findUnreadLimits({ node: root }: Resource, prefix: string): read
   const visit = (node: YamlNode, path: readonly string[], isLimit: boolean): readonly UnreadLimit[] => {
     const [mark, children] = [marks.get(node), childrenOf(node)];
     if (mark === null || (children.length === 0 && !node.text)) return [];
-    if (mark !== undefined || (isLimit && !hasMark(node))) {
-      const attribute = `${prefix}${path.join(".")}`.trim().slice(0, 200);
+    if (mark !== undefined || (isLimit && !hasMark(node) && !(node.fields && resourceKeys.test(path.at(-1) ?? "")))) {
+      const attribute = `${prefix}${path.join(".").replace(qualifiers, "")}`.trim().slice(0, 200);
       const reason =
-        mark ?? (perClientKeys.test(attribute) ? "The limit applies to each client IP address" : undefined);
+        mark ?? (perClientKeys.test(path.join()) ? "The limit applies to each client IP address" : undefined);
       return [{ attribute, at: node.at, ...(reason && { reason }) }];
     }
     return children.flatMap(([key, child]) => {

@@ -1,13 +1,13 @@
-const unitsMs: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const unitsMs: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000, m: 6e4, h: 36e5, d: 864e5, w: 6048e5 };
 
 const positiveOrUndefined = (value: number): number | undefined =>
   value > 0 && Number.isFinite(value) ? value : undefined;
 
-/** Parses a Go duration such as "1m30s". A number without a unit is in seconds. */
+/** Parses a Go or NGINX duration, such as "1m30s" or "7d". A number without a unit is in seconds. */
 export function parseDurationMs(text = ""): number | undefined {
-  if (text.length > 40 || !/^[\d.][\d.umsh]*$/.test(text)) return undefined;
+  if (text.length > 40 || !/^[\d.][\d.umshdw]*$/.test(text)) return undefined;
   let total = 0;
-  for (const [, amount, unit = "s"] of text.matchAll(/([\d.]+)(us|ms|s|m|h)?/g))
+  for (const [, amount, unit = "s"] of text.matchAll(/([\d.]+)(us|ms|s|m|h|d|w)?/g))
     total += Number(amount) * (unitsMs[unit] ?? 0);
   return positiveOrUndefined(total);
 }

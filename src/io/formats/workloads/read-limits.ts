@@ -29,12 +29,11 @@ export interface LimitedMember {
 /** Reads the limits in each workload's command, variables, and configuration files. */
 export function readLimits(members: readonly Member[], resolve: AddressResolver, budget: ReadBudget): LimitedMember[] {
   const results = members.map((member) => ({ member, ...readMember(member, resolve, budget) }));
-  // Many workloads can share a variable that only one of them uses, so it's listed at most once.
+  // Many workloads can share a variable that only one of them uses, so it's listed once, under a server if possible.
   const owners = new Map<unknown, Member>();
-  const read = new Set<unknown>();
-  for (const { options } of results) for (const [{ at }] of options.outcomes) read.add(at);
+  const read = new Set<unknown>(results.flatMap(({ options }) => [...options.outcomes.keys()].map(({ at }) => at)));
   const active = members.filter(isActive);
-  for (const member of [...active.filter(isApplication), ...active].reverse())
+  for (const member of [...[...active.flatMap(activeTargets), ...active].filter(isApplication), ...active].reverse())
     for (const { at } of member.workload.variables) owners.set(at, member);
   return results.map(({ member, options, ...limits }) => {
     const examined = new Set<unknown>([...options.outcomes.keys()].map(({ at }) => at));
@@ -56,9 +55,9 @@ function readMember(member: Member, resolve: AddressResolver, budget: ReadBudget
   const resolveHost: HostResolver = (address) => {
     const host = /^(?:\w+:\/\/)?([\w.-]*)/.exec(address.toLowerCase())?.[1] ?? "";
     const labeled = workload.links.filter(({ targetGroup }) => `${targetGroup}@docker` === address);
-    return (labeled.length > 0 ? labeled : resolve({ host }, workload)).map((item) =>
-      "target" in item ? item.target : item,
-    );
+    return labeled.length > 0
+      ? labeled.map(({ target }) => target)
+      : resolve({ host }, workload).map((item) => ("target" in item ? item.target : item));
   };
   const weighted = workload.configs.flatMap((config) => readTraefikBackends(config, resolveHost, budget));
   if (weighted.length > 0) options.read(/weight$/, parseWhole);
@@ -157,16 +156,9 @@ function readSettings({ kind, workload }: Member, options: WorkloadOptions): Set
       options.reject(configured, "The value differs between targets");
       continue;
     }
-    const value = options.read(
-      keys,
-      (text, key) => {
-        const parsed = parse(text, key);
-        return parsed !== undefined && kindDirectory.checkSettings(kind, { [setting]: parsed }).length === 0
-          ? parsed
-          : undefined;
-      },
-      configured,
-    );
+    const parseValid: typeof parse = (text, key) =>
+      [parse(text, key)].find((parsed = null) => kindDirectory.checkSettings(kind, { [setting]: parsed }).length === 0);
+    const value = options.read(keys, parseValid, configured);
     const isTotal = setting === "rateLimitPerSecond" || (kind === "cache" && setting === "memoryBytes");
     if (value !== undefined) settings[setting] = isTotal ? Number(value) * (workload.sizes.instances ?? 1) : value;
   }
@@ -176,6 +168,10 @@ function readSettings({ kind, workload }: Member, options: WorkloadOptions): Set
 const urlPoolKeys = /^(?:pool(?:_size|_max_conns)?|connection_limit|max(?:imum)?_pool_size)$/;
 const sqlPoolKeys =
   /(?:^|_)(?:db|database|pg|postgres|mysql|sql_?alchemy|hikari)_+(?:(?:max(?:imum)?_?|connection_)?pool(?:_max)?(?:_?size)?|max_open_conn(?:ection)?s)$|^(?:pool_size|(?:db|database)_max_conn(?:ection)?s)$/i;
+
+/** A number without a unit could be seconds or milliseconds. */
+const parseCallTimeoutMs = (text: string, key: string): number | undefined =>
+  key.endsWith("TIMEOUT") && /\d$/.test(text) ? undefined : parseDurationMs(key.endsWith("_MS") ? `${text}ms` : text);
 
 /** Reads the pool size and the timeout of an application's calls. */
 function readClientLimits(
@@ -200,15 +196,7 @@ function readClientLimits(
     // Each process has its own pool, and SQLAlchemy's can overflow.
     const connectionPool =
       pool && singleCoreProcesses * (pool + (options.read(/max_overflow$/i, parseWhole, forSql) ?? 0));
-    // A number without a unit could be seconds or milliseconds.
-    const timeoutMs = options.read(
-      /TIMEOUT(?:_MS|_SEC(?:OND)?S)?$/,
-      (text, key) =>
-        key.endsWith("TIMEOUT") && /\d$/.test(text)
-          ? undefined
-          : parseDurationMs(key.endsWith("_MS") ? `${text}ms` : text),
-      named,
-    );
+    const timeoutMs = options.read(/TIMEOUT(?:_MS|_SEC(?:OND)?S)?$/, parseCallTimeoutMs, named);
     return { target: target.workload, settings: definedFields({ connectionPool, timeoutMs }) };
   });
 }

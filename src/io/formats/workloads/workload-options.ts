@@ -19,6 +19,9 @@ const toKey = (name: string): string =>
 
 const limitNames =
   /(?:^|_)(?:max\w*|\w*limits?|\w*timeouts?|workers|threads?|processes|concurrency|parallel\w*|pool\w*|conn(?:ection)?s|partitions|shards|replicas|replication_factor|instances|rate|rps|qps|burst|quota|throttle|backlog|prefetch|retries|tries|weight|retention|mem(?:ory)?|heap|xmx|buffers|gomaxprocs|autoscale|minute|(?:batch|queue|cache)_size)(?:_|$)/i;
+/** These bound a payload, an encoding, a log, or a login, and not throughput, latency, or availability. */
+const otherNames =
+  /max_?(?:age|body|upload_(?:size|[mk]i?_?b))(?!nt)|(?:body|upload|file|post|header|message)_?(?:max_?)?size|body_limit|client_(?:body|header)|(?:proxy|fastcgi|gzip)_buffers|listpack|ziplist|intset|hll_sparse|stream_node|hash_max_size|(?:^|_|slow|acl)logs?_max|login_(?:attempt|max_sec)|lockout|offsets_topic|transaction_state/i;
 const isSecretName = (name: string): boolean => /pass(?:w|$)|pwd|secret|token$|key$|auth$/i.test(name);
 
 export const parseCount = (text: string): number | undefined =>
@@ -81,7 +84,8 @@ export class WorkloadOptions {
     return this.all.toReversed().flatMap((option) => {
       const { name, key, text, at, isUnset } = option;
       const reason = this.outcomes.get(option);
-      const isLimit = limitNames.test(key) && !isSecretName(name) && (isUnset || /^(?:[\d.]*[1-9]|\$)/.test(text));
+      const hasAmount = isUnset || /^(?:[\d.]*[1-9]|\$)/.test(text);
+      const isLimit = hasAmount && limitNames.test(key) && !otherNames.test(key) && !isSecretName(name);
       return reason || (reason === undefined && isLimit) ? [{ attribute: name, at, ...(reason && { reason }) }] : [];
     });
   }
