@@ -46,6 +46,8 @@ interface Call {
 const switches = ["", "_db_instance", "_bucket", "_table", "_function", "_lb", "_distribution"].map(
   (end) => `create${end}`,
 );
+/** An environment variable with a default, which the Azure Developer CLI substitutes in "main.tfvars.json". */
+const placeholder = /\$\{\w+:?[=-]([\w.-]*)\}/g;
 const maxCount = 2000;
 const maxModuleDepth = 16;
 const stepsPerInstance = 200;
@@ -77,7 +79,7 @@ export class Expansion {
     const inputs: Fields = new Map(
       variableFiles.flatMap((file) => {
         const values = file.path.endsWith(".json")
-          ? callFunction("jsondecode", [file.text])
+          ? callFunction("jsondecode", [file.text.replace(placeholder, "$1")])
           : this.evaluator.fieldsOf(parseHcl(file), () => invalid, true);
         if (values instanceof Map) return [...values];
         throw new SourceError("The variable file isn't a valid JSON object.", { file: file.path, line: 1 });

@@ -222,6 +222,11 @@ test.each([
   expect(open({ "main.tf": text }).component("shop")).toMatchObject(expected);
 });
 
+test("uses the default of a placeholder in a JSON variable file", () => {
+  const files = { "a.tf": `variable "n" {}\n${web("count = var.n")}`, "main.tfvars.json": `{"n": "\${COUNT=3}"}` };
+  expect(open(files).component("web")?.sizes?.instances).toBe(3);
+});
+
 test("prefers staging to development", () => {
   expect(open({ "dev/a.tf": web(""), "staging/a.tf": web("") }).graph.pages?.selected).toBe(1);
 });
