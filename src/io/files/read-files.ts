@@ -208,9 +208,11 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
   const isInChart = (path: string): boolean =>
     charts.includes(path.replace(/(?:^|\/)(?:templates\/|crds\/|values).*/, ""));
   const sources = files.filter(({ format, path }) => format !== null && !isInChart(path)).sort(ascending(rankOf));
-  // Terraform repositories often have manifests with no workload, such as module metadata or a cluster's add-ons.
+  // Terraform repositories often have manifests with no workload, such as a cluster's add-ons, or an empty state.
   const isAccessory = ({ format, source }: IdentifiedFile): boolean =>
-    format?.folder === "kubernetes" && !/\bcontainers"?:/.test(source?.text ?? "");
+    format?.folder === "terraform"
+      ? !/"mode":\s*"managed"/.test(source?.text ?? "")
+      : format?.folder === "kubernetes" && !/\bcontainers"?:/.test(source?.text ?? "");
   const leading = sources.find((file) => !isAccessory(file));
   // Next to a production overlay, a Compose file is for development.
   const best =

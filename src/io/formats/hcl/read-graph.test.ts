@@ -227,6 +227,11 @@ test("uses the default of a placeholder in a JSON variable file", () => {
   expect(open(files).component("web")?.sizes?.instances).toBe(3);
 });
 
+test("prefers the source to an empty state", () => {
+  const state = '{"version": 4, "terraform_version": "1.9.0", "serial": 2, "lineage": "a", "resources": []}';
+  expect(open({ "terraform.tfstate": state, "a.tf": web("") }).component("web")?.kind).toBe("service");
+});
+
 test("prefers staging to development", () => {
   expect(open({ "dev/a.tf": web(""), "staging/a.tf": web("") }).graph.pages?.selected).toBe(1);
 });
