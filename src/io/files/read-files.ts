@@ -53,9 +53,17 @@ const alwaysSafeLength = limits.textLength / 40;
  * known format, such as ".env", is an error only if there's no graph that it could belong to.
  */
 export function readFiles(files: readonly IdentifiedFile[], context: ReadContext): readonly ReadOutcome[] {
+  const outcomes = readSelected(selectFiles(files), files, context);
+  // A folder's plan or state can have nothing to import, as after a destroy, while its source does.
+  const rest = files.filter(({ format, isFromFolder }) => !isFromFolder || format?.folder !== "terraform");
+  const isUnusable = outcomes.some((each) => each.type === "error" && rest.every(({ path }) => path !== each.path));
+  const hasSource = rest.length < files.length && rest.some(({ format }) => format?.folder === "hcl");
+  return isUnusable && hasSource ? readSelected(selectFiles(rest), files, context) : outcomes;
+}
+
+function readSelected(selected: readonly IdentifiedFile[], files: readonly IdentifiedFile[], context: ReadContext) {
   const outcomes: ReadOutcome[] = [];
   const byFormat = new Map<ReadableFormat, IdentifiedFile[]>();
-  const selected = selectFiles(files);
   for (const file of selected) {
     const { format, source, path } = file;
     if (format === null || source === null) {
@@ -208,11 +216,9 @@ function selectInFolder(files: readonly IdentifiedFile[]): readonly IdentifiedFi
   const isInChart = (path: string): boolean =>
     charts.includes(path.replace(/(?:^|\/)(?:templates\/|crds\/|values).*/, ""));
   const sources = files.filter(({ format, path }) => format !== null && !isInChart(path)).sort(ascending(rankOf));
-  // Terraform repositories often have manifests with no workload, such as a cluster's add-ons, or an empty state.
+  // Terraform repositories often have manifests with no workload, such as module metadata or a cluster's add-ons.
   const isAccessory = ({ format, source }: IdentifiedFile): boolean =>
-    format?.folder === "terraform"
-      ? !/"mode":\s*"managed"/.test(source?.text ?? "")
-      : format?.folder === "kubernetes" && !/\bcontainers"?:/.test(source?.text ?? "");
+    format?.folder === "kubernetes" && !/\bcontainers"?:/.test(source?.text ?? "");
   const leading = sources.find((file) => !isAccessory(file));
   // Next to a production overlay, a Compose file is for development.
   const best =
