@@ -58,11 +58,11 @@ export function proposeConnections(design: Design): readonly Proposal[] {
         ? []
         : (proposeCall(node, callers) ?? []),
     );
-    // Routers and services come first, because they may be the callers of the data stores.
-    const next = reversals[0] ?? calls[0];
+    const next = reversals[0] ?? calls.find(({ isLikely }) => isLikely) ?? calls[0];
     if (next === undefined) break;
     next.target.outgoing = next.target.outgoing.filter((edge) => edge !== next.reverses);
-    proposals.push(next);
+    const isLikely = next.isLikely && proposals.every((earlier) => earlier.isLikely);
+    proposals.push({ ...next, isLikely });
   }
   return proposals;
 }

@@ -4,7 +4,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { createSketch, depthsFrom, forwards, isService, roleOf, type SketchNode } from "#src/core/inference/sketch.ts";
 import { hasAny, tokenize } from "#src/core/inference/tokens.ts";
-import { descending, sum } from "#src/core/util/collections.ts";
+import { descending, maxBy, sum } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { Draft } from "../text-syntax/design-draft.ts";
@@ -169,9 +169,17 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
   const roots = connectedFirst(others.filter((node) => takesRequests(node) && isUncalled(node)));
   const routers = roots.filter((node) => forwards(node) && node.outgoing.length > 0);
   if (routers.length > 0) return routers;
-  if (roots.length > 0) return roots[0]?.outgoing.length === 0 ? roots.slice(0, 1) : roots;
+  if (roots[0]?.outgoing.length === 0) return roots.slice(0, 1);
+  // A root with little behind it is a side job. Only the first roots are measured, because each needs a search.
+  const sizes = roots.slice(0, 100).map((node) => depthsFrom([node]).size);
+  const minSize = Math.max(...sizes) / 3;
+  if (roots.length > 0) return roots.filter((_, index) => (sizes[index] ?? minSize) >= minSize);
   const components = connectedFirst(others.filter(({ role }) => role !== "container" && role !== "source"));
-  return [components.find(isUncalled) ?? components.find(takesRequests) ?? []].flat();
+  return [
+    components.find(isUncalled) ??
+      maxBy(components.filter(takesRequests).slice(0, 100), (node) => depthsFrom([node]).size) ??
+      [],
+  ].flat();
 }
 
 /** A component that calls nothing would take a share of the traffic away from the rest of the design. */

@@ -2,9 +2,12 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { edgeRatesOf } from "#tests/support/io/edge-rates.ts";
 import { graphOf, importGraph, listEdges } from "#tests/support/io/import-graph.ts";
 import { bySize } from "#tests/support/sample-size.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { openFiles } from "../open-file.ts";
+import { writeTextSyntax } from "../text-syntax/write-text-syntax.ts";
 import type { ImportChoices } from "./import-preview.ts";
 
 function answer(text: string, choices: ImportChoices = {}) {
@@ -140,4 +143,16 @@ test("a worker behind an overloaded service is blocked, and not deadlocked", () 
     { ratePerSecond: 5000 },
   );
   expect(report.nodes.find(({ id }) => id === "worker")).toMatchObject({ waitsFor: "thumbnail-daemon" });
+});
+
+test("a text export keeps the traffic that was guessed for an import", () => {
+  const { design } = chart(
+    "Users --> Gateway --> API & A[Admin API]; API --> Menu & Reviews & Hours & Venues; Menu --> MySQL & Elasticsearch",
+  );
+  expect(edgeRatesOf(sketchFrom(writeTextSyntax(design, { isExplicit: true })))).toEqual(edgeRatesOf(design));
+});
+
+test("scheduled jobs and network gateways don't make the coverage partial", () => {
+  const { preview } = chart("Users --> API --> Postgres; Scheduler --> Reports --> Postgres; N[NAT gateway]");
+  expect(preview.coverage).toMatchObject({ reached: 2, total: 2 });
 });

@@ -7,10 +7,13 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { proposeConnections } from "#src/core/inference/propose-connections.ts";
-import { isService, roleOf } from "#src/core/inference/sketch.ts";
+import { depthsFrom, isService, roleOf } from "#src/core/inference/sketch.ts";
 import type { Coverage } from "#src/core/results/verdict-report.ts";
 import type { ImportRows } from "./import-rows.ts";
 import type { ImportedComponent } from "./imported-graph.ts";
+
+const isDatabase = (kind: string): boolean =>
+  roleOf(kind) === "store" && !["object-storage", "search-index"].includes(kind);
 
 type Added = ReadonlyMap<string, ImportedComponent>;
 
@@ -38,8 +41,9 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
   const likely = proposals.filter(({ isLikely }) => isLikely);
   const coverage = likely.length < proposals.length ? measureCoverage(connect(likely)) : null;
   const reachesData = [...design.nodes.values()].some(
-    ({ id, kind }) => roleOf(kind) === "store" && kind !== "object-storage" && !coverage?.unreached.includes(id),
+    ({ id, kind }) => isDatabase(kind) && !coverage?.unreached.includes(id),
   );
+  const idleIds = new Set<string>();
   return connect(
     proposals.filter(({ source, target, reverses, reason, isLikely }) => {
       const nodeId = target.record.id;
@@ -47,7 +51,12 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
       const at = added.get(nodeId)?.at;
       const text = reverses === undefined ? reason : `${reason}, so the arrow is reversed`;
       // Once requests reach a database, code that nothing calls is more likely a batch job.
-      const isOn = isLikely || (coverage?.isPartial === true && !(reachesData && isService(target)));
+      const fillsGap =
+        coverage?.isPartial === true ? !(reachesData && isService(target)) : !reachesData && isDatabase(target.kind);
+      const isOn = isLikely || (fillsGap && !idleIds.has(source.record.id));
+      if (!isOn)
+        for (const { record } of depthsFrom([target]).keys())
+          if (coverage?.unreached.includes(record.id)) idleIds.add(record.id);
       return rows.toggle(
         isOn ? "guessed" : "skipped",
         { id: `reach:${nodeId}`, title, reason: text, nodeId, ...(at && { at }) },

@@ -16,7 +16,8 @@ export function guessCdnHits(design: Design, rows: ImportRows): Design {
   const nodes = new Map(design.nodes);
   for (const cdn of direct.keys()) {
     const { record, kind, outgoing } = cdn;
-    if (kind !== "cdn" || userSettings(record)["hitRatio"] !== undefined) continue;
+    if (kind !== "cdn" || userSettings(record)["hitRatio"] !== undefined || record.settings?.["hitRatio"] === 0)
+      continue;
     const application = [
       ...depthsFrom([cdn], ({ source }) => (!isStore(source) && !direct.has(source)) || source === cdn).keys(),
     ].find(

@@ -1,7 +1,10 @@
 import { kindDirectory } from "#library/catalog.ts";
-import type { Annotation, Design } from "#src/core/design/document.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
+import type { Annotation, Design, DesignEdge } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
+import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { childrenOf } from "#src/core/design/queries.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { addTo, appendTo, indexById } from "#src/core/util/collections.ts";
 import { walkTree } from "#src/core/util/walk-tree.ts";
 import { writeDesignFacts } from "./facts/write-facts.ts";
@@ -17,7 +20,25 @@ import { journeysInBlocks, writeJourneyBlocks } from "./write-journey-blocks.ts"
  * release can guess differently.
  */
 export function writeTextSyntax(design: Design, { isExplicit = false } = {}): string {
-  return [...writeDesignFacts(design), new TextSyntaxWriter(design, isExplicit).text()].join("\n");
+  return [...writeDesignFacts(design), new TextSyntaxWriter(confirmImportGuesses(design), isExplicit).text()].join(
+    "\n",
+  );
+}
+
+/** Text doesn't say that a connection was imported, so the percentages that were guessed from that become explicit. */
+function confirmImportGuesses(design: Design): Design {
+  const edges = [...design.edges.values()];
+  if (edges.every(({ from }) => from === undefined)) return design;
+  const typed = inferTraffic({ ...design, edges: indexById(edges.map((edge) => omit(edge, "from"))) }).edges;
+  const differs = ({ id, settings = {} }: DesignEdge, key: string): boolean =>
+    typeof settings[key] === "number" && settings[key] !== typed.get(id)?.settings?.[key];
+  const confirmed = edges.map((edge) =>
+    confirmGuesses(
+      edge,
+      ["calls", "weight"].filter((key) => differs(edge, key)),
+    ),
+  );
+  return { ...design, edges: indexById(confirmed) };
 }
 
 /**

@@ -8,8 +8,16 @@ const maxUnreachedFraction = 1 / 3;
 
 export function trafficCoverage(compiled: CompiledDesign): Coverage {
   const visited = reachedNodes(compiled);
-  const components = compiled.resolved.nodes.filter(
-    (node) => isComponent(node) && (visited.has(node.index) || !isControlPlane(node)),
+  const { nodes, outgoing } = compiled.resolved;
+  // A scheduler's work starts with no request.
+  const scheduled = new Set(
+    nodes
+      .filter(({ kind }) => kind.id === "task-scheduler")
+      .flatMap((node) => [node, ...(outgoing[node.index] ?? []).map(({ target }) => target)])
+      .filter(({ kind }) => kind.role === "server"),
+  );
+  const components = nodes.filter(
+    (node) => isComponent(node) && (visited.has(node.index) || !(isControlPlane(node) || scheduled.has(node))),
   );
   const unreached = components.filter(({ index }) => !visited.has(index)).map(({ node }) => node.id);
   const total = components.length;

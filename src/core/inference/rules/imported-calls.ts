@@ -30,8 +30,13 @@ export function guessOccasionalCalls({ node, calls }: Visit): void {
     return;
   }
   const hasDatabase = calls.some(({ target }) => takesQueries(target) && !auxiliaryKinds.has(target.kind));
-  if (!isService(node) || node.kind === "worker" || !hasDatabase || hasAny(node.name, specialists)) return;
-  for (const edge of open) if (auxiliaryKinds.has(edge.target.kind)) guess(edge, "calls", 0.1, "occasional");
+  if (!isService(node) || !hasDatabase || hasAny(node.name, specialists)) return;
+  // A worker usually shares the application's variables, but few of its jobs need each third party.
+  const isAuxiliary = ({ target }: SketchEdge): boolean =>
+    node.kind === "worker"
+      ? target.role === "external" && target.incoming.some(({ source }) => source.kind === "service")
+      : auxiliaryKinds.has(target.kind);
+  for (const edge of open.filter(isAuxiliary)) guess(edge, "calls", 0.1, "occasional");
 }
 
 const coordinators = tokenize("orchestrator aggregator workflow saga checkout");

@@ -19,8 +19,8 @@ export function guessWorkerSpeed(node: SketchNode): Settings {
   );
   // Calibrated values were fitted to the earlier guess.
   if (record.calibrated !== undefined) return Object.fromEntries(earlier);
-  // An explicit type keeps its defaults, so that exported text keeps its results. Confirming a guess keeps the speed.
-  if (!isGuessed(record, "kind") && earlier.length === 0) return {};
+  // A type in text keeps its defaults, so that exported text keeps its results. Confirming a guess keeps the speed.
+  if (!isGuessed(record, "kind") && record.from === undefined && earlier.length === 0) return {};
   const own = userSettings(record);
   if ("batchSize" in own || hasServicePercentiles(own)) return {};
   const guessed = speedFromEvidence(node, own);
