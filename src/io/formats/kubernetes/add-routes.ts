@@ -57,8 +57,11 @@ export function createRouting(routes: readonly Route[], manifests: Manifests, dn
     }));
   }
 
+  // One controller can serve several classes, so route numbers are unique across calls.
+  let routeCount = 0;
   function linksOf(rules: readonly Rule[]): Link[] {
-    const links = rules.flatMap((rule, index) => {
+    const links = rules.flatMap((rule) => {
+      const route = String(routeCount++);
       const total = sumBy(rule.destinations, ({ weight }) => weight) || 1;
       const backends = rule.destinations.flatMap((item) =>
         expand({ ...item, weight: item.weight / total }, rule.settings ?? {}),
@@ -66,7 +69,7 @@ export function createRouting(routes: readonly Route[], manifests: Manifests, dn
       const reached = sumBy(backends, ({ weight = 0 }) => weight);
       if (reached > 0 && reached < 0.999)
         markUnread(rule.node, "A backend isn't in these files, so the others get its traffic");
-      return backends.map((link) => ({ ...link, route: String(index), rule }));
+      return backends.map((link) => ({ ...link, route, rule }));
     });
     // Rules with the same target become one connection.
     for (const same of indexBy(links, ({ target }) => [target]).values()) {

@@ -234,3 +234,28 @@ test("puts the workloads of each Ingress backend in one target group", () => {
   );
   expect(graph.connections.map(({ settings }) => settings?.["targetGroup"])).toEqual(["v1", "v1", "v2"]);
 });
+
+test("a controller splits evenly across classes, and skips dashboards", () => {
+  const ingress = (ingressClassName: string, ...names: string[]) =>
+    resource("Ingress", ingressClassName, {
+      spec: {
+        ingressClassName,
+        rules: [{ http: { paths: names.map((name) => ({ path: `/${name}`, backend: { serviceName: name } })) } }],
+      },
+    });
+  const { calls, graph } = read(
+    workload("edge", { image: "ingress-nginx/controller" }),
+    ...["a", "b", "grafana"].flatMap((name) => [workload(name, { image: `${name}/${name}` }), service(name)]),
+    ingress("x", "a", "b"),
+    ingress("y", "grafana"),
+  );
+  expect(calls).toEqual(["edge -> a", "edge -> b"]);
+  expect(graph.connections.flatMap(({ settings }) => settings?.["weight"] ?? settings?.["calls"] ?? [])).toEqual([]);
+});
+
+test("workloads with a missing Secret share the unused database", () => {
+  const hidden = { envFrom: [{ secretRef: { name: "missing" } }], ...env({ CACHE_HOST: "redis" }) };
+  const stores = ["postgres", "redis"].flatMap((image) => [workload(image, { image }), service(image)]);
+  const { calls } = read(workload("a", hidden), workload("b", hidden), workload("c"), ...stores);
+  expect(calls).toEqual(["a -> postgres?", "a -> redis", "b -> postgres?", "b -> redis"]);
+});

@@ -14,7 +14,10 @@ import type { Manifests, Resource } from "./manifests.ts";
 import { readResources, runningContainers } from "./read-sizes.ts";
 import { markRead, markUnread } from "./unread-limits.ts";
 
-export type PodSettings = Pick<Workload, "image" | "command" | "variables" | "configs" | "ports" | "sizes">;
+export type PodSettings = Pick<
+  Workload,
+  "image" | "command" | "variables" | "lacksVariables" | "configs" | "ports" | "sizes"
+>;
 
 const sidecars =
   /istio|linkerd|envoy|sidecar|sql-proxy|auth-?proxy|oauth2?-proxy|rbac-proxy|daprd|vault-agent|fluent|filebeat|promtail|otel|exporter|reloader|config-reload|-agent\b/;
@@ -48,6 +51,7 @@ export function readPod(pod: OptionalNode, owner: Resource, manifests: Manifests
     ...definedFields({ image: textAt(main, "image") }),
     command: commandOf(main),
     variables: [...variables.values()].flatMap((values) => [...values.values()]),
+    lacksVariables: itemsAt(main, "envFrom").some((source) => !findEnvSource(source, owner.namespace, manifests)),
     configs: [...readConfigs(pod, owner.namespace, manifests), ...sidecarCommands],
     ports: running.flatMap((container) =>
       itemsAt(container, "ports").flatMap((port) => countAt(port, "containerPort") ?? []),
@@ -70,12 +74,17 @@ function expand(text: string, variables: ReadonlyMap<string, Variable> | undefin
     .slice(0, maxValueLength);
 }
 
+/** Also accepts a name that's indented one level too little, because it can mean nothing else. */
+function findEnvSource(source: YamlNode, namespace: string, manifests: Manifests): Resource | undefined {
+  const [kind, key] = source.fields?.has("secretRef") ? ["Secret", "secretRef"] : ["ConfigMap", "configMapRef"];
+  return manifests.find(kind, namespace, textAt(source, key, "name") ?? textAt(source, "name"));
+}
+
 function readVariables(container: YamlNode, namespace: string, manifests: Manifests): Map<string, Variable> {
   const variables = new Map<string, Variable>();
   const find = (kind: string, source: OptionalNode) => manifests.find(kind, namespace, textAt(source, "name"));
   for (const source of itemsAt(container, "envFrom")) {
-    const resource = find("ConfigMap", nodeAt(source, "configMapRef")) ?? find("Secret", nodeAt(source, "secretRef"));
-    const data = readData(resource);
+    const data = readData(findEnvSource(source, namespace, manifests));
     manifests.budget.spend(data.size, 0, source.at);
     for (const [key, value] of data) {
       const name = `${textAt(source, "prefix") ?? ""}${key}`;

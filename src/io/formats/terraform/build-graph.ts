@@ -21,6 +21,7 @@ import { withUnreadLimits } from "./unread-limits.ts";
 type NameOf = (component: Component) => string;
 
 const enginePattern = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i;
+const isAnyone = ({ value }: Attribute): boolean => value === "allUsers";
 
 export function buildGraph(references: References): ImportedGraph {
   const resources = [...references.keys()];
@@ -34,8 +35,12 @@ export function buildGraph(references: References): ImportedGraph {
   const names = nameResources(folded.components.map(({ resource }) => resource));
   const nameOf: NameOf = ({ resource }) => names.get(resource) ?? resource.address;
   const reasons = new Map(folded.components.map((each) => [each, findSkipReason(each, incoming, outgoing, folded)]));
+  const grants = resources.filter((each) => isPermission(each) && each.attributes.some(isAnyone));
+  const publicNames = new Set(grants.map((each) => textOf([each], "name", "service")?.split("/").pop()));
   const outlineOf = (each: Component) => {
-    const entry = incoming.has(each) || reasons.get(each) ? undefined : describeEntry(each, exposed.has(each));
+    const isPublic = publicNames.has(textOf([each.resource], "name") ?? "");
+    const isBehind = incoming.get(each)?.some(({ source }) => !isPublic || source.tier < tiers.compute);
+    const entry = isBehind || reasons.get(each) ? undefined : describeEntry(each, exposed.has(each));
     const [name, kind] = [nameOf(each), kindOf(each, incoming.get(each) ?? [])];
     return { name, kind, ...(entry && { exposure: `${name} ${entry}` }) };
   };
@@ -125,7 +130,8 @@ function sizingResources({ resources }: Component, { neighborsOf, ownersOf }: Fo
 
 /** Some types depend on how the resource is used. */
 function kindOf({ resource, type }: Component, callers: readonly Link[]): string {
-  if (type.kind === "queue" && callers.some(({ role }) => role === "dead letters")) return "dead-letter-queue";
+  if (/^(?:queue|pub-sub)$/.test(type.kind) && callers.some(({ role }) => role === "dead letters"))
+    return "dead-letter-queue";
   if (type.kind === "relational-database" && callers.some(({ role }) => role === "replication")) return "read-replica";
   if (textOf([resource], "protocol_type") === "WEBSOCKET") return "websocket-gateway";
   return textOf([resource], "schedule_expression") === undefined ? type.kind : "task-scheduler";

@@ -58,7 +58,7 @@ function candidatesOf(resource: Resource, isOnlyInstance: boolean): readonly str
     base === "" ? "" : join(base, key),
     key === "" && !placeholder.test(moduleName) ? moduleName : "",
     isPlaceholder || moduleName === "" ? "" : join(moduleName, name, key),
-    isPlaceholder ? join(describeType(type), key) : "",
+    join(isPlaceholder ? "" : name, describeType(type), key),
     join(`${type}.${name}`, key),
     modules.length < 2 ? "" : join(...modules, isPlaceholder ? "" : name, key),
   ];

@@ -161,3 +161,16 @@ it.each([
   const graph = readOrThrow(readGraph, JSON.stringify(state({ [`${type}.it`]: values })));
   expect(graph.components[0]?.settings).toEqual(settings);
 });
+
+it.each([
+  ["allUsers", "it has a public URL"],
+  ["serviceAccount:a", undefined],
+])("a called service that %s may invoke has the entry point %s", (member, expected) => {
+  const resources = {
+    ...caller,
+    "google_cloud_run_v2_service.it": { id: id("it"), name: "shop" },
+    "google_cloud_run_v2_service_iam_member.grant": { name: "projects/p/locations/l/services/shop", member },
+  };
+  const { components } = readOrThrow(readGraph, JSON.stringify(state(resources)));
+  expect(components.find(({ name }) => name === "it")?.entryPoint).toBe(expected);
+});

@@ -18,6 +18,11 @@ export function isAddressName(name: string): boolean {
   return addressNames.test(words) || /(?:^|[^a-z])(?:host|addr|url|uri|endpoint|connectionstring)s?[^a-z]/.test(words);
 }
 
+/** Text that a person or a deployment script replaces. */
+export const placeholders =
+  /^(?:[$<%#]|\{\{|__|(?:your|replace|change|insert)(?:me|[-_ ])|(?:(?:db[-_]?)?host(?:name)?|placeholder|todo|x{3,})$)/i;
+export const bucketNames = /(?:^|(?:S3|GCS|AWS|MINIO|STORAGE)_\w{0,30})BUCKET(?!_SIZE)/i;
+
 /** Returns true if a variable such as DATABASE_URL gets its value from a file or Secret that wasn't provided. */
 export const isUnsetAddress = ({ name, text, isUnset }: Variable): boolean =>
   isUnset === true && text === "" && /[a-z]_[a-z]/i.test(name) && isAddressName(name) && !inboundNames.test(name);
@@ -42,7 +47,9 @@ export function findAddresses(name: string, value: string): Address[] {
       addresses.push(...parseToken(rest, (key === undefined && isBare) || isAddressName(tokenName)));
     previous = key === undefined ? nameOfNextToken(token) : rest === "" ? key : "";
   }
-  return addresses;
+  // A composite value can start with a driver, as in "s3|files:9000?region=eu".
+  const [, composite] = /^\w+\|(\S+)$/.exec(tokens[0] ?? "") ?? [];
+  return addresses.length === 0 && composite ? parseToken(composite, /\?\w+=/.test(composite)) : addresses;
 }
 
 /** A flag, a key, or a proxy directive names the value that follows it. */

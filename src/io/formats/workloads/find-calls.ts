@@ -1,6 +1,13 @@
 import { definedFields } from "#src/core/util/collections.ts";
 import { indexBy } from "./collections.ts";
-import { findAddresses, isIdentityName, isUnsetAddress, splitConfig } from "./find-addresses.ts";
+import {
+  bucketNames,
+  findAddresses,
+  isIdentityName,
+  isUnsetAddress,
+  placeholders,
+  splitConfig,
+} from "./find-addresses.ts";
 import type { ReadBudget } from "./read-budget.ts";
 import {
   type Address,
@@ -91,7 +98,9 @@ export function findCalls(
       if (isInfrastructure && isShared(variable) && usersOf.get(at)?.some(isApplication)) continue;
       const call = { evidence: "URLs", at, variables: [name] };
       const addresses = findAddresses(name, text);
-      if (isUnsetAddress(variable)) unresolved.push({ caller, variable, address: { host: "" } });
+      const actual = placeholders.test(text) ? { ...variable, text: "", isUnset: true } : variable;
+      if (addresses.length === 0 && (isUnsetAddress(actual) || (text !== "" && bucketNames.test(name))))
+        unresolved.push({ caller, variable, address: { host: "" } });
       for (const address of addresses) {
         const isLocal = localHosts.test(address.host);
         const isFromHost = address.host === "host.docker.internal" || browserVariables.test(name);
@@ -105,8 +114,9 @@ export function findCalls(
             caller.calls.has(target) &&
             !target.workload.links.some((link) => link.target === workload));
         const targets = targetsOf(isLocal ? { ...address, host: "localhost" } : address).filter(isReachable);
+        const host = placeholders.test(address.host) ? "" : address.host;
         if (targets.length === 0 && !isLocal && address === addresses[0])
-          unresolved.push({ caller, variable, address });
+          unresolved.push({ caller, variable, address: { ...address, host } });
         const users = usersOf.get(at) ?? [];
         const isListedOnly = (target: Member): boolean =>
           hasTier(target, "app", "frontend", "router", "worker") &&

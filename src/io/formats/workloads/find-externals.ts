@@ -3,7 +3,7 @@ import { definedFields } from "#src/core/util/collections.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
 import { productOfPort, tierOfKind } from "./classify-workload.ts";
 import { indexBy } from "./collections.ts";
-import { isAddressName } from "./find-addresses.ts";
+import { bucketNames, isAddressName } from "./find-addresses.ts";
 import type { UnresolvedAddress } from "./find-calls.ts";
 import { type Address, emptySettings, type Variable } from "./workload.ts";
 import { activeTargets, addCall, isActive, isApplication, isBackingService, type Member } from "./workload-graph.ts";
@@ -18,6 +18,7 @@ const productsByScheme: readonly (readonly [RegExp, string])[] = [
   [/^(?:amqps?|rabbit(?:mq)?)$/, "RabbitMQ"],
   [/^kafka$/, "Kafka"],
   [/^nats$/, "NATS"],
+  [/^sqs$/, "Amazon SQS"],
 ];
 const productsByDomain: readonly (readonly [RegExp, string])[] = [
   [/\.rds\.amazonaws\.com$/, "Amazon RDS"],
@@ -35,16 +36,23 @@ export function productOfAddress({ host, port, scheme = "" }: Address): string |
   return find(productsByDomain, host) ?? find(productsByScheme, scheme) ?? productOfPort(port);
 }
 
+/** Stand-ins for an unknown product, with the variable names and component types that match them. */
+const genericProducts: readonly (readonly [product: string, names: RegExp, kinds: RegExp])[] = [
+  ["object storage", bucketNames, /^object-storage$/],
+  ["database", /(?:^|_)(?:db|database|datasource)(?:_|$)/, /^(?:relational-database|document-store)$/],
+  ["queue", /queue_(?:ur[li]|host)$/, /^queue$/],
+];
+
 /** Falls back to the variable's name, as in MYSQL_HOST. The product of DB_HOST is "database". */
 export function productOfVariable({ address, variable: { name } }: UnresolvedAddress): string | undefined {
   const words = /^http/.test(address.scheme ?? "") ? [] : name.toLowerCase().split(/[_.-]/);
   const named = words.map((scheme) => productOfAddress({ host: "", scheme })).find(Boolean);
-  const isDatabase = words.some((word) => /^(?:db|database|datasource)$/.test(word));
-  return productOfAddress(address) ?? named ?? (isDatabase ? "database" : undefined);
+  const generic = genericProducts.find(([, names]) => names.test(words.join("_")))?.[0];
+  return productOfAddress(address) ?? named ?? generic;
 }
 
 export const productNamesOf = ({ product, kind }: Member): string[] =>
-  [product ?? [], /^(?:relational-database|document-store)$/.test(kind) ? "database" : []].flat();
+  [product ?? [], genericProducts.find(([, , kinds]) => kinds.test(kind))?.[0] ?? []].flat();
 
 /** Returns the payment, messaging, or AI provider that a variable such as STRIPE_SECRET_KEY is for. */
 function findProvider(name: string): string | undefined {
@@ -87,7 +95,7 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
     if (!isActive(caller) || !(isApplication(caller) || caller.tier === "router")) continue;
     const product = productOfVariable({ caller, variable, address });
     const { name } = variable;
-    if (address.scheme === undefined && !isAddressName(name)) continue;
+    if (address.scheme === undefined && !isAddressName(name) && !bucketNames.test(name)) continue;
     // Text before an "@" can be part of a password that only looks like a host.
     const text = variable.text.toLowerCase();
     const isSecret = variable.isSecret === true || text.includes("@", text.indexOf(address.host));
@@ -98,7 +106,7 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
       const hasStores = activeTargets(caller).some((target) => isBackingService(target) && target.guess === undefined);
       const isCovered = defined.has(product) || activeTargets(caller).flatMap(productNamesOf).includes(product);
       if (productOfAddress(address) === undefined && (isCovered || hasStores)) continue;
-      const guess = `${caller.workload.name} has a ${product} address in ${name}`.replace(/ a ([AE])/, " an $1");
+      const guess = `${caller.workload.name} has a ${product} address in ${name}`.replace(/ a ([AEo])/, " an $1");
       const isNamed = !isSecret && /^[a-z]/.test(address.host) && !/^(?:sqs|host)\./.test(address.host);
       add(caller, isNamed ? (address.host.split(".")[0] ?? product) : product, variable, { product, guess });
     } else if (

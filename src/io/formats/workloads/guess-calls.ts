@@ -58,9 +58,8 @@ export function guessCalls(all: readonly Member[]): void {
   const byKind = indexBy(backing, ({ kind }) => [kind]);
   // If the files state no use of a data store, the addresses are in the code, and a small system shares its stores.
   const isSmall = backing.length <= 3 && backing.every((store) => activeCallers(store).length === 0);
-  const sharing = applications.filter(
-    (member) => isSmall && member.tier !== "frontend" && activeTargets(member).length === 0,
-  );
+  const mayShare = (user: Member) => user.workload.lacksVariables || (isSmall && activeTargets(user).length === 0);
+  const sharing = applications.filter((member) => member.tier !== "frontend" && mayShare(member));
   for (const store of backing) {
     if (activeCallers(store).length > 0) continue;
     const { name, at } = store.workload;
@@ -117,6 +116,11 @@ export function guessBackends(all: readonly Member[]): void {
 /** A proxy's routes are often built into its image. */
 function guessRoutes(members: readonly Member[], applications: readonly Member[]): void {
   const routers = members.filter((member) => member.tier === "router");
+  // A gateway can use a cache for rate limits, but has its services' other stores only from shared variables.
+  for (const router of routers.filter((member) => activeTargets(member).filter(isApplication).length > 1))
+    for (const store of activeTargets(router).filter((target) => isBackingService(target) && target.kind !== "cache"))
+      if (router.calls.get(store)?.evidence === "URLs" && activeCallers(store).some(({ tier }) => tier === "app"))
+        updateCall(router, store, { skipped: "Its services have the same address" });
   const lacksRoutes = (router: Member): boolean => {
     const targets = activeTargets(router).filter((target) => !hasTier(target, "platform", "telemetry"));
     if (router.kind !== "api-gateway") return targets.length === 0;
@@ -126,6 +130,9 @@ function guessRoutes(members: readonly Member[], applications: readonly Member[]
   };
   const idle = onlyItem(routers.filter(lacksRoutes));
   if (idle === undefined || idle.workload.kind !== undefined) return;
+  // Code with a database and no backend's address serves the requests itself.
+  const used = isOwnGateway(idle) ? activeTargets(idle) : [];
+  if (!used.some(isApplication) && used.flatMap(productNamesOf).includes("database")) return;
   const uncalled = applications.filter(
     (member) =>
       member.tier !== "worker" &&
@@ -209,6 +216,7 @@ export function guessConsumers(all: readonly Member[]): void {
       updateCall(member, broker, { consumerEvidence });
     }
   }
+  if (!members.some(({ tier }) => tier === "broker")) members.forEach(guessJobSource);
   for (const stream of members.filter(({ kind }) => kind === "stream")) divideTopics(stream);
   for (const broker of members.filter(({ kind }) => kind === "queue")) {
     const users = activeCallers(broker).filter(isApplication);
@@ -223,6 +231,17 @@ export function guessConsumers(all: readonly Member[]): void {
     const text = `Of the two services that use ${broker.workload.name}, only ${name} has a database`;
     updateCall(consumer, broker, { consumerEvidence: { text, at } });
   }
+}
+
+/** With no broker, a worker takes the jobs that a service writes to their database. */
+function guessJobSource(worker: Member): void {
+  const database = activeTargets(worker).find((target) => productNamesOf(target).includes("database"));
+  if (database === undefined || worker.kind !== "worker" || activeCallers(worker).length > 0) return;
+  if (worker.workload.variables.some(({ name }) => /BROKER|REDIS|AMQP|KAFKA|SQS/i.test(name))) return;
+  const producer = onlyItem(activeCallers(database).filter((user) => hasTier(user, "app", "frontend")));
+  const guess = `${worker.workload.name} has no broker, so its jobs likely pass through ${database.workload.name}`;
+  const backend = { target: worker.workload, settings: { mode: "asynchronous", condition: "write" } };
+  if (producer && worker.consumerEvidence) addCall(producer, worker, { at: worker.workload.at, guess, backend });
 }
 
 /** Many consumers of one application read different topics, so they don't each get every message. */

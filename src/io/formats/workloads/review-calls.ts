@@ -41,8 +41,9 @@ export function reviewCalls(members: readonly Member[]): void {
         const guess = `${source.workload.name} starts after ${target.workload.name}`;
         addCall(target, source, source.tier === "store" ? call : { at: call.at, guess });
       }
+      const isDashboard = target.tier === "telemetry" && call.evidence !== "URLs";
       if (verdict === "start-order") updateCall(source, target, { skipped: "Only sets the start order" });
-      else if (isWebProxy && isBackingKind(target.kind) && !carriesQueries(source, call))
+      else if (isWebProxy && (isBackingKind(target.kind) || isDashboard) && !carriesQueries(source, call))
         updateCall(source, target, { skipped: "Not a route for users' requests" });
     }
   }

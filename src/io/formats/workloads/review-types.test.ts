@@ -243,3 +243,51 @@ describe("incomplete evidence", () => {
     expect([...design.edges.keys()].filter((id) => id.endsWith("to-jobs"))).toEqual(["redis-to-jobs"]);
   });
 });
+
+describe("indirect evidence", () => {
+  const url = "environment: {DB_URL: 'postgres://u:p@HOST/x'}";
+
+  test.each(["YOUR_DB_IP", "<host>", "{{ db }}", "__DB__", "changeme"])("%s names no component", (text) => {
+    const { kinds } = read(`api: {build: ., environment: {DB_HOST: "${text}", QUEUE_URL: "${text}", S3_BUCKET: a}}`);
+    expect(kinds).toEqual({
+      api: "service",
+      database: "relational-database",
+      queue: "queue",
+      "object storage": "object-storage",
+    });
+  });
+
+  test("a gateway leaves the database to its backends", () => {
+    const { calls } = read(`gateway: {build: ., depends_on: [a, b], ${url}}`, `a: {build: ., ${url}}`, "b: {build: .}");
+    expect(calls).toEqual(["a -> PostgreSQL?", "gateway -> a", "gateway -> b"]);
+  });
+
+  test("a gateway with a database and no backend is the application", () => {
+    expect(read(`gateway: {build: ., ${url}}`, "a: {build: .}", "b: {build: .}").kinds["gateway"]).toBe("service");
+  });
+
+  test("an NGINX image with only a database address is a placeholder", () => {
+    expect(read("blue: {image: nginx, environment: {DB_HOST: db}}", db).kinds["blue"]).toBe("service");
+  });
+
+  test("finds a host after a driver", () => {
+    const { calls } = read(
+      "api: {build: ., environment: {FILES: 's3|blobs?region=eu'}}",
+      "blobs: {image: minio/minio}",
+    );
+    expect(calls).toEqual(["api -> blobs"]);
+  });
+
+  test.each([
+    ["A", true],
+    ["BROKER", false],
+  ])("a worker with the variable %s gets jobs through the database: %s", (name, expected) => {
+    const { calls, graph } = read(
+      "api: {build: ., depends_on: [db]}",
+      `worker: {build: ., depends_on: [db], environment: [${name}]}`,
+      db,
+    );
+    expect(calls.includes("api -> worker?")).toBe(expected);
+    expect(graph.connections.some(({ settings }) => settings?.["mode"] === "asynchronous")).toBe(expected);
+  });
+});

@@ -55,6 +55,11 @@ function findServedProduct(member: Member): string | undefined {
 function findServiceEvidence(member: Member): string | undefined {
   const { kind, tier, workload } = member;
   const { name, ports, exposure, image } = workload;
+  // NGINX can't query a database. With no configuration or backend, its image stands in for the application's.
+  const isBare = kind === "reverse-proxy" && member.isHttpOnly && !workload.configs[0] && !/nginx|caddy/i.test(name);
+  const queried = [...member.calls].find(([target, call]) => isBackingKind(target.kind) && !call.isDependency)?.[0];
+  if (isBare && queried && !activeTargets(member).some(isApplication) && workload.variables.length > 0)
+    return `${name} has the address of ${queried.workload.name}, so its image is likely a placeholder`;
   if (member.kindGuess === undefined || hasTier(member, "app", "frontend", "client")) return undefined;
   if (/^(?:shard-router|connection-pooler|forward-proxy)$/.test(kind) || isReplica(member)) return undefined;
   const targets = activeTargets(member);

@@ -54,6 +54,8 @@ export interface Workload {
   readonly caption?: string;
   readonly command: readonly SourceText[];
   readonly variables: readonly Variable[];
+  /** True if more variables come from a ConfigMap or Secret that wasn't provided. */
+  readonly lacksVariables?: boolean;
   /** Compose labels, which configure proxies such as Traefik. */
   readonly labels?: readonly Variable[];
   /** Mounted configuration files. `at` is the first line of the content. */
