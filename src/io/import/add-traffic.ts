@@ -160,7 +160,10 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
   const serving = declared.filter(takesRequests);
   if (serving.length > 0) {
     const behindEntries = depthsFrom(serving.flatMap(({ outgoing }) => outgoing.map(({ target }) => target)));
-    const outer = serving.filter((node) => !behindEntries.has(node));
+    // A function is public only if it's given a URL or a permission.
+    const isPublic = ({ kind, incoming }: SketchNode): boolean =>
+      kind === "serverless-function" && !incoming.some(({ source }) => forwards(source));
+    const outer = serving.filter((node) => isPublic(node) || !behindEntries.has(node));
     // A public frontend serves its pages without calling anything.
     return connectedFirst(outer.length > 0 ? outer : serving.slice(0, 1), "web-server").filter(
       ({ incoming }) => !incoming.some(({ source }) => source.role === "source"),

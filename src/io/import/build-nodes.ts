@@ -1,3 +1,4 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { nextId, toIdSlug } from "#src/core/design/ids.ts";
 import { limits } from "#src/core/design/limits.ts";
@@ -73,9 +74,10 @@ function isKept({ key, name, at, guess, skipped }: ImportedComponent, nodeId: st
     return layer.rows.toggle("skipped", { ...row, reason: skipped }, layer.matches.get(key)?.from !== undefined);
   if (guess === undefined) return true;
   const { components, connections } = layer.graph;
-  const callerKey = connections.find((connection) => connection.target === key && connection.guess === guess)?.source;
-  const caller = callerKey === undefined ? undefined : components.find((component) => component.key === callerKey);
-  const title = caller === undefined ? row.title : `Calls from ${toLabel(caller.name)} to ${row.title}`;
+  const calls = connections.filter((call) => call.target === key && !call.skipped);
+  const callerKeys = new Set(calls.map(({ source }) => source));
+  const callers = components.flatMap((each) => (callerKeys.has(each.key) && !each.skipped ? toLabel(each.name) : []));
+  const title = callers.length === 0 ? row.title : `Calls from ${formatNameList(callers)} to ${row.title}`;
   return layer.rows.toggle("guessed", { ...row, title, reason: guess }, true);
 }
 

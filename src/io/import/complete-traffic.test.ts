@@ -106,6 +106,14 @@ describe("one rate", () => {
     expect(answer(jobs, choices).rates).toMatchObject({ api: 500, worker });
   });
 
+  test("sends few requests to an identity provider and a payment service", () => {
+    const { rates } = answer(`services:
+  api: { image: acme/api, ports: ["80:80"], depends_on: [payments, login] }
+  payments: { image: acme/payments }
+  login: { image: keycloak/keycloak }`);
+    expect(rates).toMatchObject({ api: 500, payments: 50, login: 5 });
+  });
+
   test("is shared by entry points of different types", () => {
     const { rates } = answer(`services:
   web: { image: acme/forum, ports: ["3000:3000"], depends_on: [db] }

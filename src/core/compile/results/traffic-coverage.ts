@@ -30,7 +30,9 @@ function isComponent({ kind, node }: ResolvedNode): boolean {
 }
 
 /** Monitoring, registries, network gateways, and similar components are often drawn without any request that calls them. */
-function isControlPlane({ kind }: ResolvedNode): boolean {
+function isControlPlane({ kind, node }: ResolvedNode): boolean {
+  // An imported box that has neither a type nor a call is usually a note.
+  if (kind.id === "undecided" && node.from !== undefined) return true;
   return (
     kind.category === "support" ||
     kind.category === "coordination" ||

@@ -5,6 +5,7 @@ import { hasAny, tokenize } from "../tokens.ts";
 import { isChangeStream } from "./background-calls.ts";
 import { hasUserHitRate } from "./cache-calls.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
+import { isPossibleCall } from "./imported-calls.ts";
 import { isOverhead, type Operation } from "./node-traffic.ts";
 import { namedKind } from "./node-types.ts";
 import type { Mix } from "./read-write-split.ts";
@@ -24,7 +25,9 @@ export function guessMix(sketch: Sketch, source: SketchNode, journeys: readonly 
   const entry = entryOperation(source);
   if (entry !== null) return `${entry}s`;
   const calls = callsFrom(source, () => true);
-  if (calls.some(isForWrites) && !hasDataToRead(source)) return "writes";
+  const isOptional = (edge: SketchEdge): boolean =>
+    isPossibleCall(edge) && edge.target.role !== "broker" && hasAny(source.name, everyone);
+  if (calls.some((edge) => isForWrites(edge) && !isOptional(edge)) && !hasDataToRead(source)) return "writes";
   if (hasAny(source.name, audiences)) return "reads";
   if (hasAny(source.name, everyone) || calls.some(expectsReads)) return "both";
   // A machine sends one type of request, so the side effects in the diagram belong to all of them.

@@ -4,7 +4,7 @@ import { isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
 import { competingCalls } from "./weighted-calls.ts";
 
 /** A typed connection is a step of a request. An imported one only says that the caller can make the call. */
-function isPossibleCall({ record, isListed, source }: SketchEdge): boolean {
+export function isPossibleCall({ record, isListed, source }: SketchEdge): boolean {
   return record.from !== undefined && !isListed && source.listed.size === 0;
 }
 

@@ -19,7 +19,7 @@ import { baseName, hasAny, stem, stemsOf, type Tokens, tokenize } from "../token
 import { hasTrait } from "../traits/traits.ts";
 import { guessCacheCalls } from "./cache-calls.ts";
 import { isFanOut } from "./guess-from-labels.ts";
-import { isFacadeCall, isRequestType } from "./imported-calls.ts";
+import { isFacadeCall, isPossibleCall, isRequestType } from "./imported-calls.ts";
 import {
   carries,
   type Flow,
@@ -291,7 +291,11 @@ function groupKey(edge: SketchEdge): string | null {
   )
     return "origin";
   if (source.role === "source" && (isService(target) || isEntry(target))) return "entry";
-  if (source.role === "source" && target.kind === "dns" && target.outgoing.length > 0) return "domain";
+  if (source.role === "source" && target.kind === "dns" && isPossibleCall(edge) && target.outgoing.length > 0) {
+    // If the client also calls what the name resolves to, the line to DNS is only a lookup.
+    const behind = depthsFrom([target], (next) => forwards(next.source));
+    if (source.outgoing.every((other) => other === edge || !behind.has(other.target))) return "entry";
+  }
   if (isFacadeCall(edge)) return "backend";
   // "Service A" and "Service B" are placeholders for different services, so they aren't interchangeable.
   const name = baseName(target.name);
@@ -339,7 +343,11 @@ function guessWeights({ node, flows }: Visit): void {
   const total = sum(weights);
   if (weights.length > 0) {
     const rest = roundToDigits((1 - total) / (targets.length - weights.length), 12);
-    if (total < 1) for (const edge of targets) guess(edge, "weight", rest, "split");
+    // Imported weights that add up to 100% divide only one of the routes.
+    for (const edge of targets) {
+      if (edge.record.from !== undefined && total > 0.999) guess(edge, "weight", 1, "split");
+      else if (total < 1) guess(edge, "weight", rest, "split");
+    }
     return;
   }
   const backends = targets.filter(({ target }) => isService(target) || isEntry(target) || target.role === "external");

@@ -15,8 +15,10 @@ import {
 import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
 import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
+import { isPossibleCall } from "./imported-calls.ts";
 import { completeNode } from "./node-settings.ts";
 import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
+import { isAdmissionCall } from "./weighted-calls.ts";
 
 /** Guesses traffic for calls that most requests don't make, such as retries, alerts, and telemetry. */
 export function guessSideCall(visit: Visit, edge: SketchEdge): void {
@@ -57,7 +59,7 @@ function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   const others = visit.calls.filter(
     (call) => labeledOperation(call) !== "write" && !isSideEffect(call) && !isOverhead(call),
   );
-  if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0;
+  if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0 && !isPossibleCall(edge);
   if (others.some(({ target, values }) => target.role === "cache" || values.get("condition") === "read")) return false;
   const written = depthsFrom([edge.target]);
   return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
@@ -69,11 +71,16 @@ const perRequest = tokenize("each every encrypt decrypt sign tokenize detokenize
 const sensitiveData = tokenize("token card pii hsm");
 const settings = tokenize("config configuration flag secret discovery");
 
-function isTokenCheck({ calls }: Visit, { source, target, label, values }: SketchEdge): boolean {
+function isTokenCheck({ calls }: Visit, edge: SketchEdge): boolean {
+  const { source, target, label, values } = edge;
+  // A deployment gives the address of a product such as Keycloak to every service that verifies its tokens.
+  const isIssuer =
+    isPossibleCall(edge) && target.kind === "authentication-service" && target.record.product !== undefined;
   return (
-    calls.length > 1 &&
     !values.has("weight") &&
-    isHostedIdentity(target) &&
+    (isIssuer
+      ? isService(source) || (isAdmissionCall(edge) && calls.length > 1)
+      : calls.length > 1 && isHostedIdentity(target)) &&
     !hasAny(label, perRequest) &&
     source.kind !== "authentication-service"
   );

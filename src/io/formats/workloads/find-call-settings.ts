@@ -32,6 +32,8 @@ export function findCallSettings(source: Member, declared: readonly Backend[]): 
       shares.clear();
   }
   const total = isProxy && !usesWeights ? sumBy([...shares], ([target, share]) => (checks.has(target) ? 0 : share)) : 1;
+  // Weights divide one route's requests. The source doesn't say how many each route gets, so inference guesses that.
+  const hasCanary = usesWeights && [...shares.values()].some((share) => share > 0 && share < 1);
   const settings = new Map<Member, Settings>();
   for (const [target, { fraction }] of source.calls) {
     const share = shares.get(target.workload);
@@ -39,7 +41,7 @@ export function findCallSettings(source: Member, declared: readonly Backend[]): 
     const entries = [
       ...(byTarget.get(target.workload) ?? []).toReversed().map((backend) => backend.settings ?? {}),
       definedFields({
-        [usesWeights ? "weight" : "calls"]: amount && roundToDigits(amount, 4),
+        [usesWeights ? "weight" : "calls"]: hasCanary && amount === 1 ? undefined : amount && roundToDigits(amount, 4),
         targetGroup: groups.get(target.workload),
       }),
     ].flatMap((values) => Object.entries(values));
