@@ -2,6 +2,7 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { clientsOf, guess, isService, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
+import { isPossibleCall } from "./imported-calls.ts";
 import { guessJourneys, isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
 
@@ -102,6 +103,8 @@ function guessLookup({ calls, hasReads }: Visit, lookup: SketchEdge): void {
 
 /** A CDN passes on its clients' writes. A write from a service is a purge, which ends there. */
 function guessPurges({ node, flows, calls }: Visit): void {
+  // An imported diagram often has a box for the website between the client and the CDN.
+  if (node.incoming.every((edge) => isPossibleCall(edge) && edge.source.kind === "web-server")) return;
   const clients = clientsOf(node).map(({ record }) => record.id);
   const passed = flows.filter(({ journey, operation }) => operation === "read" || clients.includes(journey.source));
   if (passed.length > 0 && passed.length < flows.length) for (const edge of calls) guessJourneys(edge, passed, "purge");
