@@ -45,3 +45,22 @@ test("keeps every line in place", () => {
     { seed: 31 },
   );
 });
+
+test.each([
+  ["nginx.conf", "secure_link_secret hunter;\nproxy_set_header X-Key 4242;\nmap $a $b {\n hunter 1; }"],
+  ["sites/default", "proxy_pass http://a:hunter@b; proxy_pass http://b/hunter; # server hunter"],
+  ["a.conf.template", 'set $a "x; server hunter";\nadd_header A\n  hunter;'],
+  ["haproxy.cfg", "server a b:80 cookie hunter\nuser a insecure-password 4242"],
+  ["pgbouncer.ini", "[databases]\na = host=b user=hunter\npool_password = 4242"],
+  ["redis.conf", "user a on >hunter\nrename-command CONFIG hunter"],
+  ["puma.rb", "code = 4242\nlogin :hunter"],
+  ["Dockerfile", "ENV A hunter\nRUN login \\\n hunter"],
+  ["envoy.yaml", "match:\n  exact: hunter"],
+])("hides unknown values in %s", (path, text) => {
+  expect(redactSource(text, path)).not.toMatch(/hunter|4242/);
+});
+
+test("shows a configuration's limits and routes", () => {
+  const text = "upstream app { server web:80 weight=3; }\nproxy_pass http://app;\nmaxmemory 1gb\nworkers = 4";
+  expect(redactSource(text, "a.conf")).toBe(text);
+});

@@ -1,4 +1,5 @@
 import { isTerraformPath } from "./paths.ts";
+import { redactConfigLine } from "./redact-config.ts";
 import { redactHcl } from "./redact-hcl.ts";
 
 const hidden = "•••";
@@ -19,6 +20,11 @@ const variablesKey =
 const plainValue = /^["']?(?:true|false|\d{1,5}|\$\{?\w+\}?|[a-z][\w+.:-]*:\/\/[\w.-]+(?::\d+)?\/?)["']?$/i;
 const hostName = /(?:host(?:name)?s?|addr(?:ess)?(?:es)?|servers?|brokers?|endpoints?|urls?)$/i;
 
+/** Pasted text, variables, and the formats that have rules of their own. Any other file is configuration or code. */
+const knownPath =
+  /^-?$|(?:^|[/.])env(?:\.(?!py|rb|c?js|conf)[^/]*)?$|(?:compose|kustomization)[^/]*\.ya?ml$|(?<!server)\.xml$|\.(?:txt|mdx?|mmd|mermaid|drawio|svg|png|excalidraw|dsl|[pi]uml|plantuml|pu|d2|(?:nd)?jsonl?|tf\w*)$/i;
+const manifestKey = /^(?:services:\s+[\w#{]|include:)|\bapiVersion"?:/m;
+
 /**
  * Hides the values that could be secrets, and keeps every line in place. It hides too much rather than too little:
  * variables and commands show only their hosts, and JSON shows only its structure.
@@ -27,8 +33,9 @@ const hostName = /(?:host(?:name)?s?|addr(?:ess)?(?:es)?|servers?|brokers?|endpo
 export function redactSource(text: string, path = ""): string {
   const linesOf = (segment: string) =>
     segment.split("\n").map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}…` : line));
-  // Code can have a secret anywhere.
-  if (/\.(?:py|rb|c?js)$|server\.xml$/.test(path)) return redactLines(linesOf(text), true, false);
+  const redactConfig = (line: string) => hideRandomText(redactConfigLine(line, hidden, isSecretName));
+  if (!knownPath.test(path) && !(/\.ya?ml$/i.test(path) && manifestKey.test(text)))
+    return linesOf(text).map(redactConfig).join("\n");
   // Pasted source has no file name.
   if (isTerraformPath(path) || /^[ \t]*(?:resource +"?\w+"?|module|variable) +"[\w-]+" *\{/m.test(text))
     return redactHcl(linesOf(text), hidden).map(hideRandomText).join("\n");
