@@ -88,14 +88,16 @@ export function PreviewLists({ built, answers, mainPath, selectedId, onSelect, o
       >
         {(component) => {
           const [{ id }, node] = [itemOfComponent(component), design.nodes.get(component.nodeId)];
+          const { instances, autoscaling } = component;
+          const count = autoscaling
+            ? `${autoscaling.min}–${autoscaling.max} instances`
+            : instances && formatQuantity(instances, "instance");
           return (
             <li key={id}>
               <button type="button" aria-current={id === selectedId} onClick={selectable(id, undefined).onSelect}>
                 <ComponentTile kind={node?.kind ?? ""} node={node} size={19} />
                 <span className={styles["name"]}>{component.name}</span>{" "}
-                {component.instances !== undefined && (
-                  <span className={styles["reason"]}>{formatQuantity(component.instances, "instance")}</span>
-                )}
+                {count && <span className={styles["reason"]}>{count}</span>}
               </button>
             </li>
           );

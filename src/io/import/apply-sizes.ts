@@ -46,7 +46,7 @@ export function applySizes(node: DesignNode, { sizes = {}, settings = {}, hints 
     unread.push({ attribute: "machine", reason: "Unknown instance type, so the default size applies" });
   if ((machine ?? cpusPerInstance ?? cpuLimit ?? autoscaling) === undefined && cpuRequest !== undefined)
     unread.push({ attribute: "CPU request", reason: "A request isn't a limit, so the default vCPUs apply" });
-  if (cpuLimit === undefined && cpusPerInstance !== undefined && (sizes.singleCoreProcesses ?? 0) > cpusPerInstance)
+  if ((cpuLimit ?? sizes.cpus) === undefined && cpusPerInstance && (sizes.singleCoreProcesses ?? 0) > cpusPerInstance)
     unread.push({ attribute: "vCPUs", reason: `Not set, so the processes share ${cpusPerInstance}` });
   apply("memory", fieldOf(node, "ramBytes") ? { ramBytes: memoryBytes } : { memoryBytes });
   sized = withValidSettings(sized, { memoryBytesPerInstance: memoryBytes });

@@ -307,3 +307,9 @@ test("any graph gives a design that reopens, and importing it again changes noth
     { seed: 31, numRuns: 150 },
   );
 });
+
+test("previews an autoscaling range, and doesn't list vCPUs that are set", () => {
+  const sizes = { cpus: 0.5, workers: 3, singleCoreProcesses: 3, autoscaling: { min: 4, max: 12 } };
+  const { found, skippedLimits } = importGraph(graphOf({ api: { kind: "auto-scaling-group", sizes } })).preview;
+  expect([found[0]?.autoscaling, skippedLimits]).toEqual([sizes.autoscaling, []]);
+});

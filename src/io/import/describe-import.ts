@@ -27,7 +27,7 @@ export function describeImport(
   const found = nodes.flatMap(({ id, name = id }): readonly FoundComponent[] => {
     const component = components.get(id);
     if (component === undefined) return current?.nodes.has(id) ? [] : [{ nodeId: id, name, isGuess: true }];
-    const { caption, at, guess, sizes: { instances = 1 } = {} } = component;
+    const { caption, at, guess, sizes: { instances = 1, autoscaling } = {} } = component;
     const isGuess = guess !== undefined;
     return [
       {
@@ -36,6 +36,7 @@ export function describeImport(
         ...(caption && { caption }),
         ...(at && { at }),
         ...(instances > 1 && { instances }),
+        ...(autoscaling && autoscaling.max > autoscaling.min && { autoscaling }),
         isGuess,
       },
     ];

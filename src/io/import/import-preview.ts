@@ -25,6 +25,7 @@ export interface FoundComponent {
   readonly at?: SourceLocation;
   /** Set if the source states more than one. */
   readonly instances?: number;
+  readonly autoscaling?: { readonly min: number; readonly max: number };
   /** True if the component is a kept guess, which the guessed list shows instead. */
   readonly isGuess: boolean;
 }

@@ -7,7 +7,7 @@ import type { ChoiceRow, ImportPreview, PreviewRow } from "./import-preview.ts";
 
 /** Returns the preview as a few lines of text, with at most `maxRows` rows for each list. */
 export function summarizeImport(
-  { graph, formats }: ImportSource,
+  { graph, formats, files }: ImportSource,
   preview: ImportPreview,
   { edges }: Design,
   maxRows: number,
@@ -15,7 +15,7 @@ export function summarizeImport(
 ): string[] {
   const { found, componentCount, declaredConnectionCount, guessed, skipped, changes } = preview;
   const list = (label: string, rows: readonly PreviewRow[]): readonly string[] => [
-    ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row)}`),
+    ...rows.slice(0, maxRows).map((row) => `  ${label}: ${formatRow(row, files.length > 1)}`),
     ...(rows.length > maxRows ? [`  ${label}: ${rows.length - maxRows} more (plimsoll convert lists all)`] : []),
   ];
   const titles = formats.map(({ title }) => title).join(", ");
@@ -52,7 +52,7 @@ export function formatReach({ reached, total }: Coverage): string {
   return `Traffic reaches ${reached} of ${formatQuantity(total, "component")}`;
 }
 
-function formatRow(row: PreviewRow | ChoiceRow): string {
-  const line = row.at === undefined ? "" : `, line ${row.at.line}`;
+function formatRow(row: PreviewRow | ChoiceRow, namesFile: boolean): string {
+  const line = row.at === undefined ? "" : `, ${namesFile ? `${row.at.file}:` : "line "}${row.at.line}`;
   return `${row.title}${"selected" in row ? `: ${row.selected}` : ""} (${row.reason}${line})`;
 }

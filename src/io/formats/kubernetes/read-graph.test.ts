@@ -259,3 +259,9 @@ test("workloads with a missing Secret share the unused database", () => {
   const { calls } = read(workload("a", hidden), workload("b", hidden), workload("c"), ...stores);
   expect(calls).toEqual(["a -> postgres?", "a -> redis", "b -> postgres?", "b -> redis"]);
 });
+
+test("ignores an envFrom name outside its reference", () => {
+  const config = resource("ConfigMap", "urls", { data: { URL: "http://b" } });
+  const caller = workload("a", { envFrom: [{ configMapRef: null, name: "urls" }] });
+  expect(read(caller, config, workload("b"), service("b")).calls).not.toContain("a -> b");
+});

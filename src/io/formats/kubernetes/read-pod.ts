@@ -74,10 +74,9 @@ function expand(text: string, variables: ReadonlyMap<string, Variable> | undefin
     .slice(0, maxValueLength);
 }
 
-/** Also accepts a name that's indented one level too little, because it can mean nothing else. */
 function findEnvSource(source: YamlNode, namespace: string, manifests: Manifests): Resource | undefined {
   const [kind, key] = source.fields?.has("secretRef") ? ["Secret", "secretRef"] : ["ConfigMap", "configMapRef"];
-  return manifests.find(kind, namespace, textAt(source, key, "name") ?? textAt(source, "name"));
+  return manifests.find(kind, namespace, textAt(source, key, "name"));
 }
 
 function readVariables(container: YamlNode, namespace: string, manifests: Manifests): Map<string, Variable> {

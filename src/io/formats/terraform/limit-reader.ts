@@ -1,4 +1,5 @@
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
+import type { UnreadLimit } from "#src/io/import/imported-graph.ts";
 import { asNumber } from "#src/io/import/json-source.ts";
 import { parseBytes, parseCores, parseDurationMs } from "../workloads/quantities.ts";
 import type { Attribute, Resource } from "./resource.ts";
@@ -49,6 +50,7 @@ export function providerDefault({ type }: Resource, path: string): string | unde
 export class LimitReader {
   readonly resources: readonly Resource[];
   readonly used: Set<Attribute>;
+  readonly overridden: UnreadLimit[] = [];
 
   constructor(resources: readonly Resource[], used: Set<Attribute>) {
     this.resources = resources;

@@ -174,3 +174,14 @@ it.each([
   const { components } = readOrThrow(readGraph, JSON.stringify(state(resources)));
   expect(components.find(({ name }) => name === "it")?.entryPoint).toBe(expected);
 });
+
+it("lists a reserved concurrency that an event source's limit replaces", () => {
+  const mapping = { function_name: id("it"), event_source_arn: id("q"), scaling_config: [{ maximum_concurrency: 3 }] };
+  expect(
+    importState({
+      "aws_lambda_function.it": { reserved_concurrent_executions: 7 },
+      "aws_sqs_queue.q": {},
+      "aws_lambda_event_source_mapping.m": mapping,
+    }),
+  ).toMatchObject({ settings: { reservedConcurrency: 3 }, skipped: ["it: reserved_concurrent_executions"] });
+});

@@ -1,5 +1,5 @@
 import type { JsonValue, Settings } from "#src/core/design/document.ts";
-import { definedFields, sumBy } from "#src/core/util/collections.ts";
+import { ascending, definedFields, sumBy } from "#src/core/util/collections.ts";
 import { type LimitReader, mebibyte } from "./limit-reader.ts";
 import { readRedisNodes } from "./read-sizes.ts";
 import { numberOf } from "./resource.ts";
@@ -85,8 +85,12 @@ function unitsOfType(type: string, read: LimitReader, callers: number): Units {
         "reserved_concurrent_executions",
         ...(callers === 1 ? ["scaling_config.maximum_concurrency"] : []),
       ];
+      const [lowest, higher] = paths
+        .filter((path) => read.number(path))
+        .sort(ascending((path) => read.number(path) ?? 0));
+      if (higher) read.overridden.push({ attribute: higher, reason: `${lowest} limits the function first` });
       return {
-        reservedConcurrency: paths.flatMap((path) => read.number(path) ?? []).sort((a, b) => a - b)[0],
+        reservedConcurrency: lowest && read.number(lowest),
         provisionedConcurrency: read.number("provisioned_concurrent_executions"),
         runtime,
         ...(read.text("architectures") === "arm64" && { architecture: "arm" }),

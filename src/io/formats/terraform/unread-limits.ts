@@ -20,7 +20,8 @@ function isSizingPath(path: string): boolean {
 const sizeValue = /^(?:[\d.]*[1-9][\d.]* ?[a-z]{0,4}|db\.\w+|(?!i-)[a-z][\w.-]*\d[\w.-]*)$/i;
 
 /** Lists the sizing attributes that no reader used, except those with default values. Each is listed only once. */
-export function withUnreadLimits(component: ImportedComponent, { resources, used }: LimitReader): ImportedComponent {
+export function withUnreadLimits(component: ImportedComponent, read: LimitReader): ImportedComponent {
+  const { resources, used, overridden } = read;
   const unread = resources.flatMap((resource) => {
     const unused = [...attributesOf(resource).values()].flat().flatMap((attribute) => {
       const { path, value, isSensitive } = attribute;
@@ -37,5 +38,5 @@ export function withUnreadLimits(component: ImportedComponent, { resources, used
       .filter(({ path }) => isSizingPath(path) && (isCounted || !/^(?:count|for_each)$/.test(path)))
       .map(({ path, reason }) => ({ attribute: path, ...definedFields({ reason, at: resource.at }) }));
   });
-  return { ...component, unread: [...unread, ...(component.unread ?? [])] };
+  return { ...component, unread: [...unread, ...overridden, ...(component.unread ?? [])] };
 }

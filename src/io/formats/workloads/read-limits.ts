@@ -150,9 +150,19 @@ function readSettings({ kind, workload }: Member, options: WorkloadOptions): Set
   // Outside a server line, HAProxy's maxconn limits the clients.
   const applies = ({ key, parent }: Option): boolean =>
     key === "maxconn" ? /server/.test(parent?.key ?? "") : key !== "limit_req_zone" || limitsAllPaths;
+  const servers = options
+    .find(/^server$/)
+    .filter(({ parent }) => /^(?:upstream|backend|listen)$/.test(parent?.key ?? ""));
   for (const [, setting, keys, parse] of settingRules.filter(([kinds]) => kinds.test(kind))) {
     const configured = options.find(keys).filter(applies);
-    if (proxies.test(kind) && unique(configured.map(({ text }) => text)).length > 1) {
+    const limited = new Set(
+      configured.map(({ parent }) => (parent?.key === "default_server" ? parent.parent : parent)),
+    );
+    const isPartial =
+      setting === "maxConnectionsPerInstance" &&
+      ![...limited].some((block) => block?.key === "defaults") &&
+      servers.some((server) => !limited.has(server) && !limited.has(server.parent));
+    if (proxies.test(kind) && (isPartial || unique(configured.map(({ text }) => text)).length > 1)) {
       options.reject(configured, "The value differs between targets");
       continue;
     }
