@@ -1,21 +1,27 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose variables have the same syntax.
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { redactSource } from "#src/io/import/redact-source.ts";
+import { summarizeImport } from "#src/io/import/summarize-import.ts";
 import { openFiles } from "#src/io/open-file.ts";
 import { listFixtures, readFixture, referenceOutputs } from "#tests/support/io/reference-outputs.ts";
 import { analyze, readDesign } from "./api.ts";
 
 type Files = Readonly<Record<string, string>>;
 
-function open(files: Files, { isFromFolder = true, profiles = [] as string[] } = {}) {
+function open(
+  files: Files,
+  { isFromFolder = true, profiles = [] as string[], current = undefined as Design | undefined } = {},
+) {
   const inputs = Object.entries(files).map(([path, text]) => ({ path, bytes: Buffer.from(text), isFromFolder }));
-  const opened = openFiles(inputs, { kinds: kindDirectory, profiles });
+  const opened = openFiles(inputs, { kinds: kindDirectory, profiles, current });
   if (!opened.ok || opened.value.imported === undefined) throw new Error(JSON.stringify(opened));
   const { design, imported } = opened.value;
   const { graph } = imported.source;
   return {
     ...imported,
+    design,
     graph,
     nodes: Object.fromEntries([...design.nodes].map(([id, { settings }]) => [id, settings])),
     calls: Object.fromEntries([...design.edges.values()].map(({ target, settings }) => [target, settings])),
@@ -279,5 +285,38 @@ describe("proxies", () => {
       calls: { green: { weight: 0 } },
       unread: ["edge maxconn"],
     });
+  });
+});
+
+describe("a project with several files", () => {
+  const compose = (extra: string) =>
+    project(
+      "edge: {image: nginx, volumes: ['./nginx.conf:/etc/nginx/nginx.conf']}",
+      `web: {image: x/web, command: gunicorn -w $W a, environment: [A=$A], ${extra}}`,
+      "next: {image: x/next}",
+    );
+  const config =
+    "upstream a { server web weight=3 max_conns=20; server next; }\nproxy_read_timeout 9s; proxy_pass http://a;";
+  const files = { ...compose("cpus: 2"), ".env": "W=3\nA=http://next", "nginx.conf": config };
+
+  test("an update keeps what came from absent files, and follows them when they return", () => {
+    const first = open(files);
+    const update = (current: Design) => open(compose("cpus: 2, scale: 5"), { current });
+    const { nodes, design, preview } = update(update(first.design).design);
+    expect(nodes).toEqual({ ...first.nodes, web: { ...first.nodes["web"], instances: 5 } });
+    expect(design.edges).toEqual(first.design.edges);
+    expect(JSON.stringify(preview.warnings)).toContain("lacks .env and nginx.conf");
+    const last = open({ ...files, ".env": "W=6" }, { current: design });
+    expect([last.nodes["web"]?.["concurrency"], last.design.edges.has("web-to-next")]).toEqual([6, false]);
+  });
+
+  test("an update removes a setting if the same files were always absent", () => {
+    expect(open(compose(""), { current: open(compose("cpus: 2")).design }).nodes["web"]).not.toHaveProperty("cpuLimit");
+  });
+
+  test("lists one server's connection limit with its file", () => {
+    const { source, preview, design, nodes } = open(files);
+    expect(nodes["edge"]).not.toHaveProperty("maxConnectionsPerInstance");
+    expect(summarizeImport(source, preview, design, 9).join()).toMatch(/max_conns \(.*, nginx.conf:1\)/);
   });
 });

@@ -41,7 +41,11 @@ const handlers: Handlers = {
     // A file that's chosen on its own has no folder, so only its name can match a reference to it.
     const readNearby = (path: string) =>
       inputs.find((input) => input.isFromFolder !== true && input.path === baseName(path))?.bytes;
-    for (const outcome of await readFilesOnDemand(inputs, { ...options, readNearby })) {
+    for (const outcome of await readFilesOnDemand(inputs, {
+      ...options,
+      readNearby,
+      current: openDesign ?? undefined,
+    })) {
       if (outcome.type === "graph") {
         lastSource = outcome.source;
         outcomes.push({ type: "graph", summary: (await loadPreview()).summarizeSource(outcome.source, openDesign) });

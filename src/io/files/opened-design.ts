@@ -7,8 +7,6 @@ import type { ImportChoices, ImportPreview } from "../import/import-preview.ts";
 import type { ReadContext, ReadOutcome } from "./read-files.ts";
 
 export interface OpenOptions extends ImportChoices, Omit<ReadContext, "readersOf"> {
-  /** The design to update, instead of building a new one. */
-  readonly current?: Design;
   readonly kinds?: KindDirectory;
 }
 

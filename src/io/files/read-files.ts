@@ -19,6 +19,7 @@ import type {
 import type { ImportedGraph } from "../import/imported-graph.ts";
 import { describeMissingPage, findPage, rankEnvironment } from "../import/pages.ts";
 import { baseName, folderOf } from "../import/paths.ts";
+import { parseOrigin } from "../import/provenance.ts";
 import { withoutCredentials } from "../import/remove-credentials.ts";
 import { findNearMiss } from "./explain-unsupported.ts";
 import { type IdentifiedFile, identifyFile, reject } from "./identify-file.ts";
@@ -41,6 +42,8 @@ export interface Readers {
 
 export interface ReadContext extends ReadOptions {
   readonly readersOf: (format: ReadableFormat) => Readers;
+  /** The design to update. The page that it came from is the default. */
+  readonly current?: Design | undefined;
   /** Reads a referenced file that the user didn't provide. */
   readonly readNearby?: (path: string) => Uint8Array | undefined;
 }
@@ -93,7 +96,7 @@ function toOutcome({ path, source, notes, isLoadTest }: IdentifiedFile, result: 
 function readGraphs(
   byFormat: ReadonlyMap<ReadableFormat, readonly IdentifiedFile[]>,
   all: readonly IdentifiedFile[],
-  { readersOf, readNearby, page, pageName, profiles = [] }: ReadContext,
+  { readersOf, readNearby, current, page, pageName, profiles = [] }: ReadContext,
 ): ReadOutcome {
   const provided = new Map(all.map(({ path, source }) => [path, source ?? undefined]));
   const used = new Set([...byFormat.values()].flat().flatMap(({ source }) => source ?? []));
@@ -111,11 +114,9 @@ function readGraphs(
   for (const [format, identified] of byFormat) {
     const [first, ...others] = identified.flatMap(({ source }) => source ?? []);
     if (first === undefined) continue;
-    const result = (graphs.length === 0 ? readNamedPage : readSafely)(readersOf(format).readGraph, {
-      ...options,
-      files: [first, ...others],
-      findFile,
-    });
+    const input: ReadInput = { ...options, files: [first, ...others], findFile };
+    const { readGraph } = readersOf(format);
+    const result = graphs.length === 0 ? readNamedPage(readGraph, input, current) : readSafely(readGraph, input);
     if (!result.ok) {
       const { message, at } = result.problem;
       const expected = `a valid ${format.title} file`;
@@ -164,13 +165,19 @@ function nearMissOf({ path, source, format }: IdentifiedFile): ReturnType<typeof
   return findNearMiss(/^apiVersion:/m.test(text) ? text : text.replaceAll("{{", ""));
 }
 
-function readNamedPage(readGraph: GraphReader | undefined, input: ReadInput): GraphResult {
+function readNamedPage(readGraph: GraphReader | undefined, input: ReadInput, current?: Design): GraphResult {
   const result = readSafely(readGraph, input);
-  if (!result.ok || input.pageName === undefined) return result;
+  if (!result.ok || input.page !== undefined) return result;
   const { names = [], selected } = result.value.pages ?? {};
-  const page = findPage(names, input.pageName);
-  if (page < 0) return fail({ message: describeMissingPage(names, input.pageName) });
-  return page === selected ? result : readSafely(readGraph, { ...input, page });
+  const earlier = [...(current?.nodes.values() ?? [])].flatMap(({ imported }) => imported?.["page"] ?? []).map(String);
+  const name = input.pageName ?? earlier.find((each) => findPage(names, each) >= 0);
+  if (name === undefined) return result;
+  const page = findPage(names, name);
+  if (page < 0) return fail({ message: describeMissingPage(names, name) });
+  const named = page === selected ? result : readSafely(readGraph, { ...input, page });
+  // An unrelated design can have come from a page with the same name.
+  const keys = new Set([...(current?.nodes.values() ?? [])].map((node) => parseOrigin(node)?.key));
+  return input.pageName || !named.ok || named.value.components.some(({ key }) => keys.has(key)) ? named : result;
 }
 
 /** Extreme nesting can overflow a parser's stack. The exception's message is dropped, because it can quote a secret. */

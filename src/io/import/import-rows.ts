@@ -1,3 +1,4 @@
+import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { groupBy, unique } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
@@ -14,6 +15,8 @@ export class ImportRows {
   readonly declinedIds = new Set<string>();
   /** Starts each row's ID, because the graphs of two formats can use the same keys. */
   prefix = "";
+  /** The inputs that this import lacks, and that an earlier one may have read. */
+  lostInputs: readonly string[] = [];
   readonly #warnings: ImportWarning[] = [];
   readonly #truncations = new Set<string>();
   readonly #answers: ReadonlyMap<string, boolean | string>;
@@ -49,6 +52,14 @@ export class ImportRows {
     const answered = { ...this.offer(row, isOnByDefault), change: row.change };
     this.changes.push(answered);
     return answered.isOn;
+  }
+
+  /** Adds the removal of a setting or connection. It's off by default if a missing input could explain it. */
+  remove(row: Omit<ChangeRow, "type" | "isOn">, isOnByDefault: boolean): boolean {
+    if (this.lostInputs.length === 0) return this.change(row, isOnByDefault);
+    const names = formatNameList(this.lostInputs);
+    this.warn({ message: `This update lacks ${names}, so it doesn't remove settings or connections by default.` });
+    return this.change({ ...row, reason: `${row.reason}. A missing file might be the cause` }, false);
   }
 
   /** Adds a guess with alternatives, and returns the index of the selected option. */

@@ -192,6 +192,8 @@ export interface ImportedGraph {
   readonly sequence?: ImportedSequence;
   readonly notes?: readonly ImportedNote[];
   readonly warnings: readonly ImportWarning[];
+  /** The files and other inputs that the source refers to and that weren't provided, such as ".env". */
+  readonly missingInputs?: readonly string[];
   /** Set if the source has several pages, diagrams, or views. `ReadOptions.page` selects another one. */
   readonly pages?: { readonly names: readonly string[]; readonly selected: number };
 }

@@ -47,7 +47,8 @@ export function mergeEdges(
       const reason = wasRemoved ? "You left it out earlier" : (guess ?? (evidence ? `From ${evidence}` : "Connection"));
       // The row of a new component covers its connections.
       const isCovered = source === undefined || target === undefined;
-      if (!isCovered && !rows.change({ ...row, id: `add:${row.id}`, change: "added", reason }, !wasRemoved)) continue;
+      const isOn = !wasRemoved && (guess === undefined || rows.lostInputs.length === 0);
+      if (!isCovered && !rows.change({ ...row, id: `add:${row.id}`, change: "added", reason }, isOn)) continue;
       edges.set(id, { ...edge, id, ...provenance });
     } else if (isMeasured) {
       const { guessed: _, ranges: __, drawnOnly: ___, ...bare } = mine;
@@ -61,8 +62,11 @@ export function mergeEdges(
       });
     } else {
       const base = isOwn(mine) ? importedFactsOf(mine) : null;
-      const changed = mergeFacts(mine, edge, { base, row, rows, repair: (item) => item });
-      edges.set(id, base !== null || mine.from === undefined ? { ...changed, ...provenance } : changed);
+      const { merged: changed, facts } = mergeFacts(mine, edge, { base, row, rows, repair: (item) => item });
+      edges.set(
+        id,
+        base !== null || mine.from === undefined ? { ...changed, ...provenance, imported: facts } : changed,
+      );
     }
     links.set(id, link);
   }
@@ -78,9 +82,9 @@ export function mergeEdges(
     if (isUsers || builtKeys.has(parseOrigin(edge)?.key ?? "")) return [];
     const isEdited = routedIds.has(id) || edge.ranges !== undefined || !sameJson(factsOf(edge), importedFactsOf(edge));
     const reason = `No longer in the source${isEdited ? ", but you changed it" : ""}`;
-    if (rows.change({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason, edgeId: id }, !isEdited))
+    if (rows.remove({ id: `remove:${id}`, change: "removed", title: titleOf(edge), reason, edgeId: id }, !isEdited))
       return [id];
-    edges.set(id, omit(edge, "imported"));
+    if (rows.lostInputs.length === 0) edges.set(id, omit(edge, "imported"));
     return [];
   });
   const removed = removeItems(merged, { ids });

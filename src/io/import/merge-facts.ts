@@ -22,34 +22,36 @@ interface MergeOptions<Record extends Item> {
 
 /**
  * Applies what the source changed since the last import. If the user changed the same value, the user's value stays
- * unless the user turns that change on.
+ * unless the user turns that change on. Also returns the facts that the next import compares with.
  */
 export function mergeFacts<Record extends Item>(
   mine: Record,
   theirs: Record,
   { base, row, rows, repair }: MergeOptions<Record>,
-): Record {
+): { readonly merged: Record; readonly facts: Settings } {
   const [own, declared] = [factsOf(mine), factsOf(theirs)];
   const keys = unique([...Object.keys(declared), ...Object.keys(base ?? {})]).filter((key) => {
     // Another source only fills in settings, and a type that's left to inference changes nothing.
     if (base === null ? importedFields.includes(key) : key === "kind" && declared[key] === undefined) return false;
     return !sameJson(declared[key], base?.[key]) && !sameJson(declared[key], own[key]);
   });
-  const isUsers = (key: string): boolean => !sameJson(own[key], base?.[key]);
+  const isLost = (key: string): boolean => rows.lostInputs.length > 0 && declared[key] === undefined;
+  const typeOf = (key: string) => (!sameJson(own[key], base?.[key]) ? "conflict" : isLost(key) ? "unset" : "change");
   let merged = mine;
-  for (const isConflict of [false, true]) {
-    const group = keys.filter((key) => isUsers(key) === isConflict);
+  for (const type of ["change", "unset", "conflict"]) {
+    const group = keys.filter((key) => typeOf(key) === type);
     const changed =
       group.length === 0 ? null : repair(group.reduce((item, key) => withFact(item, key, declared[key]), merged));
     if (changed === null) continue;
     const description = describeChanges(merged, changed, group);
-    const reason = isConflict ? `${description}, which replaces your edit` : description;
-    const id = `${isConflict ? "conflict" : "change"}:${row.id}`;
+    const reason = type === "conflict" ? `${description}, which replaces your edit` : description;
+    const change = { ...row, id: `${type}:${row.id}`, change: "changed", reason } as const;
+    const isOn = type === "change";
     // A change that has no visible effect, such as stating a default, needs no row.
-    if (description === "" ? !isConflict : rows.change({ ...row, id, change: "changed", reason }, !isConflict))
-      merged = changed;
+    if (description === "" ? isOn : rows[type === "unset" ? "remove" : "change"](change, isOn)) merged = changed;
   }
-  return merged;
+  const kept = Object.entries(base ?? {}).filter(([key]) => isLost(key) && key in factsOf(merged));
+  return { merged, facts: { ...declared, ...Object.fromEntries(kept) } };
 }
 
 function describeChanges(before: Item, after: Item, keys: readonly string[]): string {

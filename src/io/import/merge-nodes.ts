@@ -20,10 +20,22 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
   const design = { ...current, nodes };
   const knownKeys = new Set([...current.nodes.values()].filter(isOwn).flatMap(linkedKeysOf));
   const links = linkedKeys(layer);
+  const { pages, missingInputs = [] } = layer.graph;
+  const page = pages?.names[pages.selected]?.slice(0, 200);
+  // Nothing in the design came from an input that every import lacked. The first component lists those.
+  const earlier = [...matches.values()].filter(isOwn).flatMap(({ imported }) => imported?.["missing"]);
+  rows.lostInputs = missingInputs.filter((name) => earlier.length > 0 && !earlier.includes(name));
+  const missing = missingInputs.filter((name) => !rows.lostInputs.includes(name)).slice(0, 20);
+  const [listingKey] = missing.length > 0 ? built.keys() : [];
   for (const [key, { component, node: declared }] of built) {
     const node = declared.parent === undefined || nodes.has(declared.parent) ? declared : omit(declared, "parent");
     const linked = [...(links.get(key) ?? [])];
-    const provenance = { from: node.from ?? "", imported: { ...factsOf(node), ...(linked.length > 0 && { linked }) } };
+    const context = {
+      ...(linked.length > 0 && { linked }),
+      ...(page && { page }),
+      ...(key === listingKey && { missing }),
+    };
+    const provenance = (facts = factsOf(node)) => ({ from: node.from ?? "", imported: { ...facts, ...context } });
     const mine = matches.get(key);
     const row = {
       id: key,
@@ -35,14 +47,15 @@ export function mergeNodes(layer: Layer, built: ReadonlyMap<string, BuiltNode>, 
       const wasRemoved = knownKeys.has(key) && component.skipped === undefined;
       const reason = wasRemoved ? "You left it out earlier" : (component.guess ?? catalog.get(node.kind)?.title ?? "");
       if (rows.change({ ...row, id: `add:${key}`, change: "added", reason }, !wasRemoved))
-        nodes.set(node.id, { ...node, ...provenance });
+        nodes.set(node.id, { ...node, ...provenance() });
       continue;
     }
     const base = isOwn(mine) && (!isMeasured || parseOrigin(mine)?.key === key) ? importedFactsOf(mine) : null;
-    const merged = mergeFacts(mine, node, { base, row, rows, repair: (changed) => repairNode(changed, mine, design) });
+    const repair = (changed: DesignNode) => repairNode(changed, mine, design);
+    const { merged, facts } = mergeFacts(mine, node, { base, row, rows, repair });
     // Traces only measure a component, and another file's component keeps following that file.
     const follows = base !== null || (mine.from === undefined && !isMeasured);
-    nodes.set(mine.id, follows ? { ...merged, ...provenance } : merged);
+    nodes.set(mine.id, follows ? { ...merged, ...provenance(facts) } : merged);
   }
   return isMeasured ? design : removeMissing(design, built, layer, isOwn);
 }

@@ -29,7 +29,7 @@ export function factsOf(item: Item): Settings {
 
 /** Returns the facts as the source last set them. */
 export function importedFactsOf({ imported = {} }: Provenance): Settings {
-  const { linked: _, ...facts } = imported;
+  const { linked: _, page: __, missing: ___, ...facts } = imported;
   return facts;
 }
 

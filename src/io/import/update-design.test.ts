@@ -108,3 +108,11 @@ test("traces merge with a deployment in one import", () => {
   expect(listEdges(design)).toEqual(["booking > db", "clients > booking"]);
   expect(design.nodes.get("booking")?.settings).toMatchObject({ instances: 3, latencyMs: 42 });
 });
+
+test("doesn't guess a connection because a file is missing", () => {
+  const graph = {
+    ...graphOf({ api: api(2), db: {}, cache: {} }, ["cache > db", { guess: "Unused" }]),
+    missingInputs: [".env"],
+  };
+  expect(listEdges(importGraph(graph, {}, imported).design)).toEqual(listEdges(imported));
+});

@@ -28,6 +28,8 @@ export class ProjectLoader {
   readonly warnings: ImportWarning[] = [];
   /** The paths of the files that other files include or extend. */
   readonly referenced = new Set<string>();
+  /** The names of the files that the project refers to and that weren't provided. */
+  readonly missing = new Set<string>();
   readonly #findFile: ReadInput["findFile"];
   readonly budget = new ReadBudget();
   readonly #documents = new Map<string, readonly YamlNode[]>();
@@ -62,6 +64,7 @@ export class ProjectLoader {
     isRequired: boolean,
   ): Environment | undefined {
     const exact = this.find(path, at);
+    if (exact === undefined && path !== ".env") this.addMissing(path);
     const file = exact ?? ["example", "sample", "template"].flatMap((end) => this.find(`${path}.${end}`, at) ?? [])[0];
     if (file === undefined) {
       if (isRequired) this.warnMissing(path, at, "connections");
@@ -162,7 +165,12 @@ export class ProjectLoader {
     return file;
   }
 
+  addMissing(path: string): void {
+    if (isRelativePath(path)) this.missing.add(baseName(path).slice(0, 100) || "a folder");
+  }
+
   warnMissing(path: string, at: SourceLocation, content: string): void {
+    this.addMissing(path);
     // The URL of a remote file can contain a token.
     const name = path.includes(":") ? "A remote file" : path.slice(0, 200);
     this.warnings.push({ message: `${name} wasn't provided, so some ${content} might be missing. Import it too.`, at });
@@ -194,6 +202,7 @@ export class ProjectLoader {
       };
     if (text === undefined || !text.includes("$")) return node;
     const result = interpolate(text, (name) => environment.get(name)?.text);
+    if (![...this.#envFiles.keys()].some((path) => baseName(path) === ".env")) this.addMissing(".env");
     this.budget.spend(0, result.text.length, at);
     return { ...(result.isUnset && { tag: unsetTag }), ...node, text: result.text };
   }

@@ -68,6 +68,7 @@ function readProject(input: ReadInput): ImportedGraph {
   const merged = `These files were merged, and later ones override earlier ones: ${files.map(({ path }) => path).join(", ")}.`;
   return {
     ...addExported({ components: [...groups, ...components], connections }, root),
+    missingInputs: [...loader.missing],
     warnings: [
       ...(others.length > 1 ? [{ message: merged }] : []),
       ...loader.warnings,

@@ -90,6 +90,7 @@ function readStage(service: YamlNode, { loader }: Project): BuildStage | undefin
   if (build === undefined) return undefined;
   const { text: context = ".", at } = nodeAt(build, "context") ?? build;
   const file = loader.find(`${context}/${textAt(build, "dockerfile") ?? "Dockerfile"}`, at);
+  if (!file && !nodeAt(build, "dockerfile_inline")) loader.addMissing("Dockerfile");
   const text = (textAt(build, "dockerfile_inline") ?? file?.text ?? "").slice(0, 50_000);
   loader.budget.spend(0, 5 * text.length, at);
   return parseDockerfile(text, textAt(build, "target"));
@@ -125,6 +126,7 @@ const proxyConfigTargets =
 function readConfigs(service: YamlNode, { root, loader }: Project, copies = ""): SourceText[] {
   const readPath = (path: string | undefined, { at }: YamlNode, target = ""): SourceText[] => {
     if (path === undefined) return [];
+    if (configFile.test(path) && !loader.find(path, at)) loader.addMissing(path);
     const paths = configFile.test(path) ? [path] : usualConfigs.map((name) => `${path}/${name}`);
     return unique(proxyConfigTargets.test(target) ? [path, ...paths] : paths)
       .flatMap((candidate) => loader.find(candidate, at) ?? [])

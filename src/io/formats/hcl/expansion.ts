@@ -66,6 +66,7 @@ function memoize(compute: Lookup): Lookup {
 /** The resources of an environment. A reference in their values is an index into `instances`. */
 export class Expansion {
   readonly instances: Instance[] = [];
+  readonly missingInputs = new Set<string>();
   readonly skippedModules = new Map<string, ImportedComponent>();
   readonly warnings: ImportWarning[] = [];
   private readonly project: Project;
@@ -107,6 +108,7 @@ export class Expansion {
           addWarning(this.warnings, {
             message: "The source refers to blocks that it doesn't declare. Import its whole folder.",
           });
+        this.missingInputs.add("other .tf files");
         return unknown(`${address.replace(/^(var|local)\w+/, "$1").slice(0, 100)} isn't declared`);
       }
       const read = (attribute: string): Value => this.evaluator.evaluate(block.attributes.get(attribute), scope);
@@ -119,6 +121,7 @@ export class Expansion {
       let value = block.type === "output" ? read("value") : call.inputOf(name);
       if (value === undefined || (value === null && read("nullable") === false))
         value = block.attributes.has("default") ? read("default") : unknown(`${label} has no value`);
+      if (value === unknown(`${label} has no value`)) this.missingInputs.add(label);
       this.evaluator.charge(value);
       // A sensitive value is dropped here, so nothing that's computed from it can contain it.
       if (value !== null && (isTrue(read("sensitive")) || isTrue(read("ephemeral"))))
@@ -222,6 +225,7 @@ export class Expansion {
     const gap = unknown(`It comes from module.${name.slice(0, 100)}`);
     const inputs = (): Fields => new Map([...this.evaluator.fieldsOf(block, scope), ...gaps]);
     const skip = (skipped: string): Value => {
+      if (folder !== undefined) this.missingInputs.add(key.slice(0, 100));
       this.skippedModules.set(key, { key, name: key, skipped, at });
       // A helper module, such as one that builds a container definition, passes its inputs on.
       return memoize((output) => gap + (/json|definition|rendered/.test(output) ? marksOf(inputs()) : ""));

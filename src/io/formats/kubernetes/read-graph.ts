@@ -56,6 +56,9 @@ function readCluster(input: ReadInput): ImportedGraph {
     connections,
     ...(pages && { pages }),
     warnings: [...warnings, ...manifests.warnings, ...warnMissingConfigMaps(deployed, manifests)],
+    missingInputs: deployed.flatMap(({ workload }) =>
+      workload.lacksVariables ? `the variables of ${workload.name}` : [],
+    ),
   };
 }
 

@@ -168,3 +168,14 @@ test("a damaged overlay gives manifests or an error in one of its files", () => 
     { numRuns: 25, seed: 1 },
   );
 });
+
+test("an update defaults to the page that the design came from", () => {
+  const files = Object.entries(shop).map(([path, text]) => ({ path, bytes: Buffer.from(text), isFromFolder: true }));
+  const open = (options: Parameters<typeof openFiles>[1]) => {
+    const opened = openFiles(files, options);
+    return opened.ok ? opened.value : undefined;
+  };
+  const current = open({ pageName: "staging" })?.design;
+  expect(open({ current })?.imported?.preview.changes).toEqual([]);
+  expect(open({ current, pageName: "production" })?.design.nodes.has("prod-api")).toBe(true);
+});
