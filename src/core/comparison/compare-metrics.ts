@@ -75,6 +75,7 @@ function compare(
     ...labels,
     before: previous,
     after: current,
+    digits,
     ...compareValues(previous, current, unit, digits),
   };
 }

@@ -44,11 +44,12 @@ export function buildComparisonHeadline(
     return { summary: describeOtherEffects(metrics, cost), detail: `Max throughput: ${previous}.` };
   const detail = `Previous max throughput: ${previous}.`;
   // Cost is irrelevant if the design can't handle its peak load.
-  if (isBelowPeak(after))
-    return {
-      summary: isBelowPeak(before) ? "Still cannot handle peak load" : "Cannot handle peak load anymore",
-      detail,
-    };
+  if (isBelowPeak(after)) {
+    if (!isBelowPeak(before)) return { summary: "Cannot handle peak load anymore", detail };
+    const trend = maxThroughput.verdict === "worse" ? "Worse: max throughput falls" : "Max throughput rises";
+    const current = `${withNoun(maxThroughput.after.text)} (${maxThroughput.difference})`;
+    return { summary: `${trend} to ${current}, still below peak load`, detail };
+  }
   return { summary: `${describeMaxThroughput(maxThroughput)}${formatCostSuffix(cost)}`, detail };
 }
 

@@ -90,6 +90,16 @@ test.each([
   expect(changedIds.filter((id) => id.endsWith("B"))).toEqual([]);
 });
 
+test("doesn't report a risk as new or resolved if only its share of the error budget changes", () => {
+  const state = evaluate({ cacheA: { instances: 1 } }, [], ["client api", "api cache"]);
+  const withShare = (budgetShare: number): EvaluatedState => {
+    const risks = state.report.risks.map((risk) => (risk.rule === "cache.down" ? { ...risk, budgetShare } : risk));
+    return { ...state, report: { ...state.report, risks } };
+  };
+  expect(diffFindings(withShare(0.013), withShare(0.003), catalog)?.went).toEqual([]);
+  expect(diffFindings(withShare(0.003), withShare(0.013), catalog)?.came).toEqual([]);
+});
+
 test("reports no new or resolved risks if nothing changed", () => {
   const diff = diffFindings(baseline, evaluate(), catalog);
   expect(diff && summarizeFindingDiff(diff)).toMatch(/^No new or resolved risks; \d+ unchanged\.$/);

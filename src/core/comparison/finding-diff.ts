@@ -59,8 +59,8 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     ? openRisks(after.report.risks).filter((risk) => !risk.waitsForReview || usesWholeBudget(risk))
     : current;
   const [added, resolved] = [
-    openRisks(risksMissingFrom(previous, current)),
-    openRisks(risksMissingFrom(remaining, previous)),
+    openRisks(risksMissingFrom(previous, current)).filter((risk) => !isListedIn(before, risk)),
+    openRisks(risksMissingFrom(remaining, previous)).filter((risk) => !isListedIn(after, risk)),
   ];
   const unchangedCount = current.length - added.length;
   if (added.length + resolved.length === 0) return { came: [], went: [], masked: [], unchangedCount };
@@ -79,6 +79,14 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     masked: resolved.filter(isMasked),
     unchangedCount,
   };
+}
+
+/** A risk can cross the threshold for comparison while its entry in the risk list stays the same. */
+function isListedIn({ report }: EvaluatedState, risk: Risk): boolean {
+  const alike = openRisks(report.risks).filter(
+    ({ severity, waitsForReview }) => severity === risk.severity && waitsForReview === risk.waitsForReview,
+  );
+  return risksMissingFrom(alike, [risk]).length === 0;
 }
 
 const usesWholeBudget = ({ budgetShare }: Risk): boolean => budgetShare >= severityLimits.critical;

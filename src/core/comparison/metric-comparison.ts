@@ -21,6 +21,8 @@ export interface MetricComparison {
   readonly note: string | null;
   readonly before: ComparedValue;
   readonly after: ComparedValue;
+  /** Significant digits of both values. */
+  readonly digits: number;
   /** For example, "39 ms faster". A dash if either value is missing. */
   readonly difference: string;
   readonly verdict: "better" | "worse" | "same" | "unknown";

@@ -20,6 +20,24 @@ function withCapacity(capacityPerSecond: number) {
   });
 }
 
+function withoutSlo(capacityPerSecond: number) {
+  const journeys = new Map([["j", { id: "j", source: "user", ratePerSecond: 1000 }]]);
+  const context = contextOf({ ...withCapacity(capacityPerSecond).design, journeys });
+  return { ...context, report: { ...context.report, limitDigits: 2 } };
+}
+
+test("the headline gives the direction of a change to an overloaded design", () => {
+  const [low, lower] = [withoutSlo(600), withoutSlo(300)];
+  expect(markdownOf(buildComparison(low, lower, "").blocks)).toMatch(/Worse: .* to 300\sreq\/s \(50% less\)/);
+  expect(markdownOf(buildComparison(lower, low, "").blocks)).toMatch(/rises to 600\sreq\/s.*still below peak/);
+  expect(isRegression(low, lower)).toBe(false);
+});
+
+test("the verdicts and the table round max throughput alike", () => {
+  const markdown = markdownOf(buildComparison(withoutSlo(3125), withoutSlo(3165), "").blocks);
+  expect(markdown).toMatch(/Before:.*3,120\sreq.*After:.*3,160\sreq.*3,120\/s.*3,160\/s/s);
+});
+
 test("a comparison reports only what changed, and detects a regression", () => {
   const [fast, slow] = [withCapacity(110), withCapacity(12)];
   const markdown = markdownOf(buildComparison(fast, slow, "").blocks);

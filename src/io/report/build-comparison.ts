@@ -3,6 +3,7 @@ import { diffFindings, type FindingChange, summarizeFindingDiff } from "#src/cor
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { type Blocks, heading, lead, list, type ReportDocument, strong, table, text } from "./document.ts";
 import type { ReportContext } from "./report-context.ts";
 import { buildReportDiagram } from "./report-diagram.ts";
@@ -19,7 +20,11 @@ export interface ComparisonScope {
 /** Builds a report of the differences between two versions of a design. */
 export function buildComparison(before: Side, after: Side, writtenOn: string, scope?: ComparisonScope): ReportDocument {
   const { headline, metrics, changes } = compareDesigns({ before, after, catalog: after.catalog });
-  const [verdictBefore, verdictAfter] = [verdictOf(before), verdictOf(after)];
+  // A small change in max throughput gets an extra digit in the table, and the verdicts must match it.
+  const digits = itemById(metrics, "carries")?.digits;
+  const formatVerdict = ({ design, report }: Side): string =>
+    verdictOf({ design, report: { ...report, limitDigits: digits ?? report.limitDigits } });
+  const [verdictBefore, verdictAfter] = [formatVerdict(before), formatVerdict(after)];
   const title = `${after.design.name}${scope?.name ? ` (${scope.name})` : ""}: change impact`;
   const { name: subject = "the imported files", notes = [] } = scope ?? {};
   const summary = notes.length > 0 && changes.length === 0 ? `Nothing changed in ${subject}` : headline.summary;
