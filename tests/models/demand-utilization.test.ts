@@ -52,6 +52,14 @@ describe("displayed utilization", () => {
     expect(shown["stripe"]).toMatch(/^480%/);
   });
 
+  it("compares an assumed capacity with demand if little traffic gets through", () => {
+    const { analysis } = analyzeSketch("users 5000/s -> api x1 -> orders service x1", {
+      api: { capacityPerSecond: 100 },
+    });
+    const impacts = fullReportAt(analysis, catalog, 1).risks.map(({ impact }) => impact);
+    expect(impacts.join()).toMatch(/Demand exceeds that capacity by 3,000 req\/s\. Only 100 req\/s reach it/);
+  });
+
   it("excludes the requests that an upstream rate limit rejects", () => {
     const { shown } = analyzeSketch("users writes 5000/s -> gateway -> api -> database", {
       database,

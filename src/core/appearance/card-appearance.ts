@@ -101,7 +101,9 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
-  const throughput = throughputMetric(metrics.arrivalsPerSecond, facts.rateNoun);
+  // Utilization is based on demand. The traffic that gets through can be too low to explain an overload.
+  const rate = metrics.demandUtilization > 1 ? metrics.demandPerSecond : metrics.arrivalsPerSecond;
+  const throughput = throughputMetric(rate, facts.rateNoun);
   if (kind.role === "source")
     return { ...card, throughput, status: { value: "", label: formatUnits(facts.journeyCount, "journey") } };
   const state = metrics.capacityPerSecond === null ? "ok" : loadStateOf(metrics);

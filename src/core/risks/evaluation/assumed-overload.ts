@@ -2,6 +2,7 @@ import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { scenarioRule } from "#src/core/design/guesses.ts";
 import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
+import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { formatCount, formatNumber, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import type { Assumption } from "./severity.ts";
 
@@ -65,6 +66,9 @@ function formatExcess({ metrics }: NodeFacts): string {
   const { backlog, backlogGrowthPerSecond, rejectedPerSecond } = metrics;
   if (backlog !== null && backlog.growthPerSecond > 0)
     return `At that capacity, its backlog grows by ${formatCount(Math.round(backlog.growthPerSecond * 3600))} messages/hour.${backlog.losesAfterMs === null ? "" : ` It exceeds the broker's retention or size limit in ${formatRoughDuration(backlog.losesAfterMs / 1000)}.`}`;
+  const excess = metrics.demandPerSecond - (metrics.capacityPerSecond ?? Number.POSITIVE_INFINITY);
+  if (isHeldBack(metrics) && excess > 0)
+    return `Demand exceeds that capacity by ${formatRequests(excess)}. Only ${formatRequests(metrics.arrivalsPerSecond)} reach it, because the rest fail or wait upstream.`;
   return rejectedPerSecond > backlogGrowthPerSecond
     ? `At that capacity, it rejects ${formatRequests(rejectedPerSecond)}.`
     : "At that capacity, requests queue without bound.";
