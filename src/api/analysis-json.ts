@@ -21,7 +21,7 @@ export function analysisJson(state: SolvedState, shown: AnalysisReport, source: 
   return {
     ...withHandledBy(design, shown),
     warnings: allWarnings(source, shown),
-    guesses: analyzeGuesses(state),
+    guesses: analyzeGuesses(state, shown),
     trafficWarnings: reportTrafficWarnings(design),
     ...measurementsField(design),
     likely: runToEnd(likelyRanges(state, { shown })),

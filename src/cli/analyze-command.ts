@@ -190,7 +190,7 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
   const warnings = formatTrafficWarnings(design);
   if (warnings.length > 0) lines.push("", ...warnings);
   const guesses = formatGuesses(
-    analyzeGuesses(state),
+    analyzeGuesses(state, report),
     showAll ? Number.POSITIVE_INFINITY : maxGuessRows,
     "Use --all to list them.",
   );

@@ -103,7 +103,7 @@ export function formatAnalysisResponse(design: Design, options: Circumstances, i
     ...describeRefinement(design, report),
     ...formatTrafficWarnings(design),
     ...formatGuesses(
-      analyzeGuesses(state),
+      analyzeGuesses(state, report),
       isDetailed ? Number.POSITIVE_INFINITY : 10,
       "Request the detailed analysis to list them.",
     ),

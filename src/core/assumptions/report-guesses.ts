@@ -20,8 +20,9 @@ export function reportGuesses(design: Design, report: AnalysisReport, changes: V
   }));
 }
 
-export function analyzeGuesses(state: SolvedState): readonly GuessReport[] {
-  return reportGuesses(state.design, state.report, findVerdictChanges(state));
+/** Rates come from the refined report, `shown`. Trials compare with the analytic one in `state`. */
+export function analyzeGuesses(state: SolvedState, shown: AnalysisReport): readonly GuessReport[] {
+  return reportGuesses(state.design, shown, findVerdictChanges(state));
 }
 
 /**

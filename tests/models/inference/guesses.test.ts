@@ -93,7 +93,8 @@ describe("the list of guesses", () => {
 
   it("starts with the guess that can change the verdict", () => {
     const design = sketch("users reads 190/s writes 10/s -> api -> redis, mysql, stripe");
-    const [first, ...rest] = analyzeGuesses(solvedStateOf(design, {}));
+    const state = solvedStateOf(design, {});
+    const [first, ...rest] = analyzeGuesses(state, state.report);
     expect(first).toMatchObject({ label: "writes only", changesVerdict: true });
     expect(rest.find(({ label }) => label === "on cache miss")?.changesVerdict).toBe(false);
   });
@@ -102,7 +103,8 @@ describe("the list of guesses", () => {
     const design = sketch(shop);
     const { guesses } = analyze(JSON.parse(printDesignFile(design)));
     expect(guesses).toContainEqual(expect.objectContaining({ rules: ["side-effect"], values: { condition: "write" } }));
-    const lines = formatGuesses(analyzeGuesses(solvedStateOf(design, {})), 2, "Use --all.");
+    const state = solvedStateOf(design, {});
+    const lines = formatGuesses(analyzeGuesses(state, state.report), 2, "Use --all.");
     expect(lines).toContain("  1 more. Use --all.");
     const report = buildReport(reportContextOf(design, { date: "2026-01-01" }), { isFull: true });
     expect(JSON.stringify(report)).toContain("has a side effect");

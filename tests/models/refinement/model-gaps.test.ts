@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { prepareAnalysis } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
+import { planRefinement } from "#src/core/compile/refinement/plan-refinement.ts";
 import { type DesignText, designOf } from "../design-reports.ts";
 import { boundedQueueDesign, oneServerDesign } from "./designs.ts";
 import { hardCases } from "./hard-cases.ts";
@@ -55,4 +56,13 @@ test.each([
 test("finds a gap for a fixed number of users only near the saturation of a thread pool", () => {
   expect(reasonsOf(hardCase("fixed number of users"))).toBe("");
   expect(reasonsOf(hardCase("fixed number of users"), 1.125)).toMatch(/threads of counter block/);
+});
+
+test("plans no simulation at exactly 100% utilization, even if a timeout bounds the latency", () => {
+  const gaps = [{ node: 1, error: 1, reason: "of a test" }];
+  const analysis = prepareAnalysis(designOf(oneServerDesign(100, { timeoutMs: 17_000 })), catalog);
+  if (!analysis.ok) throw new Error("Invalid design");
+  const isPlanned = (load: number) =>
+    planRefinement(analysis.value, catalog, reportAt(analysis.value, load), gaps) !== null;
+  expect([isPlanned(0.8), isPlanned(1)]).toEqual([true, false]);
 });

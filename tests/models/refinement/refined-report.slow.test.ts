@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
-import { analysisOf } from "#src/api/results.ts";
+import { analysisJson } from "#src/api/analysis-json.ts";
+import { analysisOf, solvedStateOf } from "#src/api/results.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { applyRefinement, computeRefinement } from "#src/core/compile/refinement/compute-refinement.ts";
@@ -11,6 +12,7 @@ import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";
 import { isFullSize, sampleOf } from "../../support/sample-size.ts";
+import { sketchFrom } from "../../support/sketches.ts";
 import { type DesignText, designOf, named, present, reportOf } from "../design-reports.ts";
 import { findReportViolations, sequentialViolations } from "../report-invariants.ts";
 import { boundedQueueDesign, oneServerDesign } from "./designs.ts";
@@ -117,4 +119,10 @@ test.each(sampleOf(templates, 6))("the $id template needs no simulation at peak 
   const design = readDesignFile(await template.load(), kindDirectory);
   const analysis = design.ok ? prepareAnalysis(design.value, catalog) : null;
   expect(analysis?.ok && findModelGaps(analysis.value, 1)).toEqual([]);
+});
+
+test("guessed traffic uses the refined rates", () => {
+  const state = solvedStateOf(sketchFrom("users 100/s -> api -> redis, postgres"), {});
+  const shown = { ...state.report, edges: state.report.edges.map((edge) => ({ ...edge, callsPerSecond: 77 })) };
+  expect(JSON.stringify(analysisJson(state, shown, state.design).guesses)).toMatch(/receives 77\sreq/);
 });

@@ -54,8 +54,9 @@ export function planRefinement(
   const compiled = outcome.value;
   const { model } = compiled;
   const nodes = model.nodeIds.map((id) => itemById(report.nodes, id));
-  if (journeys.some(({ saturated }) => saturated) || nodes.some((node) => (node?.backlogGrowthPerSecond ?? 0) > 0))
-    return null;
+  // At exactly 100% utilization, the growth rate is 0, but the queue has no steady state either.
+  const isUnbounded = nodes.some((node) => node !== undefined && (node.saturated || node.backlogGrowthPerSecond > 0));
+  if (isUnbounded || journeys.some(({ saturated }) => saturated)) return null;
   const behavior = simulationBehavior(compiled, [], false);
   const hasPeak = [...design.journeys.values()].map((journey) => peakToMeanRatio(journey) > 1);
   const steadyJourneys = behavior.journeys.map((journey, index) =>
