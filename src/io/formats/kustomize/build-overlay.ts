@@ -5,7 +5,7 @@ import { ReadError } from "../workloads/read-error.ts";
 import { fieldsAt, itemsAt, nodeAt, type OptionalNode, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 import { BuildResource } from "./build-resource.ts";
 import { isKustomization } from "./kustomization-file.ts";
-import { irrelevantKinds, type ManifestFiles } from "./manifest-files.ts";
+import { irrelevantKinds, type ManifestFiles, pathOf } from "./manifest-files.ts";
 import { applyOperation, editAt, hasSchema, mergePatch } from "./patches.ts";
 import {
   addAffixes,
@@ -27,6 +27,7 @@ interface Build {
   readonly stack: readonly string[];
   readonly vars: Map<YamlNode, BuildResource>;
   readonly nameReferences: YamlNode[];
+  readonly missing: YamlNode[];
   readonly skip: (subject: string, reason: string, entry: YamlNode) => void;
 }
 
@@ -37,6 +38,9 @@ const maxDepth = 32;
 const includeCost = 500;
 const needsKubectl = 'it needs "kubectl kustomize"';
 const noTarget = "nothing matches it";
+const isMissing = "it isn't among the imported files";
+/** Text after "=" can be a misplaced secret. */
+const fileNameOf = ({ text = "" }: YamlNode): string => baseName(text.replace(/=.*/s, "")).slice(0, 100);
 
 /** Returns the manifests that `kubectl kustomize` prints, except that generated names have no hash. */
 export function buildOverlay(file: SourceFile, files: ManifestFiles, warnings: ImportWarning[]): readonly YamlNode[] {
@@ -45,8 +49,9 @@ export function buildOverlay(file: SourceFile, files: ManifestFiles, warnings: I
       message: `${subject} on line ${at.line} of ${at.file} wasn't applied, because ${reason}.`,
       at,
     });
-  const build: Build = { files, resources: [], stack: [], vars: new Map(), nameReferences: [], skip };
+  const build: Build = { files, resources: [], stack: [], vars: new Map(), nameReferences: [], missing: [], skip };
   applyKustomization(file, build);
+  if (build.resources.length === 0 && build.missing[0]) files.require(build.missing[0]);
   updateReferences(build.resources, build.nameReferences);
   expandVars(build.resources, build.vars, files.budget);
   return build.resources
@@ -76,6 +81,12 @@ function include(entry: YamlNode, build: Build, isComponent = false): void {
     build.skip("The remote resource", needsKubectl, entry);
     return;
   }
+  // A missing manifest is usually a secret that Git ignores. A missing base would leave too little to analyze.
+  if (/\.(?:ya?ml|json)$/i.test(pathOf(entry) ?? "") && !files.find(entry)) {
+    build.missing.push(entry);
+    build.skip(`The resource ${fileNameOf(entry)}`, isMissing, entry);
+    return;
+  }
   const file = files.require(entry);
   if (stack.includes(file.path) || stack.length > maxDepth)
     throw new ReadError(`The kustomization includes itself, or is nested over ${maxDepth} levels deep.`, entry.at);
@@ -97,10 +108,10 @@ function toMapping({ at }: YamlNode, values: Readonly<Record<string, OptionalNod
 
 function generate(kind: "ConfigMap" | "Secret", entry: YamlNode, { files, resources, skip }: Build): void {
   const fields = new Map<string, YamlNode>();
-  const read = (reference: YamlNode): string => {
+  const read = (reference: YamlNode, item = reference): string => {
     // The whole file can be one secret, so it stays out of the source view.
     const text = files.find(reference, true)?.text;
-    if (text === undefined) skip(`The ${kind} source`, "it isn't among the imported files", reference);
+    if (text === undefined) skip(`The ${kind} source ${fileNameOf(item)}`, isMissing, reference);
     files.budget.spend(1, text?.length ?? 0, reference.at);
     return text ?? "";
   };
@@ -113,7 +124,7 @@ function generate(kind: "ConfigMap" | "Secret", entry: YamlNode, { files, resour
   }
   for (const { text: source = "", at } of itemsAt(entry, "files")) {
     const [text = "", key = baseName(text)] = source.split("=").reverse();
-    fields.set(key, { at, text: read({ at, text }) });
+    fields.set(key, { at, text: read({ at, text }, { at, text: source }) });
   }
   const [name, namespace, behavior] = ["name", "namespace", "behavior"].map((key) => textAt(entry, key));
   const [data, dataKey] = [{ at: entry.at, fields }, kind === "Secret" ? "stringData" : "data"];

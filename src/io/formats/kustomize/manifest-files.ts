@@ -23,7 +23,7 @@ function unwrapLists(node: YamlNode): readonly YamlNode[] {
   return items?.flatMap(unwrapLists) ?? (node.fields ? [node] : []);
 }
 
-function pathOf({ text = "", at }: YamlNode): string | undefined {
+export function pathOf({ text = "", at }: YamlNode): string | undefined {
   const path = joinPath(folderOf(at.file), text);
   return isRelativePath(text) && path.split("/")[0] !== ".." ? path : undefined;
 }

@@ -128,6 +128,13 @@ test("lists what it doesn't apply, without its values", () => {
   expect(messages.join()).not.toContain("hunter2");
 });
 
+test("names missing files in warnings, and reads the rest", () => {
+  const text = "resources: [keys.yaml, a.yaml]\nsecretGenerator: [{name: s, envs: [db.env], files: [key=hunter2]}]";
+  const { nodes, warnings } = read({ "kustomization.yaml": text, "a.yaml": api });
+  expect(nodes.map((node) => textAt(node, "kind"))).toContain("Deployment");
+  expect(JSON.stringify(warnings)).toMatch(/resource keys.yaml.*source db.env.*source key on/);
+});
+
 const levels = Array.from({ length: 30 }, (_, level) => level);
 const doubling = Object.fromEntries(
   levels.map((level) => [
@@ -140,6 +147,9 @@ const patch = (name: string, operations: string) =>
 
 test.each([
   [/outside the imported folder/, "resources: [/a.yaml]"],
+  [/outside the imported folder/, "resources: [a.yaml, ../b.yaml]"],
+  [/isn't among the imported files/, "resources: [a.yaml, base]"],
+  [/isn't among the imported files/, "resources: [b.yaml]"],
   [/includes itself/, "resources: [.]"],
   [/too large/, "resources: ['29']"],
   [/too large/, patch("api", levels.map((level) => `{op: copy, from: /spec, path: /spec/a${level}}`).join())],
