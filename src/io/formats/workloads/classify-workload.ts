@@ -208,7 +208,7 @@ const tools: readonly (readonly [reason: string, pattern: RegExp])[] = [
   [
     "Development tool",
     words(`mailhog mailpit maildev mailcatcher smtp4dev inbucket storybook ngrok stripe-cli devcontainer playwright
-      cypress`),
+      cypress sonarqube sonar-scanner(?:-cli)? qodana codeclimate semgrep eslint rubocop phpstan golangci-lint`),
   ],
   [
     "Maintenance tool",
@@ -227,6 +227,9 @@ const oneTimeNames =
 const testNames = /^(?:(?:unit|integration|e2e)-)?tests?(?:-runner)?$|^(?:e2e|sut|lint)$|-tests$/;
 const oneTimeCommands =
   /(?:\b(?:db:)?migrate(?: (?:deploy|up|--[\w-]+))*|upgrade head|\bdb (?:upgrade|init|seed)|db:(?:seed|prepare|setup))["' ]*$/;
+/** Matches only the last step, because a server can start after a build or next to it. */
+const assetCommands =
+  /^(?!.*(?:concurrently|run-[ps]\b|run-all|[^&]& )).*\b(?:(?:build|watch)[:-](?:js|css|assets)|(?:css|sass|assets):(?:build|watch)|(?:tailwindcss|esbuild|sass|postcss|webpack|rollup|vite build) [^&;\n]*--watch|(?:gulp|grunt|mix) watch|tailwindcss:watch)\b[^&;\n]*$/s;
 const oneTimeImages = /^(?:flyway|liquibase|migrate|dbmate|mc|aws-cli)$/;
 
 const toSlug = (text: string): string => text.slice(0, 200).toLowerCase().replace(/[_. ]/g, "-");
@@ -243,6 +246,7 @@ function findSkipReason(workload: Workload): string | undefined {
   if (workload.ports.length > 0) return undefined;
   if (testNames.test(name)) return "Runs tests";
   const command = joinCommand(workload);
+  if (assetCommands.test(command.trim().slice(-200))) return "Builds static assets";
   const isOneTime =
     oneTimeNames.test(name) || oneTimeImages.test(image.name) || oneTimeCommands.test(command.slice(-100));
   return isOneTime ? "Runs once and exits" : undefined;

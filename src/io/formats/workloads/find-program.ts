@@ -14,10 +14,12 @@ export interface Program {
 /** Matches an executable with any path, but not a flag or a file that's named after it. */
 const runs = (names: string): RegExp => new RegExp(`(?:^|[\\s/"';&])(?:${names})(?:[\\s"';]|$)`);
 const server = (product: string): Program => ({ kind: "service", product });
+/** The application's module can also be named "worker". */
+const celeryWorker = /\bcelery\b.*(?<! -A| --app) worker\b|celery-?worker/;
 
 /** The first match wins, so servers precede the runtimes that start them. */
 const programs: readonly (readonly [RegExp, Program])[] = [
-  [/\bcelery\b.* worker\b|celery-?worker/, { kind: "worker", description: "a Celery worker", product: "Celery" }],
+  [celeryWorker, { kind: "worker", description: "a Celery worker", product: "Celery" }],
   [/\bcelery\b.* beat\b|celery-?beat/, { kind: "task-scheduler", product: "Celery beat" }],
   [/\bsidekiq\b/, { kind: "worker", description: "Sidekiq", product: "Sidekiq" }],
   [runs("uvicorn|hypercorn|daphne|fastapi (?:run|dev)|\\S{0,40}Uvicorn\\w*Worker"), server("Uvicorn")],

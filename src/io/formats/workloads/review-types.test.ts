@@ -157,6 +157,17 @@ test.each([
   expect(others).toEqual([first, first]);
 });
 
+test.each([
+  ["image: sonarqube, ports: [9000]", "Development tool"],
+  ["build: ., command: yarn build:css", "Builds static assets"],
+  ["build: ., command: npx tailwindcss -i a.css --watch", "Builds static assets"],
+  ["build: ., command: yarn build:css && yarn start", undefined],
+  ["build: ., command: yarn start & yarn watch:css", undefined],
+])("skips %s only if it's a tool", (fields, reason) => {
+  const { component } = readDeployment(readGraph, { "compose.yaml": `services: {shop: {${fields}}, ${db}}` });
+  expect(component("shop")?.skipped).toBe(reason);
+});
+
 describe("Dockerfiles", () => {
   const stages = `FROM --platform=linux/amd64 python:3 AS base\r\nENV DB_HOST db\r\nCMD ["gunicorn", \\\r\n # Two cores\r\n "-w", "2"]
     FROM base AS jobs\nCMD celery worker\nFROM base`;
@@ -164,6 +175,8 @@ describe("Dockerfiles", () => {
     ["build: .", { kind: "service", sizes: { workers: expect.anything() } }],
     ["build: {context: ., target: jobs}", { kind: "worker" }],
     ["build: ., command: celery beat", { kind: "task-scheduler" }],
+    ["build: ., command: celery -A worker.celery beat", { kind: "task-scheduler" }],
+    ["build: ., command: celery --app worker worker --beat", { kind: "worker" }],
     ["build: ., entrypoint: ./run", { hints: [] }],
   ])("%s selects the command and inherits variables", (fields, expected) => {
     const files = { "compose.yaml": `services: {shop: {${fields}}, ${db}}`, Dockerfile: stages };
