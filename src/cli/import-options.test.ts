@@ -76,3 +76,11 @@ test("doesn't follow a link out of the imported folder", () => {
   symlinkSync(join(original, "base"), join(project, "base"));
   expect(runCli(["analyze", project]).stderr).toContain("isn't among the imported files");
 });
+
+test("reads every file of a vendored Terraform module", () => {
+  const project = join(folder, "vendored");
+  mkdirSync(join(project, "modules/vendor/app"), { recursive: true });
+  writeFileSync(join(project, "main.tf"), 'module "app" { source = "./modules/vendor/app" }');
+  writeFileSync(join(project, "modules/vendor/app/servers.tf"), 'resource "aws_instance" "shop" {}');
+  expect(runCli(["analyze", project, "--rate", "1"]).stderr).toContain("Traffic reaches 1 of 1");
+});

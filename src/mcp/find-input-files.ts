@@ -4,7 +4,7 @@ import type { InputFile } from "#src/io/files/identify-file.ts";
 import { readableFileTypes } from "#src/io/formats/formats.ts";
 import { kustomizationNames } from "#src/io/formats/kustomize/kustomization-file.ts";
 import { isTerraformPath } from "#src/io/import/paths.ts";
-import { folderLimits, ignoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
+import { folderLimits, isIgnoredFolder, maxFileBytes, otherSourceFile } from "#src/io/import/size-limits.ts";
 import { isWithin } from "./file-access.ts";
 
 /** Limits on the files that the user didn't name. */
@@ -69,7 +69,7 @@ export function findInputFiles(
       isTruncated ||= budget.entries < 0;
       for (const entry of entries) {
         const path = join(folder, entry.name);
-        if (entry.isDirectory() && depth < limits.depth && !ignoredFolder.test(entry.name))
+        if (entry.isDirectory() && depth < limits.depth && !isIgnoredFolder(entry.name, basename(folder)))
           folders.push({ folder: path, depth: depth + 1 });
         const bytes = entry.isFile() && isCandidate(entry.name) ? readRegular(path, maxFileBytes) : undefined;
         if (bytes !== undefined)

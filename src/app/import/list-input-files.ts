@@ -1,6 +1,6 @@
 import type { ChosenFile } from "#src/editor/import/import-engine.ts";
 import { pastedTextPath } from "#src/editor/import/import-text.ts";
-import { configFile, folderLimits, ignoredFolder, otherSourceFile } from "#src/io/import/size-limits.ts";
+import { configFile, folderLimits, isIgnoredFolder, otherSourceFile } from "#src/io/import/size-limits.ts";
 import type { ImportInput } from "./import-host.ts";
 
 /** Only these files in a folder are read: importable formats, and the files that they refer to. */
@@ -33,7 +33,7 @@ async function listFolders(folders: readonly FileSystemDirectoryEntry[], signal?
     for (const entry of signal?.aborted === true ? [] : await listEntries(folder)) {
       const path = prefix + entry.name;
       if (isFolder(entry)) {
-        if (!ignoredFolder.test(entry.name)) pending.push({ folder: entry, prefix: `${path}/` });
+        if (!isIgnoredFolder(entry.name, folder.name)) pending.push({ folder: entry, prefix: `${path}/` });
         continue;
       }
       const isRelevant = [relevantFiles, otherSourceFile, configFile].some((names) => names.test(entry.name));

@@ -16,8 +16,10 @@ export const folderLimits: Readonly<Record<"files" | "bytes", number>> = { files
 /** Files to look for in a folder besides the readable types. Most only get advice on converting them. */
 export const otherSourceFile = /\.(?:dot|gv|bicep|template)$|^Kustomization$/;
 
-/** Dependencies, build output, and tool state don't describe the system. */
-export const ignoredFolder = /^(?:\..*|node_modules|vendor|dist|build|target|__pycache__|venv)$/;
+/** Dependencies, build output, and tool state don't describe the system, but Terraform modules with such names do. */
+export const isIgnoredFolder = (name: string, parentName: string): boolean =>
+  /^(?:\..*|node_modules|dist|__pycache__|venv)$/.test(name) ||
+  (/^(?:vendor|build|target)$/.test(name) && !/^(?:modules|terraform)$/.test(parentName));
 
 /** A configuration file that a Compose service can mount. */
 export const configFile =
