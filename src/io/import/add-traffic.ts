@@ -153,6 +153,10 @@ function takesRequests(node: SketchNode): boolean {
   return forwards(node) || isService(node) || kind === "undecided" || kind === "websocket-gateway";
 }
 
+const frontendTerms = tokenize("frontend storefront ui web website www");
+/** A public frontend serves its pages without calling anything. */
+const isFrontend = ({ kind, name }: SketchNode): boolean => kind === "web-server" || hasAny(name, frontendTerms);
+
 /** A published port behind a proxy is usually for debugging, so only the outermost entry points get traffic. */
 function findEntries(declared: readonly SketchNode[], others: readonly SketchNode[]): readonly SketchNode[] {
   const isUncalled = ({ incoming, kind }: SketchNode) =>
@@ -164,8 +168,7 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
     const isPublic = ({ kind, incoming }: SketchNode): boolean =>
       kind === "serverless-function" && !incoming.some(({ source }) => forwards(source));
     const outer = serving.filter((node) => isPublic(node) || !behindEntries.has(node));
-    // A public frontend serves its pages without calling anything.
-    return connectedFirst(outer.length > 0 ? outer : serving.slice(0, 1), "web-server").filter(
+    return connectedFirst(outer.length > 0 ? outer : serving.slice(0, 1), isFrontend).filter(
       ({ incoming }) => !incoming.some(({ source }) => source.role === "source"),
     );
   }
@@ -186,7 +189,7 @@ function findEntries(declared: readonly SketchNode[], others: readonly SketchNod
 }
 
 /** A component that calls nothing would take a share of the traffic away from the rest of the design. */
-function connectedFirst(nodes: readonly SketchNode[], exemptKind?: string): readonly SketchNode[] {
+function connectedFirst(nodes: readonly SketchNode[], isExempt?: typeof isFrontend): readonly SketchNode[] {
   const isConnected = ({ outgoing }: SketchNode): boolean => outgoing.length > 0;
-  return nodes.some(isConnected) ? nodes.filter((node) => isConnected(node) || node.kind === exemptKind) : nodes;
+  return nodes.some(isConnected) ? nodes.filter((node) => isConnected(node) || isExempt?.(node)) : nodes;
 }

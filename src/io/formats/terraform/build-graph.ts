@@ -21,6 +21,8 @@ import { withUnreadLimits } from "./unread-limits.ts";
 type NameOf = (component: Component) => string;
 
 const enginePattern = /postgres|mysql|mariadb|redis|valkey|memcached|sqlserver|oracle/i;
+const balancerPath = /^(?:load_balancer\.|load_balancers$|(?:a?lb_)?target_group_arns?$)/;
+const onWrite: Settings = { mode: "asynchronous", condition: "write" };
 const isAnyone = ({ value }: Attribute): boolean => value === "allUsers";
 
 export function buildGraph(references: References): ImportedGraph {
@@ -37,10 +39,21 @@ export function buildGraph(references: References): ImportedGraph {
   const reasons = new Map(folded.components.map((each) => [each, findSkipReason(each, incoming, outgoing, folded)]));
   const grants = resources.filter((each) => isPermission(each) && each.attributes.some(isAnyone));
   const publicNames = new Set(grants.map((each) => textOf([each], "name", "service")?.split("/").pop()));
+  const granted = new Set(grants.flatMap(folded.neighborsOf));
+  const isPublic = ({ resource }: Component): boolean =>
+    granted.has(resource) ||
+    folded.neighborsOf(resource).some((each) => each.type.endsWith("_iam_policy") && granted.has(each)) ||
+    publicNames.has(textOf([resource], "name") ?? "") ||
+    textOf([resource], "invoker_iam_disabled") === "true";
+  // Cloud Run requires authentication by default. If no service has a grant, the grants are likely set elsewhere.
+  const cloudRun = folded.components.filter(({ type }) => type.product === "Cloud Run");
+  const restricted = new Set(cloudRun.some(isPublic) ? cloudRun.filter((each) => !isPublic(each)) : []);
+  const hasBalancer = folded.components.some(({ tier }) => tier === tiers.balancer);
   const outlineOf = (each: Component) => {
-    const isPublic = publicNames.has(textOf([each.resource], "name") ?? "");
-    const isBehind = incoming.get(each)?.some(({ source }) => !isPublic || source.tier < tiers.compute);
-    const entry = isBehind || reasons.get(each) ? undefined : describeEntry(each, exposed.has(each));
+    const isBehind = incoming.get(each)?.some(({ source }) => !isPublic(each) || source.tier < tiers.compute);
+    const isTarget = !hasBalancer && sets([each.resource, ...folded.neighborsOf(each.resource)], balancerPath);
+    const access = isTarget ? "is behind a balancer that's defined elsewhere" : describeEntry(each, exposed.has(each));
+    const entry = (isBehind && !isTarget) || reasons.get(each) || restricted.has(each) ? undefined : access;
     const [name, kind] = [nameOf(each), kindOf(each, incoming.get(each) ?? [])];
     return { name, kind, ...(entry && { exposure: `${name} ${entry}` }) };
   };
@@ -102,11 +115,14 @@ export function buildGraph(references: References): ImportedGraph {
   const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
   const truncated = "The resources have too many references, so some connections are missing.";
   const declared = links.map((link) => toConnection(link, nameOf, routeSettings.get(link)));
-  const guessed = guessTargets(active, incoming, outgoing, nameOf, isWorker);
+  const takesJobs = (each: Component): boolean => isWorker(each) || (restricted.has(each) && !incoming.has(each));
+  const idle = active.filter((each) => !incoming.has(each) && !outlineOf(each).exposure && !takesJobs(each));
+  const guessed = guessTargets(active, incoming, outgoing, nameOf, takesJobs);
+  const triggers = idle.flatMap((each) => guessTrigger(each, incoming, outgoing, nameOf));
   return {
     // Components share resources, so an attribute is unread only after all of them have been read.
     components: [...groups.values(), ...components.map(([each, read]) => withUnreadLimits(each, read))],
-    connections: mergeConnections([...declared, ...guessed], workloads.connections, active),
+    connections: mergeConnections([...declared, ...guessed, ...triggers], workloads.connections, active),
     warnings: [...(found.isTruncated ? [{ message: truncated }] : []), ...(unreadTypes[0] ? [{ message }] : [])],
   };
 }
@@ -193,7 +209,7 @@ function toConnection(
     ...(role === "administration" && { skipped: "Only SSH or remote desktop is allowed" }),
     ...(role === "replication" && { settings: { mode: "replication" } }),
     ...(role === "dead letters" && { settings: { condition: "fallback" } }),
-    ...(isEvent && role === undefined && { settings: { mode: "asynchronous", condition: "write" } }),
+    ...(isEvent && role === undefined && { settings: onWrite }),
     ...(via.at && { at: via.at }),
   };
 }
@@ -225,6 +241,15 @@ function guessTargets(
       .filter((each) => !incoming.get(each)?.some(({ source }) => source === target))
       .map((each) => ({ ...endsOf(each, target), guess: `${nameOf(target)} is the only ${role} in the file` }));
   });
+}
+
+/** A function with no trigger that uses only an application's bucket likely processes its uploads. */
+function guessTrigger(idle: Component, incoming: LinkIndex, outgoing: LinkIndex, nameOf: NameOf): ImportedConnection[] {
+  const [bucket, another] = outgoing.get(idle)?.map(({ target }) => target) ?? [];
+  if (idle.type.kind !== "serverless-function" || bucket?.type.kind !== "object-storage" || another) return [];
+  const hasUploads = incoming.get(bucket)?.some(({ source }) => source.tier === tiers.compute && incoming.has(source));
+  const guess = `${nameOf(idle)} has no trigger in the file, and uses only ${nameOf(bucket)}`;
+  return hasUploads && !outgoing.has(bucket) ? [{ ...endsOf(bucket, idle), guess, settings: onWrite }] : [];
 }
 
 /** Adds what the workloads show. Functions, buckets, and topics often have no caller, so they get no guessed one. */

@@ -166,9 +166,12 @@ export function selectLinks(links: readonly Link[], folded: FoldedResources): re
   const callers = new Map<Component, Link[]>();
   const keyOf = (source: Component, target: Component): string =>
     `${source.resource.address} ${target.resource.address}`;
+  const routed = new Set(links.flatMap(({ source, evidence }) => (evidence === "references" ? source : [])));
   for (const link of links.toSorted(ascending(rankOf))) {
     const { source, target, evidence, via } = link;
     if (kept.has(keyOf(source, target))) continue;
+    // A balancer forwards only to its targets, whatever else its security group can reach.
+    if (evidence === "security groups" && source.tier === tiers.balancer && routed.has(source)) continue;
     const isExplicit = evidence === "event sources" || evidence === "references";
     // A consumer also has its queue's URL and permissions, and a service often has its own public URL.
     const isStoreLookup = evidence === "variables" && target.tier === tiers.data && !isBroker(target);
