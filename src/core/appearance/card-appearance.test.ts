@@ -178,8 +178,3 @@ test.each([
   for (const level of ["whole", "medium", "small", "tiny"] as const)
     expect(tagAppearance(card, level)?.text).toBe(text);
 });
-
-test("an overloaded card shows its demand if a caller holds traffic back", () => {
-  const next: DesignNode = { ...api, id: "next", settings: { instances: 2, capacityPerSecond: 150 } };
-  expect(textOf(cardsOf(600, api, next)[2])).toContain("600 req/s | 200% util");
-});

@@ -101,9 +101,7 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
-  // Utilization is based on demand. The traffic that gets through can be too low to explain an overload.
-  const rate = metrics.demandUtilization > 1 ? metrics.demandPerSecond : metrics.arrivalsPerSecond;
-  const throughput = throughputMetric(rate, facts.rateNoun);
+  const throughput = throughputMetric(metrics.arrivalsPerSecond, facts.rateNoun);
   if (kind.role === "source")
     return { ...card, throughput, status: { value: "", label: formatUnits(facts.journeyCount, "journey") } };
   const state = metrics.capacityPerSecond === null ? "ok" : loadStateOf(metrics);

@@ -30,9 +30,7 @@ function isComponent({ kind, node }: ResolvedNode): boolean {
 }
 
 /** Monitoring, registries, network gateways, and similar components are often drawn without any request that calls them. */
-function isControlPlane({ kind, node }: ResolvedNode): boolean {
-  // An imported box that has neither a type nor a call is usually a note.
-  if (kind.id === "undecided" && node.from !== undefined) return true;
+function isControlPlane({ kind }: ResolvedNode): boolean {
   return (
     kind.category === "support" ||
     kind.category === "coordination" ||

@@ -66,8 +66,9 @@ function findEntryPoints(members: readonly Member[]): ReadonlyMap<Member, string
   const serving = members.filter((member) => isActive(member) && hasTier(member, "router", "frontend", "app"));
   const exposed = serving.filter(({ workload }) => workload.exposure !== undefined);
   if (exposed.length === 0) {
-    const isExternal = (member: Member): boolean =>
-      !member.workload.isExported && !activeCallers(member).some(({ tier }) => tier === "router");
+    // An export has its own clients.
+    if (members.some(({ workload }) => workload.isExported)) return new Map();
+    const isExternal = (member: Member): boolean => !activeCallers(member).some(({ tier }) => tier === "router");
     // Services can also call each other through the router in front of them.
     const isFront = (member: Member): boolean =>
       member.tier === "router"
