@@ -8,6 +8,13 @@ export function isPossibleCall({ record, isListed, source }: SketchEdge): boolea
   return record.from !== undefined && !isListed && source.listed.size === 0;
 }
 
+/** A deployment gives the address of a product such as Keycloak to everything that verifies its tokens. */
+export function callsTokenIssuer(edge: SketchEdge): boolean {
+  return (
+    isPossibleCall(edge) && edge.target.kind === "authentication-service" && edge.target.record.product !== undefined
+  );
+}
+
 const auxiliaryKinds: ReadonlySet<string> = new Set([
   "search-index",
   "object-storage",
@@ -26,7 +33,9 @@ export function guessOccasionalCalls({ node, calls }: Visit): void {
     const rare = open.filter(({ target }) => isService(target) && hasAny(target.name, backOffice));
     if (rare.length === open.length || clientsOf(node).length > 1 || calls.some(({ values }) => values.has("weight")))
       return;
-    for (const edge of rare) guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", 0.01, "occasional");
+    const signIns = calls.filter((edge) => callsTokenIssuer(edge) && !open.includes(edge) && !edge.values.has("calls"));
+    for (const edge of [...rare, ...signIns])
+      guess(edge, competingCalls(edge).length > 0 ? "weight" : "calls", 0.01, "occasional");
     return;
   }
   const hasDatabase = calls.some(({ target }) => takesQueries(target) && !auxiliaryKinds.has(target.kind));

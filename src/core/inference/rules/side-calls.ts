@@ -15,7 +15,7 @@ import {
 import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
 import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
-import { isPossibleCall } from "./imported-calls.ts";
+import { callsTokenIssuer, isPossibleCall } from "./imported-calls.ts";
 import { completeNode } from "./node-settings.ts";
 import { carries, isOverhead, restrict, type Visit } from "./node-traffic.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
@@ -56,10 +56,12 @@ function guessSideEffect(visit: Visit, edge: SketchEdge): void {
 /** Returns true if a service has no data that some requests write and others read. */
 function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed(visit)) return false;
+  // An import can lack a service's data, so only a stream is taken to get every request.
+  if (isPossibleCall(edge) && edge.target.kind !== "stream") return false;
   const others = visit.calls.filter(
     (call) => labeledOperation(call) !== "write" && !isSideEffect(call) && !isOverhead(call),
   );
-  if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0 && !isPossibleCall(edge);
+  if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0;
   if (others.some(({ target, values }) => target.role === "cache" || values.get("condition") === "read")) return false;
   const written = depthsFrom([edge.target]);
   return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
@@ -73,12 +75,9 @@ const settings = tokenize("config configuration flag secret discovery");
 
 function isTokenCheck({ calls }: Visit, edge: SketchEdge): boolean {
   const { source, target, label, values } = edge;
-  // A deployment gives the address of a product such as Keycloak to every service that verifies its tokens.
-  const isIssuer =
-    isPossibleCall(edge) && target.kind === "authentication-service" && target.record.product !== undefined;
   return (
     !values.has("weight") &&
-    (isIssuer
+    (callsTokenIssuer(edge)
       ? isService(source) || (isAdmissionCall(edge) && calls.length > 1)
       : calls.length > 1 && isHostedIdentity(target)) &&
     !hasAny(label, perRequest) &&
