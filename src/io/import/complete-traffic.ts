@@ -53,7 +53,7 @@ export function connectUnreached(design: Design, added: Added, rows: ImportRows)
       // Once requests reach a database, code that nothing calls is more likely a batch job.
       const fillsGap =
         coverage?.isPartial === true ? !(reachesData && isService(target)) : !reachesData && isDatabase(target.kind);
-      const isOn = isLikely || (fillsGap && !idleIds.has(source.record.id));
+      const isOn = !added.get(nodeId)?.isInternal && (isLikely || (fillsGap && !idleIds.has(source.record.id)));
       if (!isOn)
         for (const { record } of depthsFrom([target]).keys())
           if (coverage?.unreached.includes(record.id)) idleIds.add(record.id);

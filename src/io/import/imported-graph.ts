@@ -103,6 +103,8 @@ export interface ImportedComponent extends ImportedItem {
   readonly description?: string;
   /** Set if outside traffic arrives here. It gives the evidence, such as "proxy publishes port 443". */
   readonly entryPoint?: string;
+  /** True for an ingress on a private network, which gets no guessed callers by default. */
+  readonly isInternal?: boolean;
   readonly sizes?: ImportedSizes;
   readonly unread?: readonly UnreadLimit[];
   readonly measured?: Measured;

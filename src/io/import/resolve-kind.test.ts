@@ -14,6 +14,7 @@ test.each([
   ["stats", "oliver006/redis-exporter:v1", "monitoring", undefined],
   ["tool", "library/mongo-express:1", "service", undefined],
   ["mailer", "acme/kafka-consumer:2", "worker", undefined],
+  ["shop-ecs-web-prod-service", "acme/shop:1", "service", undefined],
   ["user", "acme/shop:1", "service", undefined],
   ["payment provider", "acme/shop:1", "service", undefined],
   ["frontend", "acme/shop:1", "web-server", undefined],

@@ -103,6 +103,8 @@ function chooseKind(
   if (label === "service" || (roleOf(label) === "source" && roleOf(base) !== "source"))
     return base === "service" && label !== "service" && /(?:front[ _-]?end|ui|web)$/i.test(name) ? "web-server" : base;
   if (roleOf(base) !== "server") return label;
+  // A platform in a name, such as "ecs", says only where the code runs.
+  if (label === "auto-scaling-group" && parseName(name).entries.some(isProduct)) return base;
   // Code that's named for its subject, such as "payment" or "ledger", is neither a third party nor a data store.
   const category = catalog.get(label)?.category;
   const isSubject = roleOf(label) === "external" || (code !== null && holdsData(label, category));

@@ -4,7 +4,7 @@ import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { emptySettings, type Link } from "../workloads/workload.ts";
 import { collect, fieldsAt, nodeAt, type OptionalNode, textAt } from "../workloads/yaml-node.ts";
 import type { ClusterDns } from "./cluster-dns.ts";
-import type { Manifests } from "./manifests.ts";
+import { isInternal, type Manifests } from "./manifests.ts";
 import type { Destination, Route, Rule } from "./read-routes.ts";
 import type { Deployed } from "./read-workloads.ts";
 import { markUnread, takeCount } from "./unread-limits.ts";
@@ -148,6 +148,7 @@ export function addRoutes(deployed: readonly Deployed[], routes: readonly Route[
   const groups = indexBy(attached, ({ gatewayName, className = "" }) => [
     gatewayName === undefined ? `ingress/${className}` : `gateway/${gatewayName}`,
   ]);
+  const open = new Set(attached.filter((item) => !isInternal(item.resource, `${item.className} ${item.gatewayName}`)));
   return [...groups].flatMap(([key, group]): Deployed[] => {
     const links = linksOf(group.flatMap(({ rules }) => rules));
     const [first] = group;
@@ -172,7 +173,7 @@ export function addRoutes(deployed: readonly Deployed[], routes: readonly Route[
       at: resource.node.at,
       kind: product === "Kong" ? "api-gateway" : "load-balancer",
       caption: kindName,
-      exposure,
+      ...(open.size === 0 || group.some((route) => open.has(route)) ? { exposure } : { isInternal: true }),
       links,
       ...definedFields({
         product,

@@ -2,7 +2,7 @@ import type { ImportWarning } from "#src/io/import/imported-graph.ts";
 import { indexBy, onlyItem } from "../workloads/collections.ts";
 import { type MergeRules, mergeYaml } from "../workloads/merge-yaml.ts";
 import type { ReadBudget } from "../workloads/read-budget.ts";
-import { nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
+import { fieldsAt, nodeAt, textAt, type YamlNode } from "../workloads/yaml-node.ts";
 
 export interface Resource {
   readonly kind: string;
@@ -85,3 +85,10 @@ export function readManifests(nodes: readonly YamlNode[], budget: ReadBudget): M
     find: (kind, namespace, name) => resources.get(`${kind} ${namespace} ${name}`),
   };
 }
+
+/** Returns true if a class, gateway name, or cloud annotation limits an ingress or Service to a private network. */
+export const isInternal = ({ node }: Resource, className = ""): boolean =>
+  /\b(?:internal|private|rilb)\b/.test(className) ||
+  fieldsAt(node, "metadata", "annotations").some(([key, { text }]) =>
+    /(?:scheme|balancer-type)=internal$|(?:balancer-internal|use-private-ip)=true$/i.test(`${key}=${text}`),
+  );

@@ -11,7 +11,7 @@ import { type AddressResolver, emptySettings, type Link, type Workload } from ".
 import { collect, itemsAt, nodeAt, textAt } from "../workloads/yaml-node.ts";
 import { addRoutes, createRouting } from "./add-routes.ts";
 import { type ClusterDns, createClusterDns } from "./cluster-dns.ts";
-import { type Manifests, type Resource, readManifests } from "./manifests.ts";
+import { isInternal, type Manifests, type Resource, readManifests } from "./manifests.ts";
 import { type Route, readRoutes } from "./read-routes.ts";
 import { type Deployed, readWorkloads, workloadKey } from "./read-workloads.ts";
 import { findUnreadLimits, markUnread } from "./unread-limits.ts";
@@ -160,7 +160,8 @@ function markExposed(deployed: readonly Deployed[], manifests: Manifests, dns: C
   const exposed = ["NodePort", "LoadBalancer"].flatMap((type) =>
     manifests.ofKind("Service").filter((service) => typeOf(service) === type),
   );
-  for (const service of exposed)
+  const hasPublic = exposed.some((item) => typeOf(item) === "LoadBalancer" && !isInternal(item));
+  for (const service of exposed.filter((item) => !hasPublic || !isInternal(item)))
     for (const { workload } of dns.select(service))
       workload.exposure = `Service ${service.name} has the type ${typeOf(service)}`;
   for (const { resource, workload } of deployed) {

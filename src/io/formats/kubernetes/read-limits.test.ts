@@ -336,3 +336,17 @@ describe("sizes", () => {
     ]);
   });
 });
+
+test.each([
+  [{ ...ingress("next"), spec: { ...ingress("next").spec, ingressClassName: "nginx-internal" } }, ingress("shop")],
+  [
+    {
+      ...service("lb", "next", { type: "LoadBalancer" }),
+      metadata: { name: "lb", annotations: { "networking.gke.io/load-balancer-type": "Internal" } },
+    },
+    service("outside", "shop", { type: "LoadBalancer" }),
+  ],
+])("an internal $kind gets traffic only without a public one", (internal, open) => {
+  expect(analyze(...apps, internal).node("next")?.arrivalsPerSecond).toBeCloseTo(2000);
+  expect(analyze(...apps, internal, open).node("shop")?.arrivalsPerSecond).toBeCloseTo(2000);
+});

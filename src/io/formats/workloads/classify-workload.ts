@@ -107,8 +107,9 @@ function chooseKind(workload: Workload, spacedName: string, hints: readonly stri
   if (/^(?:smtp(?: relay)?|exim\d?(?: relay)?|msmtpd)$/.test(spacedImage))
     return { kind: "notification-provider", hints };
   const tier = tierOfKind(kind);
-  // The files deploy it, so it's the self-hosted edition of a hosted product.
-  if (kind === "external-api" || (kind === "cdn" && product !== undefined)) return { kind: "service", hints };
+  // The files deploy it, so it's the self-hosted edition of a hosted product, or is named after its platform.
+  if (kind === "external-api" || (/^(?:cdn|auto-scaling-group)$/.test(kind) && product !== undefined))
+    return { kind: "service", hints };
   // That type has an identity provider's cost per request, but a team's own service mostly checks tokens.
   if (kind === "authentication-service" && product === undefined) return { kind: "service", hints };
   if (kind === "service" && workload.consumerEvidence !== undefined && workload.ports.length === 0)
@@ -185,7 +186,8 @@ export function classifyWorkload(workload: Workload): Classification {
       isHttpOnly:
         (kind === "reverse-proxy" && /(?:nginx|caddy)$/.test(spacedName)) ||
         (kindGuess === undefined &&
-          (program.isStatic ?? (/web-server|proxy/.test(kind) && findHttpServer(workload, hints) !== undefined))),
+          (program.isStatic ??
+            (/web-server|proxy|gateway/.test(kind) && findHttpServer(workload, hints) !== undefined))),
       consumerEvidence: workload.consumerEvidence ?? findConsumerEvidence(),
       skipped: findSkipReason(workload),
     }),
@@ -213,12 +215,13 @@ const tools: readonly (readonly [reason: string, pattern: RegExp])[] = [
   [
     "Maintenance tool",
     words(`watchtower autoheal certbot acme-companion letsencrypt docker-gen socket-proxy ofelia cert-manager
-      external-dns sealed-secrets external-secrets argocd cluster-autoscaler controller-manager reloader`),
+      external-dns sealed-secrets external-secrets argocd cluster-autoscaler controller-manager reloader karpenter
+      (?:load-balancer|alb-ingress|csi|snapshot|kustomize|helm)-controller csi-(?:node|driver)`),
   ],
   [
     "Telemetry agent",
     words(`(?:node|postgres(?:ql)?|mysqld?|redis|mongodb|kafka|rabbitmq|nginx|blackbox|elasticsearch|memcached|statsd|jmx|dcgm|prometheus|metrics)-exporter
-      cadvisor kube-state-metrics metrics-server (?:datadog|dd|newrelic|instana)-agent`),
+      ^alloy$ cadvisor kube-state-metrics metrics-server (?:datadog|dd|newrelic|instana|grafana|cloudwatch|elastic)-agent`),
   ],
 ];
 

@@ -124,8 +124,8 @@ function guessRoutes(members: readonly Member[], applications: readonly Member[]
   const lacksRoutes = (router: Member): boolean => {
     const targets = activeTargets(router).filter((target) => !hasTier(target, "platform", "telemetry"));
     if (router.kind !== "api-gateway") return targets.length === 0;
-    // A gateway has its own data stores, and leads to more than the one service that it waits for.
-    const [first, second] = targets.filter((target) => !isBackingService(target));
+    // A gateway has its own data stores and identity provider, and leads to more than the one service that it waits for.
+    const [first, second] = targets.filter((item) => !isBackingService(item) && item.kind !== "authentication-service");
     return first === undefined || (second === undefined && router.calls.get(first)?.isDependency === true);
   };
   const idle = onlyItem(routers.filter(lacksRoutes));
@@ -141,10 +141,26 @@ function guessRoutes(members: readonly Member[], applications: readonly Member[]
       activeCallers(member).every(({ tier }) => tier === "client"),
   );
   const frontends = uncalled.filter(({ tier }) => tier === "frontend");
+  const consumers = new Set(members.filter(({ tier }) => tier === "broker").map(findOnlyConsumer));
   for (const target of frontends.length > 0 && idle.kind !== "api-gateway" ? frontends : uncalled) {
     const guess = `${idle.workload.name} has no routes in these files, and nothing else calls ${target.workload.name}`;
-    addCall(idle, target, { at: idle.workload.at, guess });
+    if (consumers.has(target) && uncalled.length > 1)
+      markWorker(target, `${target.workload.name} is the only likely consumer of its broker, and nothing calls it`);
+    else addCall(idle, target, { at: idle.workload.at, guess });
   }
+}
+
+function findOnlyConsumer(broker: Member): Member | undefined {
+  const users = activeCallers(broker).filter(isApplication);
+  if (users.length < 2 || users.some(({ consumerEvidence }) => consumerEvidence !== undefined)) return undefined;
+  const others = users.filter(({ workload }) => !/ingest|produc[ei]|publish|collector/i.test(workload.name));
+  const named = others.filter(({ workload }) => /processor|listener|indexer|sink/i.test(workload.name));
+  return onlyItem(others.some(({ workload }) => producerNames.test(workload.name)) || named[0] ? named : others);
+}
+
+function markWorker(member: Member, text: string): void {
+  member.consumerEvidence ??= { text, at: member.workload.at };
+  Object.assign(member, { kind: "worker", tier: "worker", kindGuess: { reason: member.consumerEvidence.text } });
 }
 
 /** Connects an unset variable or an undefined host to the only component that it can mean, and returns the others. */
@@ -201,12 +217,8 @@ export function guessConsumers(all: readonly Member[]): void {
   for (const broker of members.filter(({ tier }) => tier === "broker")) {
     const users = activeCallers(broker).filter((user) => hasTier(user, "app", "router"));
     if (!users.some(takesRequests)) continue;
-    for (const user of users.filter((user) => user.kind === "service" && onlyConsumes(user))) {
-      const { name, at } = user.workload;
-      Object.assign(user, { kind: "worker", tier: "worker" });
-      user.consumerEvidence ??= { text: `${name} has no ports, and nothing calls it`, at };
-      user.kindGuess = { reason: user.consumerEvidence.text };
-    }
+    for (const user of users.filter((user) => user.kind === "service" && onlyConsumes(user)))
+      markWorker(user, `${user.workload.name} has no ports, and nothing calls it`);
   }
   for (const member of members) {
     const { consumerEvidence } = member;

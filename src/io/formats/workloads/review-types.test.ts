@@ -304,3 +304,26 @@ describe("indirect evidence", () => {
     expect(graph.connections.some(({ settings }) => settings?.["mode"] === "asynchronous")).toBe(expected);
   });
 });
+
+describe("gateway backends", () => {
+  const gateway = "gateway: {image: acme/gateway, ports: [80], environment: {KEYCLOAK_HOST: keycloak}}";
+
+  test("NGINX doesn't route to a database in its variables", () => {
+    const shared = "environment: {DB_HOST: db}";
+    const proxy = `gateway: {image: nginx, ports: [80], links: [api], ${shared}}`;
+    expect(read(proxy, `api: {build: ., ${shared}}`, db).calls).toEqual(["api -> db", "gateway -> api"]);
+  });
+
+  test("a broker's only likely consumer gets no route", () => {
+    const users = ["ingestion", "totals"].map((name) => `${name}: {build: ., expose: [80], depends_on: [kafka]}`);
+    const { calls, kinds } = read(gateway, ...users, "kafka: {image: apache/kafka}");
+    expect(calls.filter((call) => call.startsWith("gateway"))).toEqual(["gateway -> ingestion?"]);
+    expect(kinds["totals"]).toBe("worker");
+  });
+
+  test("identity providers, controllers, and agents aren't backends", () => {
+    const images = ["keycloak/keycloak", "acme/orders", "eks/aws-load-balancer-controller", "grafana/alloy"];
+    const { calls } = read(gateway, ...images.map((image) => `${image.split("/")[1]}: {image: ${image}}`));
+    expect(calls).toEqual(["gateway -> keycloak", "gateway -> orders?"]);
+  });
+});

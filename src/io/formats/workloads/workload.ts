@@ -67,6 +67,7 @@ export interface Workload {
   readonly unread?: readonly UnreadLimit[];
   /** The evidence that outside traffic can reach the workload, such as "proxy publishes port 443". */
   exposure?: string;
+  readonly isInternal?: boolean;
   /** Set if an autoscaler shows that the workload takes messages from a broker. */
   readonly consumerEvidence?: SourceText;
   readonly skipped?: string;
