@@ -1,11 +1,10 @@
-import { analysisJson } from "#src/api/analysis-json.ts";
 import { measurementsField } from "#src/api/prepare.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { formatTextTable } from "#src/api/text-layout.ts";
-import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { analyzeGuesses, formatGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { formatTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
+import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
@@ -31,13 +30,13 @@ import { descending } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, inSentence } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
-import { formatRiskChangeLines, formatUncertaintyLines } from "./explanation-lines.ts";
 import { formatFindingLines } from "./finding-lines.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { streamJsonLines } from "./json-lines.ts";
 import { withDesign } from "./read-design.ts";
 import { reportCliError } from "./report-error.ts";
 import { printToStderr } from "./standard-streams.ts";
+import { formatUncertaintyLines } from "./uncertainty-lines.ts";
 
 export interface AnalyzeOptions extends ImportFlags {
   readonly load: number;
@@ -73,14 +72,28 @@ export async function analyze(file: string, options: AnalyzeOptions, print: (tex
   return withDesign(file, options, (design) => printAnalysis(file, design, options, print));
 }
 
-function printAnalysis(file: string, design: Design, options: AnalyzeOptions, print: (text: string) => void): number {
+/** Loads the simulator only if the design needs it. Loading code is a sixth of a typical run. */
+async function reportToShow(state: SolvedState): Promise<AnalysisReport> {
+  const gaps = findModelGaps(state.analysis, state.report.load);
+  if (gaps.length === 0) return state.report;
+  const { refinedReport, refineMetrics } = await import("#src/core/analysis/refined-report.ts");
+  return refinedReport(state, refineMetrics(state, { gaps }));
+}
+
+async function printAnalysis(
+  file: string,
+  design: Design,
+  options: AnalyzeOptions,
+  print: (text: string) => void,
+): Promise<number> {
   // Only the JSON report needs request paths and the full set of metrics.
   const state = solvedStateOf(design, options, options.json === true ? {} : { pathsOf: [], isBrief: true });
-  const report = refinedReport(state);
+  const report = await reportToShow(state);
   if (options.json === true) {
+    const { analysisJson } = await import("#src/api/analysis-json.ts");
     for (const lines of streamJsonLines(analysisJson(state, report, design))) print(lines);
   } else {
-    print(formatSummary(state, report, options.all === true));
+    print(await formatSummary(state, report, options.all === true));
     const [headings, rows] = comparisonTable(design, measurementsField(design).measurements ?? []);
     if (rows.length > 0) print(["", "Predicted and measured", ...formatTextTable(headings, rows)].join("\n"));
   }
@@ -109,7 +122,7 @@ function formatBill({ design }: SolvedState, report: AnalysisReport, showAll: bo
 const targetLabels = { met: "met", missed: "MISSED", "not evaluated": "NOT EVALUATED", none: "none set" } as const;
 
 /** `report` is the refined report. Trials compare their results with the analytic one in `state`. */
-function formatSummary(state: SolvedState, report: AnalysisReport, showAll: boolean): string {
+async function formatSummary(state: SolvedState, report: AnalysisReport, showAll: boolean): Promise<string> {
   const { design } = state;
   const { offeredPerSecond, completedPerSecond, p50, p95, p99, answeredRatio } = journeyMetrics;
   const unsolved = describeUnsolved(design, report);
@@ -195,7 +208,8 @@ function formatSummary(state: SolvedState, report: AnalysisReport, showAll: bool
   );
   if (guesses.length > 0) lines.push("", ...guesses);
   lines.push(...formatFindingLines(report.risks, showAll));
-  lines.push(...formatRiskChangeLines(state, showAll));
+  if (state.whatIfEffects.length > 0)
+    lines.push(...(await import("./risk-change-lines.ts")).formatRiskChangeLines(state, showAll));
   const accepted = report.risks.filter(({ acknowledged }) => acknowledged !== undefined);
   if (accepted.length > 0)
     lines.push("", ...accepted.map(({ title, acknowledged }) => `Accepted risk: ${title}. ${acknowledged}`));

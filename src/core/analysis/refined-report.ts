@@ -32,9 +32,8 @@ export interface RefinedMetrics {
 
 export function refineMetrics(
   { analysis, catalog, report }: Solved,
-  { skipsBackgroundDelays = false } = {},
+  { skipsBackgroundDelays = false, gaps = findModelGaps(analysis, report.load) } = {},
 ): RefinedMetrics {
-  const gaps = findModelGaps(analysis, report.load);
   const isSkipped = skipsBackgroundDelays && gaps.every(({ isBackgroundDelay }) => isBackgroundDelay);
   const refinement = isSkipped ? null : runToEnd(computeRefinement(analysis, catalog, report, gaps));
   const metrics = (): AnalysisReport =>
