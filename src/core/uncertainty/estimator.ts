@@ -114,8 +114,15 @@ export class Estimator {
       const delayMs = Math.min(serviceMs / visits, Math.max(0, serving.latencyMs - serviceTimeMs(serving)));
       const callers = (incoming[index ?? -1] ?? []).filter(({ source }) => visited.has(source.node.id));
       const isPooled = station?.dispatch !== "random" && station?.dispatch !== "hash";
+      const servers = (station?.servers ?? 1) * Math.sqrt(isPooled ? (station?.queues ?? 1) : 1);
       return {
-        ...{ visits, admitted, utilization, delayMs },
+        visits,
+        admitted,
+        utilization,
+        delayMs,
+        servers,
+        // The chance of waiting is from H. Sakasegawa, Annals of the Institute of Statistical Mathematics 29, 1977.
+        waitExponent: Math.sqrt(2 * servers + 2) - 1,
         workMs: serviceMs / visits - delayMs,
         networkMs: networkMs / visits,
         deviation: serving.variability,
@@ -123,7 +130,6 @@ export class Estimator {
         crowding: 1 - 1 / (1 + (station?.scalability?.contention ?? 0) * (serving.concurrency - 1)),
         // A blocked server is occupied for longer than its own work takes.
         occupancy: 1 / (times?.get(`${id} service`) ?? 1),
-        servers: (station?.servers ?? 1) * Math.sqrt(isPooled ? (station?.queues ?? 1) : 1),
         service: this.#scale(`${id} service`),
         delay: this.#scale(`${id} delay`),
         variability: this.#scale(`${id} variability`),
@@ -163,8 +169,7 @@ export class Estimator {
           const busy =
             journey.closed === null ? utilization * load : Math.min(maxClosedUtilization, utilization * load);
           if (busy >= 1) return Number.POSITIVE_INFINITY;
-          // The chance of waiting is from H. Sakasegawa, Annals of the Institute of Statistical Mathematics 29, 1977.
-          const waits = hop.visits * busy ** (Math.sqrt(2 * hop.servers + 2) - 1);
+          const waits = hop.visits * busy ** hop.waitExponent;
           const waitMs = stepMs / (1 - busy);
           meanMs += waits * waitMs + slowMs * (1 / (1 - hop.crowding * busy) - 1);
           if (waits > tail) squares += (waitMs * (Math.log(waits / tail) - Math.min(1, waits))) ** 2;

@@ -24,6 +24,7 @@ export interface LikelyOptions {
   readonly shown?: AnalysisReport;
   /** IDs of journeys to cover, besides the worst ones and those with SLOs. */
   readonly journeys?: readonly string[];
+  /** Adds a load curve's band for `journeys` and the worst ones. */
   readonly withBands?: boolean;
 }
 
@@ -76,10 +77,12 @@ function* computeRanges(
   );
   const monthlyCost = around(costs.range, cost);
   const journeys: JourneyRanges[] = [];
-  for (const journey of activeJourneys(report, [...worst, ...withSlos.slice(0, maxSloJourneys), ...requested]))
+  for (const journey of activeJourneys(report, [...worst, ...withSlos.slice(0, maxSloJourneys), ...requested])) {
+    const withBand = withBands && [...worst, ...requested].includes(journey.id);
     journeys.push(
-      yield* journeyRanges(model, samples, journey, itemById(shown.journeys, journey.id) ?? journey, withBands),
+      yield* journeyRanges(model, samples, journey, itemById(shown.journeys, journey.id) ?? journey, withBand),
     );
+  }
 
   const [slowest, leastAvailable] = worst.map((id) => itemById(report.journeys, id ?? ""));
   const { p99Ms = null, overloadChance = 0 } = itemById(journeys, slowest?.id ?? "") ?? {};

@@ -20,7 +20,7 @@ export function useLikelyRanges(): LikelyRanges | null {
   // A journey without traffic gets no ranges, even on request.
   const isCovered = (id: string | null): boolean =>
     id === null ||
-    likely?.journeys.some((journey) => journey.id === id) === true ||
+    likely?.journeys.some((journey) => journey.id === id && journey.band !== undefined) === true ||
     (question?.type === "likely" && question.journeys.includes(id));
   const isNeeded = likely === null || (likely.note === undefined && ![selected, explained].every(isCovered));
   // biome-ignore lint/correctness/useExhaustiveDependencies: if the run in progress wasn't enough, start another after it.
