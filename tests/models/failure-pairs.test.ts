@@ -159,3 +159,12 @@ journey Look: reads 80/s {
   );
   expect(text).toContain("Losing 2 instances of Orders DB fails 100% of Pay and 20% of Look,");
 });
+
+test("ranks a failure that stops only a scheduled job last, unless the job misses its SLO", () => {
+  const design = designOf("users 100/s -> api x3 -> postgres\ncron writes 1/min -> exporter x1", {
+    exporter: { mtbfHours: 10 },
+  });
+  expect(listedFailures(design)).toMatch(/Losing PostgreSQL.*Losing Exporter/s);
+  const journeys = new Map([...design.journeys].map(([id, each]) => [id, { ...each, availabilityTarget: 0.999 }]));
+  expect(listedFailures({ ...design, journeys })).toMatch(/Losing Exporter.*Losing PostgreSQL/s);
+});

@@ -136,3 +136,8 @@ export function kindOfNode<Kind>(
 ): Kind | undefined {
   return catalog.get(nodes.get(id)?.kind ?? "");
 }
+
+/** Whether a task scheduler starts the journey, so that no user waits for it. */
+export function isScheduledJourney({ nodes, journeys }: Design, id: string): boolean {
+  return nodes.get(journeys.get(id)?.source ?? "")?.kind === "task-scheduler";
+}

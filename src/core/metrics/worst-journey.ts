@@ -6,15 +6,26 @@ import { missedSlos, sortWorstFirst } from "./format-verdict.ts";
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
 type Metric = "latency" | "availability";
 
+interface JourneyTraffic {
+  readonly isScheduled?: boolean;
+  readonly offeredPerSecond: number;
+}
+
 /** Returns the journeys that can stand for the design. Beside users' traffic, a job counts only if it misses its SLO. */
+export function withoutScheduledJobs<Journey extends JourneyTraffic>(
+  journeys: readonly Journey[],
+  missesSlo: (job: Journey) => boolean,
+): readonly Journey[] {
+  if (!journeys.some(({ isScheduled, offeredPerSecond }) => !isScheduled && offeredPerSecond > 0)) return journeys;
+  return journeys.filter((journey) => !journey.isScheduled || missesSlo(journey));
+}
+
 export function headlineJourneys<Journey extends JourneyHeadline>(
   { journeys, verdict }: JourneyResults<Journey>,
   metric: Metric,
 ): readonly Journey[] {
-  if (!journeys.some(({ isScheduled, offeredPerSecond }) => !isScheduled && offeredPerSecond > 0)) return journeys;
-  return journeys.filter(
-    ({ id, isScheduled }) =>
-      !isScheduled || missedSlos(verdict).some((slo) => slo.type === metric && slo.journey === id),
+  return withoutScheduledJobs(journeys, ({ id }) =>
+    missedSlos(verdict).some((slo) => slo.type === metric && slo.journey === id),
   );
 }
 

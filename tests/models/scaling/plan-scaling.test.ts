@@ -8,6 +8,7 @@ import { updateNode } from "#src/core/planning/scaling/moves/graph-edits.ts";
 import { computeScalingPlan, planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
 import type { ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { sizeStep } from "#src/core/planning/scaling/size-step.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { forum, unwrap } from "./forum.ts";
 
@@ -222,3 +223,17 @@ test.each(["users reads 500/s -> api -> postgres (db.r6g.large)", "users reads 4
     expect(moves.find((type) => type === "cache" || type === "larger-machine")).toBe("larger-machine");
   },
 );
+
+test("a scheduled job is the slowest journey only if it misses its SLO", () => {
+  const design = sketchFrom("users reads 100/s -> api x3\ncron writes 1/min -> exporter x2 5s");
+  const planWith = (ms: number) => {
+    const journeys = [...design.journeys.values()].map((journey) =>
+      journey.source === "cron" ? { ...journey, latencyTargets: [{ percentile: 99, ms }] } : journey,
+    );
+    return planOf({ ...design, journeys: indexById(journeys) }, 2);
+  };
+  const { metrics, steps } = planWith(600_000);
+  expect(design.journeys.get(steps[0]?.slowestJourney ?? "")?.source).toBe("users");
+  expect(metrics?.today.p99Ms).toBeLessThan(1000);
+  expect(planWith(100).metrics?.today.p99Ms).toBeGreaterThan(5000);
+});

@@ -2,6 +2,7 @@ import { zoneLosses, zonesDownIn } from "#src/core/compile/resolve/zone-losses.t
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type {
   AnswerList,
@@ -42,11 +43,7 @@ export function* answerCombinations(
     { title: "Most likely pairs", items: listItems(state, pairs) },
     {
       title: "Worst single failures",
-      items: listItems(
-        state,
-        singles.toSorted(descending(failedPerYear)).sort(descending(journeyDowntime)),
-        true,
-      ).slice(0, maxListedSingles),
+      items: listItems(state, rankSingles(state, singles), true).slice(0, maxListedSingles),
     },
   ].filter(({ items }) => items.length > 0);
   const shared = { question, lists, combinations, notes: describeSearch(state, combinations) };
@@ -84,9 +81,16 @@ function failedPerYear({ timesPerYear, failedPerSecond, effects }: HarmfulFailur
   return (timesPerYear * failedPerSecond * (effects[0]?.forMs ?? 0)) / 1000;
 }
 
-/** Weighs all journeys equally, because a rare one, such as a purchase, can matter the most. Rounding keeps ties. */
-function journeyDowntime({ timesPerYear, journeys, effects }: HarmfulFailure): number {
-  return roundToDigits(timesPerYear * (effects[0]?.forMs ?? 0) * sumBy(journeys, ({ errorRate }) => errorRate), 2);
+function rankSingles({ report }: SolvedState, singles: readonly HarmfulFailure[]): readonly HarmfulFailure[] {
+  const counted = new Set(headlineJourneys(report, "availability").map(({ id }) => id));
+  // Weighs the journeys equally, because a rare one, such as a purchase, can matter the most. Rounding keeps ties.
+  const downtime = ({ timesPerYear, journeys, effects }: HarmfulFailure): number => {
+    const errors = sumBy(journeys, ({ id, errorRate }) => (counted.has(id) ? errorRate : 0));
+    return roundToDigits(timesPerYear * (effects[0]?.forMs ?? 0) * errors, 2);
+  };
+  const harmsOnlyJobs = ({ journeys }: HarmfulFailure): number =>
+    Number(journeys.length > 0 && !journeys.some(({ id }) => counted.has(id)));
+  return singles.toSorted(descending(failedPerYear)).sort(descending(downtime)).sort(ascending(harmsOnlyJobs));
 }
 
 function listItems(

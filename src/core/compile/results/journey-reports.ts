@@ -1,3 +1,4 @@
+import { isScheduledJourney } from "#src/core/design/queries.ts";
 import type { JourneyEntry } from "#src/core/engine/model/analysis-model.ts";
 import type { JourneyFlow, JourneyResult, NodeLatency } from "#src/core/engine/model/solution.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
@@ -62,10 +63,9 @@ export function journeyReporter(
     });
     const { monthlyCost, costPerMillionRequests } = isHeadline ? noCosts : costs.ofJourney(index);
     const hasPaths = pathsOf === undefined || pathsOf.includes(id);
-    const { nodes, journeys } = compiled.resolved.design;
     return {
       id,
-      ...(nodes.get(journeys.get(id)?.source ?? "")?.kind === "task-scheduler" && { isScheduled: true as const }),
+      ...(isScheduledJourney(compiled.resolved.design, id) && { isScheduled: true as const }),
       offeredPerSecond,
       completedPerSecond: solution.isConverged ? journey.completedPerSecond : null,
       errorRate: solution.isConverged ? journey.errorRate : null,

@@ -2,12 +2,14 @@ import { hasRequests } from "#src/core/compile/results/journey-latencies.ts";
 import { changeUnits, type UnitControl } from "#src/core/component-api/managed-service.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { isScheduledJourney } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
+import { withoutScheduledJobs } from "#src/core/metrics/worst-journey.ts";
 import { machineOfSize } from "#src/core/sizing/machine-size.ts";
 import type { RuledOutMove } from "#src/core/sizing/move.ts";
 import { MoveContext } from "#src/core/sizing/move-context.ts";
-import { ascending, descending, sumBy, unique } from "#src/core/util/collections.ts";
+import { ascending, descending, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { coordinated, impliedMoves } from "./implied-moves.ts";
@@ -31,7 +33,7 @@ import {
   type Sizing,
   sizeArchitecture,
 } from "./sizing/size-architecture.ts";
-import { downtimeSources } from "./sizing/slo-misses.ts";
+import { downtimeSources, sloLatencyMs } from "./sizing/slo-misses.ts";
 import { type Model, type Trial, type Usage, utilizationOf } from "./sizing/trial.ts";
 
 /** Managed services of these types scale without a request. */
@@ -150,11 +152,21 @@ export function finishDesign({ design, compiled }: Trial, placed: Design | undef
 }
 
 function slowestOf({ solution, compiled }: Trial): Pick<ScalingStep, "p99Ms" | "slowestJourney"> {
-  const latencies = solution().journeys.map((journey) =>
-    hasRequests(journey) && journey.distribution !== null ? (quantiles(journey.distribution, [0.99])[0] ?? -1) : -1,
-  );
-  const p99Ms = Math.max(...latencies);
-  return p99Ms < 0 ? { p99Ms: null } : { p99Ms, slowestJourney: compiled.model.journeyIds[latencies.indexOf(p99Ms)] };
+  const { model, resolved } = compiled;
+  const journeys = solution().journeys.map((result, index) => {
+    const id = model.journeyIds[index] ?? "";
+    const { offeredPerSecond } = result;
+    return { id, index, result, offeredPerSecond, isScheduled: isScheduledJourney(resolved.design, id) };
+  });
+  const latencies = withoutScheduledJobs(journeys, ({ index, result }) =>
+    (model.journeys[index]?.latencyTargets ?? []).some(
+      ({ percentile, ms }) => (sloLatencyMs(result, percentile) ?? Number.POSITIVE_INFINITY) > ms,
+    ),
+  ).flatMap(({ id, result }) => {
+    const [p99Ms] = hasRequests(result) && result.distribution !== null ? quantiles(result.distribution, [0.99]) : [];
+    return p99Ms == null ? [] : { p99Ms, slowestJourney: id };
+  });
+  return maxBy(latencies, ({ p99Ms }) => p99Ms) ?? { p99Ms: null };
 }
 
 export function metricsOf(trial: Trial): PlanMetrics {
