@@ -1,11 +1,11 @@
-import { operationsAt } from "#src/core/compile/resolve/read-write-operations.ts";
 import { endsAtTelemetry, inferMode } from "#src/core/compile/resolve/resolve-edges.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { findAsyncBatches } from "#src/core/compile/trace-routing.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { EdgeEnds, StrokeStyle } from "#src/core/design/geometry/edge-ports.ts";
-import { edgeUsesOf } from "#src/core/metrics/edge-uses.ts";
+import { routingDesignOf } from "#src/core/metrics/routing-design.ts";
 import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { strokeStyleOf } from "./edge-appearance.ts";
 
@@ -27,14 +27,10 @@ export function styledEdges(design: Design, catalog: Catalog): readonly EdgeEnds
   }));
 }
 
-/** Reports call such a connection async if it sends batches. See `effectiveMode`. */
-function carriesOnlyWrites(design: Design, edge: DesignEdge): boolean {
-  const operations = edgeUsesOf(design, edge).flatMap(({ journey, calls }) =>
-    calls.flatMap(
-      (call) => call.operation ?? edgeSettingsOf(edge).operation ?? operationsAt(design, journey, edge.source),
-    ),
-  );
-  return operations.length > 0 && !operations.includes("read");
+function sendsOnlyBatches(design: Design, catalog: Catalog, edgeId: string): boolean {
+  // The earlier version can have an error that an edit has since fixed.
+  const ids = findAsyncBatches(routingDesignOf(design), catalog) ?? findAsyncBatches(design, catalog);
+  return ids?.has(edgeId) === true;
 }
 
 function computeStyles(design: Design, catalog: Catalog): ReadonlyMap<string, StrokeStyle> {
@@ -55,7 +51,8 @@ function computeStyles(design: Design, catalog: Catalog): ReadonlyMap<string, St
     for (const [index, edge] of outgoing.entries()) {
       const [target, settings] = [targets[index], edgeSettingsOf(edge)];
       const mode = source && target && inferMode(source, target, settings, isDestination);
-      const isBatched = mode === "synchronous" && (settings.batch ?? 1) > 1 && carriesOnlyWrites(design, edge);
+      const isBatched =
+        mode === "synchronous" && (settings.batch ?? 1) > 1 && sendsOnlyBatches(design, catalog, edge.id);
       styles.set(edge.id, strokeStyleOf(edge, mode && { mode: isBatched ? "asynchronous" : mode }));
     }
   }

@@ -19,6 +19,7 @@ type Routing = Result<RoutingReport, readonly Problem[]>;
 
 const sequences = new WeakMap<JourneyFlowReport, JourneySequence>();
 const routings = new WeakMap<Design, Routing>();
+const asyncBatches = new WeakMap<Design, ReadonlySet<string> | null>();
 
 /**
  * Returns where each journey's requests go while nothing is overloaded. It doesn't solve the queueing model, so it's fast
@@ -45,6 +46,16 @@ export function withCallIndices(design: Design, catalog: Catalog, sequence: Jour
     return { callIndex: index === -1 ? null : index };
   });
   return { ...sequence, items };
+}
+
+/** Returns the IDs of the batched connections that reports call async. Null if the design doesn't compile. */
+export function findAsyncBatches(design: Design, catalog: Catalog): ReadonlySet<string> | null {
+  return getOrCreate(asyncBatches, design, () => {
+    const compiled = compileDesign(design, catalog);
+    if (!compiled.ok) return null;
+    const { edges } = compiled.value.resolved;
+    return new Set(edges.flatMap((edge) => (effectiveMode(compiled.value, edge) === edge.mode ? [] : edge.edge.id)));
+  });
 }
 
 function computeRouting(design: Design, catalog: Catalog): Routing {

@@ -15,7 +15,7 @@ export function payloadsOf({ calls = 1, records = 1 }: Pick<Routine, "calls" | "
   return calls * records;
 }
 
-/** Returns the mode used in reports and findings. A sync edge that sends only batches counts as async. */
+/** Returns the mode used in reports, findings, and diagrams. A sync edge that sends only batches counts as async. */
 export function effectiveMode({ model, callsOfEdge }: CompiledDesign, edge: ResolvedEdge): ResolvedEdge["mode"] {
   if (edge.batch === 1 || edge.mode !== "synchronous") return edge.mode;
   const routines = (callsOfEdge[edge.index] ?? []).map((call) => model.routines[model.calls[call]?.routine ?? -1]);
