@@ -6,6 +6,8 @@ import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { assessOutage } from "#src/core/what-if/assess-outage.ts";
+import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -112,10 +114,29 @@ test("offers an optional publish for a broker's outage, unless publishing is all
   const found = verified(designOf(`${text}\napi -> postgres`), outage);
   expect(titlesOf(found)).toEqual(["Make publishing to Jobs optional"]);
   expect(found.fixes[0]?.detail).toMatch(/loses 40\smessages\/s, unless .* outbox/);
-  expect(found.impactWithFixes?.failedRequests).toBe(0);
+  expect(found.impactWithFixes).toMatchObject({ failedRequests: 0, lostMessages: 40 * 1800 });
+  expect(found.rows.map(({ label }) => label)).toContain("Lost messages");
   const ingest = answer(designOf(text), outage);
   expect(ingest.fixes).toEqual([]);
   expect(ingest.notes[0]).toContain("outbox");
+});
+
+test.each([
+  ["optional", 40],
+  ["optional, 2 retries", 40],
+  ["optional, 25%", 10],
+])("the timeline and the outage table lose the same messages if a publish is %s", (settings, perSecond) => {
+  const design = designOf(`users writes 40/s -> api x2 -> postgres
+api ~> jobs (cloud tasks): ${settings}
+jobs -> worker x2`);
+  const effects = [{ type: "down", target: "jobs" }] as const;
+  const { analysis, report } = solve(design);
+  const outage = { scope: "part", target: "jobs", effects, isLeast: true, repairMs: null } as const;
+  expect(assessOutage(computeBaseline(analysis, catalog, 1, report), outage)).toMatchObject({
+    dropped: [{ node: "jobs", callsPerSecond: expect.closeTo(perSecond) }],
+    goneWithout: [],
+  });
+  expect(answer(design, failure(effects[0])).impact?.lostMessages).toBe(perSecond * 1800);
 });
 
 test("spreads a component over zones if its only zone fails", () => {

@@ -1,8 +1,9 @@
+import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import { edgeCallRate, edgeFailureRate } from "#src/core/compile/results/edge-reports.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
-import { addTo, descending } from "#src/core/util/collections.ts";
+import { addTo, descending, getOrCreate } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Consequence, LoadedNode } from "./outage-impact-types.ts";
@@ -69,14 +70,14 @@ export function findFallbackTraffic(baseline: Baseline, after: SettledCascade): 
   return [...found].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
 }
 
-/** Returns the targets of optional calls that fail more often. A failed cache call counts as a miss and is excluded. */
+/** Returns the targets of optional calls that fail more often, except for cache misses and lost messages. */
 export function findFailedOptionalCalls(
   baseline: Baseline,
   { compiled, solution }: SettledCascade,
 ): Consequence["goneWithout"] {
   const found = new Map<string, number>();
   for (const { edge, index, source, target, optional } of compiled.resolved.edges) {
-    if (!optional || target.kind.role === "cache") continue;
+    if (!optional || target.kind.role === "cache" || lossyEdgesOf(compiled).has(index)) continue;
     const earlier = itemById(baseline.report.edges, edge.id)?.unansweredPerSecond ?? 0;
     const increase = edgeFailureRate(compiled, solution, index) - earlier;
     if (increase <= minTrafficFraction * (baseline.nodes.get(source.node.id)?.arrivalsPerSecond ?? 0)) continue;
@@ -85,19 +86,40 @@ export function findFailedOptionalCalls(
   return [...found].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
 }
 
-/** Returns the async calls that nothing repeats if they fail. Replicas and caches catch up by themselves. */
+/**
+ * Returns the async calls and optional publishes that nothing repeats if they fail. Replicas and caches catch up by
+ * themselves.
+ */
 export function unbufferedSendsOf(compiled: SettledCascade["compiled"]): readonly number[] {
   const { resolved, model } = compiled;
+  const edgeOf = (call: number): ResolvedEdge | undefined => resolved.edges[model.calls[call]?.edge ?? -1];
   const sends = new Set<number>();
   for (const { program } of model.routines)
     forEachStep(program, (step) => {
       if (step.op === "send") sends.add(step.call);
+      if (step.op !== "fallback" || step.attempt.op !== "call") return;
+      const isIgnored = step.otherwise.op === "sequence" && step.otherwise.steps.length === 0;
+      if (isIgnored && edgeOf(step.attempt.call)?.target.kind.role === "broker") sends.add(step.attempt.call);
     });
   for (const delivery of model.calls.keys()) for (const { call } of flushesOf(compiled, delivery)) sends.delete(call);
   return [...sends].filter((call) => {
-    const { source, target } = resolved.edges[model.calls[call]?.edge ?? -1] ?? {};
+    const { source, target } = edgeOf(call) ?? {};
     return (
       ["server", "router"].includes(source?.kind.role ?? "") && !["cache", "replica"].includes(target?.kind.role ?? "")
+    );
+  });
+}
+
+const lossyEdges = new WeakMap<SettledCascade["compiled"], ReadonlySet<number>>();
+
+/** Returns the indexes of the edges whose failed calls count as lost messages. Other optional calls are expendable. */
+function lossyEdgesOf(compiled: SettledCascade["compiled"]): ReadonlySet<number> {
+  return getOrCreate(lossyEdges, compiled, () => {
+    const edges = unbufferedSendsOf(compiled).flatMap(
+      (call) => compiled.resolved.edges[compiled.model.calls[call]?.edge ?? -1] ?? [],
+    );
+    return new Set(
+      edges.flatMap(({ index, optional, target }) => (optional && target.kind.role !== "broker" ? [] : index)),
     );
   });
 }
@@ -105,9 +127,9 @@ export function unbufferedSendsOf(compiled: SettledCascade["compiled"]): readonl
 /** Returns the targets of async calls that are lost more often. */
 export function findDroppedCalls(baseline: Baseline, { compiled, solution }: SettledCascade): Consequence["dropped"] {
   const found = new Map<string, number>();
-  const edges = new Set(unbufferedSendsOf(compiled).map((call) => compiled.model.calls[call]?.edge));
-  for (const { edge, index, target, optional } of compiled.resolved.edges) {
-    if (optional || !edges.has(index)) continue;
+  const edges = lossyEdgesOf(compiled);
+  for (const { edge, index, target } of compiled.resolved.edges) {
+    if (!edges.has(index)) continue;
     // The outage is solved on a subgraph, which has its own indexes.
     const whole = baseline.analysis.compiled;
     const earlier = edgeFailureRate(

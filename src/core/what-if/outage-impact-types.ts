@@ -36,7 +36,7 @@ export interface Consequence {
   readonly fallbacks: readonly { readonly node: string; readonly callsPerSecond: number }[];
   /** Targets of optional calls that now fail more often. Requests succeed without their data. */
   readonly goneWithout: readonly { readonly node: string; readonly callsPerSecond: number }[];
-  /** Targets of async calls that are lost, because no broker keeps them. */
+  /** Targets of async calls and optional publishes that are lost, because no broker keeps them. */
   readonly dropped: readonly { readonly node: string; readonly callsPerSecond: number }[];
   /** The next node to saturate, or null if no node has a capacity limit. */
   readonly fullestNext: { readonly node: string; readonly utilization: number } | null;
