@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { answerSwap } from "#src/core/advice/questions/answer-swap.ts";
 import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guarantees.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { resolveSwap, swapChoices } from "#src/core/planning/swap/swap-choices.ts";
@@ -197,4 +198,27 @@ test.each(["e2-small", "c2-standard-8"])("a swap to %s keeps the job time, as ty
   const swapped = swap(on("c2-standard-4"), to);
   expect(nodeOf(swapped).settings).toMatchObject({ machine: to, latencyMs: 250 });
   expect(capacityOf(swapped)).toBe(capacityOf(on(to)));
+});
+
+test.each([
+  ["sqs", "worker", "stream", "Kafka"],
+  ["sqs", "worker -> postgres", "stream", "Kafka"],
+  ["kafka", "worker", "queue", "SQS"],
+  ["kafka", "worker (capacityPerSecond=500)", "queue", "SQS"],
+  ["sqs", "worker (capacityPerSecond=500)", "stream", "Kafka"],
+])("changing the type or product of %s keeps the speed of its %s", (broker, consumer, kind, product) => {
+  const design = shop(`orders (${broker}) -> ${consumer}`);
+  const speedOf = (each: Design) => {
+    const { serving } = solve(each).compiled.resolved.nodeById.get("worker") ?? expect.unreachable();
+    return [serving?.capacityPerSecond, serving?.concurrency, serving?.latencyMs];
+  };
+  const changed = finishEdit(design, unwrap(changeComponentType(design, { id: nodeOf(design).id, kind })));
+  expect(speedOf(changed)).toEqual(speedOf(design));
+  expect(speedOf(swap(design, product))).toEqual(speedOf(design));
+});
+
+test("changing a broker's type leaves a worker's speed as a guess if the guess stays the same", () => {
+  const design = shop("orders (kafka) -> worker");
+  const changed = unwrap(changeComponentType(design, { id: nodeOf(design).id, kind: "pub-sub" }));
+  expect(changed.nodes.get("worker")).toBe(design.nodes.get("worker"));
 });

@@ -1,12 +1,13 @@
 import { kindDirectory as kinds } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
-import { changeKind, setProduct } from "#src/core/design/commands/node-commands.ts";
+import { setProduct } from "#src/core/design/commands/node-commands.ts";
 import { reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
-import { confirmGuesses, isGuessed } from "#src/core/design/guesses.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { type Proposal, proposeConnections } from "#src/core/inference/propose-connections.ts";
@@ -170,16 +171,8 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
   }
 }
 
-/** Changes only the delivery. The consumers do the same jobs, although pub/sub alone would suggest lighter ones. */
-function changeToPubSub(design: Design, { record: { id, product }, outgoing }: SketchNode): CommandResult {
-  const nodes = new Map(design.nodes);
-  for (const { target } of outgoing) {
-    const worker = nodes.get(target.record.id);
-    if (worker?.kind !== "worker" || worker.guessed === undefined) continue;
-    const settings = { productId: "", ...worker.settings };
-    nodes.set(worker.id, confirmGuesses({ ...worker, settings }, ["productId"]));
-  }
-  const changed = changeKind({ ...design, nodes }, { id, kind: "pub-sub", kinds });
+function changeToPubSub(design: Design, { record: { id, product } }: SketchNode): CommandResult {
+  const changed = changeComponentType(design, { id, kind: "pub-sub" });
   return changed.ok && product && presetForName(product, "pub-sub")
     ? setProduct(changed.value, { id, product })
     : changed;

@@ -13,6 +13,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { withSameWorkerSpeed } from "#src/core/inference/change-component-type.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { replaceProductInName, supportsDatabase } from "#src/core/inference/product-names.ts";
@@ -105,6 +106,7 @@ export const swapProduct: Command<{ readonly target: string; readonly to: string
         (each) =>
           replaceNode(each, copy, kind, preset, title, keepsReplicas),
     ),
+    (each) => succeed(withSameWorkerSpeed(design, each, id)),
     (each) => succeed(withSameTraffic(design, each, copies, kind.role === "store" && kind.deployment(preset) === null)),
   ]);
 };

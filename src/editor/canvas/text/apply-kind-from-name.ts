@@ -1,9 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { NameEntry } from "#src/core/component-api/names/name-table.ts";
-import { changeKind, renameNode } from "#src/core/design/commands/node-commands.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import type { Command } from "#src/core/design/document.ts";
 import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
 import { edgesTo } from "#src/core/design/queries.ts";
+import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import type { Session } from "#src/editor/session/session.ts";
@@ -15,7 +16,7 @@ export const changeKindAndName: Command<{ readonly id: string; readonly kind: st
   design,
   { id, kind, name },
 ) => {
-  const changed = changeKind(design, { id, kind, kinds: kindDirectory });
+  const changed = changeComponentType(design, { id, kind });
   return changed.ok ? renameNode(changed.value, { id, name }) : changed;
 };
 

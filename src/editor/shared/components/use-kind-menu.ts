@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Category } from "#src/core/component-api/kind.ts";
 import { changeKind } from "#src/core/design/commands/node-commands.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
+import { changeComponentType } from "#src/core/inference/change-component-type.ts";
 import { appendTo } from "#src/core/util/collections.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import type { MenuEntry } from "#src/editor/widgets/menu.tsx";
@@ -19,11 +20,8 @@ export function useKindMenu(design: Design, node: DesignNode): readonly MenuEntr
       checked: kind.id === node.kind,
       disabledReason: outcome.ok ? undefined : outcome.problem.message,
       onSelect: () => {
-        const error = session.run(`Change ${node.name ?? node.id} to ${kind.title}`, changeKind, {
-          id: node.id,
-          kind: kind.id,
-          kinds: kindDirectory,
-        });
+        const label = `Change ${node.name ?? node.id} to ${kind.title}`;
+        const error = session.run(label, changeComponentType, { id: node.id, kind: kind.id });
         if (error !== null) session.notify("problem", error);
       },
     };
