@@ -25,11 +25,7 @@ export interface LiveChartData {
   /** One sample per time series point, up to the playhead. */
   readonly samples: readonly ChartSample[];
   /** A dashed line: either a constant or one value per sample. */
-  readonly reference: {
-    readonly label: string;
-    readonly isLabelBelow?: true;
-    readonly values: readonly number[];
-  } | null;
+  readonly reference: { readonly label: string; readonly values: readonly number[] } | null;
   readonly formatTick: (value: number) => string;
 }
 
@@ -56,7 +52,6 @@ export function successChart(points: readonly SeriesPoint[]): LiveChartData {
     })),
     reference: {
       label: now?.status === "falling-behind" ? "Offered (queues grow)" : "Offered",
-      isLabelBelow: true,
       values: totals.map(({ offeredPerSecond }) => offeredPerSecond),
     },
     formatTick: (rate) => (rate >= 1000 && rate < 1e6 ? `${formatCount(rate / 1000)}k` : formatCount(rate)),

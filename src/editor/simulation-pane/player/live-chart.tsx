@@ -24,7 +24,7 @@ export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
     `M${vertices.map(([index, value]) => `${xOf(index).toFixed(2)},${yOf(value).toFixed(2)}`).join("L")}`;
   const last = samples.at(-1);
   const [firstReference] = reference?.values ?? [];
-  const referenceY = yOf(reference?.values.at(-1) ?? 0);
+  const anchor = referenceLabelAnchor(data, totalMs / pointMs, max);
   const markers = periods.filter(({ startMs }) => startMs <= totalMs);
   return (
     <figure className={styles["chart"]} aria-label={title} data-alert={last?.isAlert === true}>
@@ -65,8 +65,8 @@ export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
         {firstReference === undefined ? null : (
           <span
             className={styles["referenceLabel"]}
-            data-below={reference?.isLabelBelow === true && referenceY < 60}
-            style={{ top: `${referenceY}%` }}
+            data-below={anchor.isBelow}
+            style={{ top: `${yOf(anchor.value)}%` }}
           >
             {reference?.label}
           </span>
@@ -78,6 +78,30 @@ export function LiveChart({ data, periods, totalMs, pointMs }: LiveChartProps) {
       </div>
     </figure>
   );
+}
+
+/** The fraction of a narrow plot's width that one character of a label covers. */
+const charWidth = 0.04;
+
+/**
+ * Returns the value that the reference line's label sits above or below. A line that varies runs close to the samples,
+ * so its label clears both over the label's width. It goes below only if the samples are well above the line, as
+ * they are while a backlog drains.
+ */
+export function referenceLabelAnchor(
+  { reference, samples }: Pick<LiveChartData, "reference" | "samples">,
+  totalSamples: number,
+  axisMax: number,
+): { readonly value: number; readonly isBelow: boolean } {
+  const { label = "", values = [] } = reference ?? {};
+  const end = values.at(-1) ?? 0;
+  if (values.length <= 1) return { value: end, isBelow: false };
+  const first = Math.max(0, Math.floor(totalSamples * (1 - label.length * charWidth)) - 1);
+  const line = [end, ...values.slice(first)];
+  const both = [...line, ...samples.slice(first).flatMap(({ value }) => value ?? [])];
+  const [low, high] = [Math.min(...both), Math.max(...both)];
+  const isBelow = low > 0.4 * axisMax && high - Math.max(...line) > 0.1 * axisMax;
+  return { value: isBelow ? low : high, isBelow };
 }
 
 /** Labels the start, the end, and the first failure, which hides a label that it would overlap. */

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
 import { journeyPoint, nodePoint, seriesPoint } from "#tests/support/series-points.ts";
 import { failurePeriods } from "./failure-periods.ts";
-import { fitAxis, splitLine } from "./live-chart.tsx";
+import { fitAxis, referenceLabelAnchor, splitLine } from "./live-chart.tsx";
 import {
   latencyChart,
   overloadToChart,
@@ -20,6 +20,20 @@ describe("live charts", () => {
     );
     expect(successChart(points)).toMatchObject({ valueText: "300", note: "req/s, 1,000 offered" });
     expect(alerts(successChart(points))).toEqual([false, false, true]);
+  });
+
+  test.each([
+    ["is noisy", [95, 90, 110], [95, 90, 110], { value: 110, isBelow: false }],
+    ["drops", [110, 110, 30], [110, 110, 30], { value: 110, isBelow: false }],
+    ["exceeds the throughput", [100, 100, 100], [80, 80, 80], { value: 100, isBelow: false }],
+    ["is below the throughput", [70, 70, 70], [110, 110, 110], { value: 70, isBelow: true }],
+  ])("the offered load's label clears both lines if the load %s", (_, offered, successful, anchor) => {
+    // The label covers the last 28 of 100 samples, so the idle start doesn't move it.
+    const stretch = (values: readonly number[]) =>
+      [...Array<number>(6).fill(0), values[0] ?? 0, ...values].flatMap((value) => Array<number>(10).fill(value));
+    const reference = { label: "Offered", values: stretch(offered) };
+    const samples = stretch(successful).map((value) => ({ value, isAlert: false }));
+    expect(referenceLabelAnchor({ reference, samples }, 100, 132)).toEqual(anchor);
   });
 
   test("latency turns red above the SLO, and if no request succeeds", () => {
