@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "./support/accessibility.ts";
-import { captureDownload, designName, dropFile, runCommand, utilization } from "./support/editor.ts";
+import { captureDownload, designName, dropFile, runCommandWhenAnalyzed, utilization } from "./support/editor.ts";
 import {
   button,
   currentPhase,
@@ -91,7 +91,7 @@ test("a design becomes a take-home question without its answers", { tag: "@prove
   await expect(designName(page)).toBeVisible();
   await quickAdd(page, "Users reads 900/s writes 100/s -> lb -> api -> cassandra");
   await expect.poll(() => utilization(page, "Cassandra")).toBeGreaterThan(0);
-  const full = await captureDownload(page, () => runCommand(page, "Save as interview question"));
+  const full = await captureDownload(page, () => runCommandWhenAnalyzed(page, "Save as interview question"));
   await expect(page.getByText(/To start an interview, drop the file/).first()).toBeVisible();
   await dropFile(page, full.name, full.bytes);
   await pressButton(page, "Interview someone");

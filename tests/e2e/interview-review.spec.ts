@@ -6,7 +6,7 @@ import {
   componentNode,
   designName,
   dropFile,
-  runCommand,
+  runCommandWhenAnalyzed,
   storedDesigns,
   utilization,
 } from "./support/editor.ts";
@@ -137,7 +137,7 @@ test("importing a backup restores a running interview and a goal, and a second i
   await expect(designName(page)).toHaveValue("Untitled design");
   await quickAdd(page, "fans 1k/s -> api");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(0);
-  await runCommand(page, "Set a goal");
+  await runCommandWhenAnalyzed(page, "Set a goal");
   await pressButton(region(page, "Goal"), "Add");
   await pressButton(page, "All designs");
   const { name, bytes } = await captureDownload(page, () => pressButton(page, "Back up all designs"));

@@ -1,6 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expectAccessible } from "./support/accessibility.ts";
-import { captureDownload, componentNode, designName, dropFile, runCommand, utilization } from "./support/editor.ts";
+import {
+  captureDownload,
+  componentNode,
+  designName,
+  dropFile,
+  runCommandWhenAnalyzed,
+  utilization,
+} from "./support/editor.ts";
 import { button, pressButton, quickAdd, region } from "./support/interview.ts";
 import { expect, test } from "./support/test.ts";
 
@@ -11,9 +18,7 @@ test("on-call mode finds a slow database in three checks and repairs it", async 
   await expect(button(page, /^New design/)).toBeVisible();
   await dropFile(page, "lesson.plimsoll.json", readFileSync(templateUrl));
   await componentNode(page, "Primary DB A").waitFor();
-  // The exercise needs the full analysis, which arrives after utilization.
-  await expect(page.getByText(/^Saturates at \d/)).toBeVisible();
-  await runCommand(page, "Start on-call exercise");
+  await runCommandWhenAnalyzed(page, "Start on-call exercise");
   await expect(button(page, "Back to design")).toBeVisible();
   await page.goto(page.url().replace(/\d+$/, "7"));
   await page.getByRole("heading", { name: /The p99 latency of "Save, A: asynchronous" is/ }).waitFor();
@@ -49,7 +54,7 @@ test("a goal updates as instances change, survives a reload, and exports as a qu
   await designName(page).waitFor();
   await quickAdd(page, "fans 1k/s -> api");
   await expect.poll(() => utilization(page, "API")).toBeGreaterThan(10);
-  await runCommand(page, "Set a goal");
+  await runCommandWhenAnalyzed(page, "Set a goal");
   const goal = region(page, "Goal");
   await expect(goal.getByLabel("Condition", { exact: true })).toBeFocused();
   await pressButton(goal, "Add");

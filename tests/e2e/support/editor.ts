@@ -81,6 +81,14 @@ export async function runCommand(page: Page, query: string): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
+/** Runs a command that needs the full report, which arrives after the tiles and the utilization. */
+export async function runCommandWhenAnalyzed(page: Page, name: string): Promise<void> {
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type(name);
+  // An unavailable command's name also has the reason, so this waits until it's available.
+  await page.getByRole("option", { name, exact: true }).click();
+}
+
 export async function renameDesign(page: Page, name: string): Promise<void> {
   const field = designName(page);
   await field.fill(name);
