@@ -5,7 +5,8 @@ import type { Guess } from "#src/core/assumptions/guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
-import type { Design, DesignNode } from "#src/core/design/document.ts";
+import type { Design, DesignNode, JsonValue } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
 import { appendTo } from "#src/core/util/collections.ts";
@@ -77,29 +78,44 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
     });
     if (index > 0) for (const { type, record } of guesses) replace({ type, record, values: { calls: 1 } });
   }
-  for (const { id } of [...reviewed.nodes.values()].filter(
-    (node) => isNew(node.id) && assumesPromotion(design, node),
-  )) {
+  const ask = (id: string, key: string, value: JsonValue, row: Parameters<ImportRows["choose"]>[0]) => {
     const at = locate(id);
-    const index = rows.choose({
-      id: `failover:${id}`,
-      title: `Failover of ${nodeName(design, id)}`,
-      reason: "Assumes that a failover manager promotes a replica and repoints clients",
-      options: ["automatic", `manual, after ${manualMinutes} min`],
-      nodeId: id,
-      ...(at && { at }),
-    });
-    if (index === 0) continue;
-    const manual = setSetting(reviewed, { id, key: promotionKey, value: manualMinutes, kinds: kindDirectory });
-    if (manual.ok) reviewed = manual.value;
+    if (rows.choose({ ...row, nodeId: id, ...(at && { at }) }) === 0) return;
+    const changed = setSetting(reviewed, { id, key, value, kinds: kindDirectory });
+    if (changed.ok) reviewed = changed.value;
+  };
+  for (const node of [...reviewed.nodes.values()].filter(({ id }) => isNew(id))) {
+    const [id, name] = [node.id, nodeName(design, node.id)];
+    if (assumesReplicaReads(node, components.get(id)))
+      ask(id, "readFrom", "primary", {
+        id: `replica-reads:${id}`,
+        title: `Reads of ${name}`,
+        reason: "Assumes that clients send their reads to the replicas",
+        options: ["reads from replicas", "reads from primary"],
+      });
+    if (assumesPromotion(design, node))
+      ask(id, promotionKey, manualMinutes, {
+        id: `failover:${id}`,
+        title: `Failover of ${name}`,
+        reason: "Assumes that a failover manager promotes a replica and repoints clients",
+        options: ["automatic", `manual, after ${manualMinutes} min`],
+      });
   }
   return reviewed;
+}
+
+/** A count of replicas doesn't say who reads them. Inference lists the replicas that are separate components. */
+function assumesReplicaReads(node: DesignNode, source: ImportedComponent | undefined): boolean {
+  const { replicasPerShard, readFrom } = userSettings(node);
+  const isDefault = source !== undefined && source.settings?.["readFrom"] === undefined;
+  return isDefault && Number(replicasPerShard) > 0 && readFrom === "replicas";
 }
 
 /** Returns true if only the type's default, and no standby or managed service, makes a failover automatic. */
 function assumesPromotion({ edges, nodes }: Design, { id, kind, settings = {} }: DesignNode): boolean {
   if (promotionKey in settings || kindDirectory.numberOf(kind, settings, promotionKey) !== 0) return false;
   if (settings["standbys"] || catalog.get(kind)?.deployment(settings)?.hosting?.vendor) return false;
+  if (Number(settings["replicasPerShard"]) > 0) return true;
   return [...edges.values()].some(({ source, target }) => source === id && nodes.get(target)?.kind === "read-replica");
 }
 
