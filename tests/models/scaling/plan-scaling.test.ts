@@ -133,6 +133,14 @@ test("a stream is repartitioned once, although its consumers grow in every step"
   for (const { design, toLoad } of plan.steps) expect(highestUtilization(design, toLoad)).toBeLessThan(0.7 + 1e-9);
 });
 
+test("a large repartition names only the count that its step was sized with", () => {
+  const text = "users writes 400/s -> api\napi ~> kafka (6 partitions) -> worker x6";
+  const plan = planOf(withWorker(text, { holdsWorkerWhileWaiting: false }), 100);
+  const partitions = Number(plan.steps.at(-1)?.design.nodes.get("kafka")?.settings?.["partitions"]);
+  expect(partitions).toBeGreaterThan(400);
+  expect(movesOfType(plan, "repartition")).toMatchObject([{ title: `Repartition Kafka to ${partitions} partitions` }]);
+});
+
 test.each([
   // A job takes 40 + 370 ms, so ten times as many jobs fit. With a 20 ms call, the worker mostly computes.
   [370, ["Raise the concurrency of Worker from 4 to 40 jobs per instance"]],

@@ -3,9 +3,8 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { rounding } from "#src/core/engine/sizing/sizing-policy.ts";
 import { isDatabase } from "#src/core/sizing/data-access.ts";
-import { formatCount, formatMultiple, formatRateOf } from "#src/core/util/format.ts";
+import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import type { PlannedMove, SizeRange } from "./scaling-plan.ts";
-import { floorLoad } from "./search/load-grid.ts";
 import type { Goal } from "./search/relieve-limits.ts";
 import { isSingleIndex, isStateful, needsSplit } from "./search/starting-point.ts";
 import { sizeKey } from "./sizing/scaler.ts";
@@ -54,13 +53,7 @@ export function impliedMoves(
     const limitLoad = utilization ? (maxUtilization / utilization) * allowance : (trial.load * range.before) / needed;
     // A reservation comes out of the shared quota, so that quota must grow first.
     const neededAtLoad = reservesMore && move.type === "quota" && hasScope(range.node, "shared") ? 0 : limitLoad;
-    const interim = 12 * Math.ceil(Math.sqrt(range.before * to) / 12);
-    const interimLoad = floorLoad(Math.max(1, (limitLoad * interim) / range.before));
-    // Estimate. Hundreds of idle partitions cost more than a second repartition.
-    const isStaged = move.type === "repartition" && !node.quotas && to - interim > 250 && interimLoad < load;
-    const stages = ` in two stages: ${formatCount(interim)} first, and the rest by ${formatMultiple(interimLoad)}`;
-    const title = move.title + (isStaged && interimLoad >= 3 ? stages : "");
-    return [{ ...move, title, node: range.node, assumptions: [], neededAtLoad, ...(isRepeated && { isRepeated }) }];
+    return [{ ...move, node: range.node, assumptions: [], neededAtLoad, ...(isRepeated && { isRepeated }) }];
   });
 }
 
