@@ -6,6 +6,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
@@ -237,6 +239,21 @@ describe("a zone outage", () => {
         while (busy > 0.7 * count + 1e-9 || busy >= count - Math.ceil(count / zones)) count++;
         expect(recommendInstances(busy, { zones })).toBe(count);
       }
+  });
+
+  it.each([
+    // Two nodes run at 64%. The standby replaces one of them, unless it shares a zone with it.
+    [{ standbys: 1, zones: 3 }, 2],
+    [{ standbys: 1, zones: 2 }, 3],
+    [{ standbys: 0, zones: 3 }, 3],
+  ])("counts a standby as spare capacity in a plan: %j needs %d nodes", (settings, instances) => {
+    const speed = { instances: 1, concurrency: 8, capacityPerSecond: 100, latencyMs: 80, queryWork: 1 };
+    const design = designOf({
+      ...single("time-series-database", { ...speed, ...settings }),
+      operation: "read",
+      ratePerSecond: 128,
+    });
+    expect(runToEnd(planInstances(design, catalog))).toMatchObject({ value: { changes: [{ to: instances }] } });
   });
 
   it("doesn't overload an auto-sized service", () => {

@@ -17,6 +17,8 @@ export interface Fleet {
   readonly needsSpare: boolean;
   /** With 2 or more, the spare capacity covers a zone instead of an instance. */
   readonly zones: number;
+  /** The total across shards. */
+  readonly standbys: number;
   /** True for a stream consumer. */
   readonly isBuffered: boolean;
   /** A partition has one consumer, so more instances would be idle. Infinity unless the user set the partitions. */
@@ -37,7 +39,7 @@ const maxRehashed = 200;
 export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Fleet {
   const routers = upstreamRouters(resolved);
   return (node) => {
-    const { index, serving, kind, rawSettings } = node;
+    const { index, serving, kind, rawSettings, settings } = node;
     const [router, shares] = [routers.get(index), partitionSharesOf(resolved, node)];
     const [keys, isCompeting] = [hashedKeysOf(resolved, node, router), hasCompetingConsumers(resolved, node)];
     const needsSpare = serving?.autoscaling === undefined && kind.reliability(rawSettings).basis !== "service-level";
@@ -48,6 +50,7 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
       return buildNodeStation(resized, router, partitionSharesOf(resolved, resized), keys, false, isCompeting);
     };
     const zones = resolved.placements?.get(index)?.zones.length ?? 1;
+    const standbys = Number(settings["standbys"] ?? 0) * Number(settings["shards"] ?? 1);
     const isBuffered = shares !== null;
     const skews = new Map<number, number>();
     const skewAt = (instances: number): number =>
@@ -58,19 +61,20 @@ export function fleetsOf(resolved: ResolvedDesign): (node: ResolvedNode) => Flee
     return {
       needsSpare,
       zones,
+      standbys,
       isBuffered,
       maxUseful,
       stationWith,
       skewAt,
       utilizationWithOneDown(utilization, instances) {
         if (!needsSpare || instances < 2) return 0;
-        const survivors = survivorsOf(instances, zones);
+        const survivors = survivorsOf(instances, zones, standbys);
         if (survivors >= maxUseful) return utilization;
         const skew = isBuffered || instances > maxRehashed ? 1 : skewAt(survivors) / skewAt(instances);
         return (utilization * skew * instances) / survivors;
       },
       recommend(utilization, instances, target = utilizationTarget) {
-        const [busy, options] = [utilization * instances, { target, needsSpare, zones, isBuffered }];
+        const [busy, options] = [utilization * instances, { target, needsSpare, zones, standbys, isBuffered }];
         const linear = recommendInstances(busy, options);
         if (shares === null && Math.max(linear, instances) > maxRehashed) return linear;
         return recommendSkewedInstances(busy / skewAt(instances), skewAt, options) ?? linear;

@@ -18,11 +18,14 @@ export interface SizingOptions {
   readonly needsSpare?: boolean;
   /** The number of zones that the instances are spread over. No count survives the outage of an only zone. */
   readonly zones?: number;
+  /** Idle machines that each replace one failed instance. They take the zones in turn, after the instances. */
+  readonly standbys?: number;
 }
 
 /** Returns the instances that remain after the failure that the policy covers. */
-export function survivorsOf(instances: number, zones = 1): number {
-  return instances - (zones > 1 ? Math.ceil(instances / zones) : 1);
+export function survivorsOf(instances: number, zones = 1, standbys = 0): number {
+  const machines = instances + standbys;
+  return Math.min(instances, machines - (zones > 1 ? Math.ceil(machines / zones) : 1));
 }
 
 /** Returns the fewest units that stay within the target. This alone sizes threads, connections, and partitions. */
@@ -40,9 +43,9 @@ export function saturates(utilization: number): boolean {
 
 /** Returns the fewest instances that meet the policy if they share the load evenly. */
 export function recommendInstances(busy: number, options: SizingOptions = {}): number {
-  const { target = utilizationTarget, repeated = 0, needsSpare = true, zones = 1 } = options;
+  const { target = utilizationTarget, repeated = 0, needsSpare = true, zones = 1, standbys = 0 } = options;
   const survivors = Math.floor(busy / (1 - repeated) + rounding) + 1;
-  const spares = zones > 1 ? Math.ceil(survivors / (zones - 1)) : 1;
+  const spares = Math.max(0, (zones > 1 ? Math.ceil(survivors / (zones - 1)) : 1) - standbys);
   return Math.max(countAtTarget(busy, target - repeated), needsSpare ? survivors + spares : 1);
 }
 
@@ -61,7 +64,7 @@ export function recommendSkewedInstances(
     !exceedsTarget(busiestOf(instances), options.target) &&
     (options.needsSpare === false ||
       options.isBuffered === true ||
-      !saturates(busiestOf(survivorsOf(instances, options.zones))));
+      !saturates(busiestOf(survivorsOf(instances, options.zones, options.standbys))));
   let count = recommendInstances(busy, options);
   if (isEnough(count)) return count;
   const last = maxSkew * count;
