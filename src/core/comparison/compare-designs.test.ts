@@ -62,6 +62,17 @@ describe("describeChanges", () => {
     ]);
   });
 
+  test("gives the capacity that the vCPUs allow if the workers could serve more", () => {
+    const withWorker = (settings: object) =>
+      withNodes(sketchFrom("users 10/s -> sqs -> worker x2"), (node) =>
+        node.kind === "worker" ? { ...node, settings: { ...node.settings, machine: "c7g.large", ...settings } } : node,
+      );
+    // An event takes 1 ms of CPU time, and the machine has 2 vCPUs.
+    expect(changeLines(withWorker({}), withWorker({ productId: "event-consumer" })).join()).toContain(
+      "capacity per instance 50/s → 2,000/s",
+    );
+  });
+
   test("counts moves in one line and adds no markers to the canvas", () => {
     const moved = withNodes(urlShortener, (node) =>
       node.kind === "shard" ? { ...node, position: { x: 5, y: 5 } } : node,

@@ -1,5 +1,6 @@
 import { describeType, nodeCaption } from "#src/core/appearance/node-appearance.ts";
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
@@ -76,7 +77,7 @@ function describeNodeChanges(
   const kind = catalog.get(current.kind);
   const renamed = displayName(previous) === displayName(current) ? [] : [`renamed from ${displayName(previous)}`];
   const settingsOf = (node: DesignNode) => ({
-    ...kind?.resolve(node.settings ?? {}),
+    ...(kind && displayedSettings(kind, node.settings)),
     ...(kind && isAutoSized(node, kind) && { instances: "auto" }),
   });
   const settings =

@@ -1,6 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { withBatchedCapacity } from "#src/core/component-api/models/model-server.ts";
 import { type SetSettingArgs, setRange, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type {
   Command,
@@ -44,7 +44,7 @@ export interface SettingsForm {
 
 export function nodeSettingsForm({ run }: Session, node: DesignNode, kind: ComponentKind): SettingsForm {
   const { id, name = id, settings = {} } = node;
-  const resolved = withBatchedCapacity(kind.resolve(settings), settings);
+  const resolved = displayedSettings(kind, settings);
   // A model's tokens replace its workload. One that's already set stays, so that the user can reset it.
   const hidesWorkload = resolved["model"] && !settings["workload"];
   return {

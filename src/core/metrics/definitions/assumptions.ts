@@ -1,8 +1,8 @@
 import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { speedSettings } from "#src/core/component-api/deployment/product.ts";
+import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
-import { withBatchedCapacity } from "#src/core/component-api/models/model-server.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { autoSizeRule, isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
@@ -28,7 +28,7 @@ export function settingAssumptions(
   kind: ComponentKind,
   names: readonly string[],
 ): Explanation["assumptions"] {
-  const values = withBatchedCapacity(kind.resolve(node.settings), node.settings);
+  const values = displayedSettings(kind, node.settings);
   const preset = presetOf(node, kind);
   const product = kind.products.find(({ id }) => id === values["productId"]);
   const defaultSource = ({ name, source }: SettingField): string =>
