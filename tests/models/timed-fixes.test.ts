@@ -147,6 +147,15 @@ test("spreads a component over zones if its only zone fails", () => {
   expect(found.impactWithFixes?.failedRequests).toBe(0);
 });
 
+test("a fix for a zone outage gives every zone the same number of instances", () => {
+  const api = { capacityPerSecond: 100, concurrency: 4, latencyMs: 40, zones: 3 };
+  const outage = failure({ type: "down", target: "zone:2" });
+  // Seven instances would move traffic from Zone 2 to Zone 1, and leave four if Zone 1 fails.
+  expect(answer(designOf("users 340/s -> load balancer -> api x6", { api }), outage).fixes).toEqual([]);
+  const overloaded = designOf("users 410/s -> load balancer -> api x6", { api });
+  expect(answer(overloaded, outage).fixes).toMatchObject([{ edit: { nodeSettings: { api: { instances: 9 } } } }]);
+});
+
 test("adds a fallback with a timeout for a slow vendor", () => {
   const found = verified(
     designOf("users 20/s -> api -> stripe"),

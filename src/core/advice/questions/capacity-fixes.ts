@@ -99,9 +99,13 @@ function withDemand({ normal, settled }: TimedResult, row: NodeReport): NodeRepo
     : (row.instances ?? instances);
   const lost = instancesLeft.has(row.id) ? Math.round(instances - survivors) : 0;
   const count = fleet.recommend(utilization, Math.max(1, Math.round(survivors)));
+  const isZoneOutage = zoneLosses?.has(row.id) === true;
   // The sizing policy already has spares for one instance or zone.
-  const uncovered = Math.max(0, lost - (zoneLosses?.has(row.id) ? Math.ceil(instances / fleet.zones) : 1));
-  return { ...sized, instancesRecommended: Math.min(maxPlannedInstances, Math.max(instances + 1, count + uncovered)) };
+  const uncovered = Math.max(0, lost - (isZoneOutage ? Math.ceil(instances / fleet.zones) : 1));
+  // An uneven count would put more of the traffic in another zone, and so make that zone's outage worse.
+  const unit = isZoneOutage ? fleet.zones : 1;
+  const needed = unit * Math.ceil(Math.max(instances + 1, count + uncovered) / unit);
+  return { ...sized, instancesRecommended: Math.min(maxPlannedInstances, needed) };
 }
 
 interface Overload {
