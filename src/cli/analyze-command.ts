@@ -20,6 +20,7 @@ import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import { describePartialCoverage, formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
+import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
 import { isVendorScaled } from "#src/core/metrics/resource-text.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
@@ -181,6 +182,7 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
         [["Limit", ({ limitingResource = "" }) => limitingResource]],
       ),
     ),
+    ...report.nodes.flatMap((node) => describeReplicatedArrivals(design, report, node) ?? []),
   );
   const refinement = describeRefinement(design, report);
   if (refinement.length > 0) lines.push("", ...refinement);

@@ -213,3 +213,18 @@ it("the arrival rate is broken down by journey only if the journeys add up to it
   expect(arrivalsAt(500)).toContain("500/s × 1");
   expect(arrivalsAt(4000)).toContain(`${formatRateOf(4000)} over all incoming connections`);
 });
+
+it("explains an arrival rate that counts each replica's write", () => {
+  const explainWith = (copies: number) =>
+    explain(
+      reportOf({
+        nodes: [client, ["cache", "cache", { instances: 2, copies }]],
+        edges: [["client", "cache"]],
+        operation: "write",
+        ratePerSecond: 100,
+      }),
+      { of: "node", id: "cache", figure: "arrivalsPerSecond" },
+    ).substituted;
+  expect(explainWith(2)).toMatch(/^Callers send 100\/s to cache\. The arrival rate of 200\/s counts .* each replica/);
+  expect(explainWith(1)).not.toContain("replica");
+});

@@ -13,6 +13,7 @@ import {
 } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatEdgeCondition } from "../format-condition.ts";
+import { describeReplicatedArrivals } from "../replicated-arrivals.ts";
 import { explainAutoscaling } from "./autoscaling-metrics.ts";
 import { elementCostMetric } from "./cost-metrics.ts";
 import { demandMetric, headroomMetric, substituteUtilization, utilizationMetric } from "./demand-metrics.ts";
@@ -141,7 +142,8 @@ const baseNodeMetrics = {
     read: ({ arrivalsPerSecond }) => arrivalsPerSecond,
     formula: "λ = Σ over journeys of rate × mean visits per request",
     substituted: (report, context) =>
-      arrivalsByJourney(report, context) || `${formatRateOf(report.arrivalsPerSecond)} over all incoming connections`,
+      describeReplicatedArrivals(context.design, context.report, report) ??
+      (arrivalsByJourney(report, context) || `${formatRateOf(report.arrivalsPerSecond)} over all incoming connections`),
     values: arrivalsByEdge,
     settings: [],
   },
