@@ -17,7 +17,13 @@ import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
-import { describePartialCoverage, formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
+import {
+  describePartialCoverage,
+  formatHeadline,
+  formatJourneyAvailability,
+  formatSlo,
+  missedSlos,
+} from "#src/core/metrics/format-verdict.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
 import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
 import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
@@ -125,7 +131,7 @@ const targetLabels = { met: "met", missed: "MISSED", "not evaluated": "NOT EVALU
 /** `report` is the refined report. Trials compare their results with the analytic one in `state`. */
 async function formatSummary(state: SolvedState, report: AnalysisReport, showAll: boolean): Promise<string> {
   const { design } = state;
-  const { offeredPerSecond, completedPerSecond, p50, p95, p99, answeredRatio } = journeyMetrics;
+  const { offeredPerSecond, completedPerSecond, p50, p95, p99 } = journeyMetrics;
   const unsolved = describeUnsolved(design, report);
   const lines = [
     ...(unsolved === null ? [] : [`${unsolved.summary}. ${unsolved.cause}.`]),
@@ -154,8 +160,11 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
       ...buildMetricTable<JourneyReport>(
         report.journeys,
         [["Journey", ({ id }) => journeyName(design, id)]],
-        [offeredPerSecond, completedPerSecond, p50, p95, p99, answeredRatio],
-        [["SLOs", (journey) => withRouteNote(targetLabels[journeySloVerdict(journey)], design, journey.id)]],
+        [offeredPerSecond, completedPerSecond, p50, p95, p99],
+        [
+          ["Availability", (journey) => formatJourneyAvailability(report.verdict, journey)],
+          ["SLOs", (journey) => withRouteNote(targetLabels[journeySloVerdict(journey)], design, journey.id)],
+        ],
       ),
     ),
     ...(report.journeys.some(({ errorRate, latencyMs }) => (errorRate ?? 0) > 0.01 && latencyMs.p99 !== null)

@@ -154,3 +154,16 @@ it.each([
   expect(await compare(before, after, { ...options, strict: true })).toBe(strictStatus);
   expect(stderr.mock.calls.filter(([line]) => /warning|error/.test(String(line))).join("")).toMatch(message);
 });
+
+it("shows enough digits to tell a narrowly missed availability from its SLO", async () => {
+  // One hour of repair per 989 hours up is 99.899%, or 8.85 hours of downtime per year.
+  const db = { id: "db", kind: "relational-database", settings: { mtbfHours: 989.1, mttrMinutes: 60 } };
+  const file: Design = { ...shop({ availabilityTarget: 0.999 }), nodes: [{ id: "web", kind: "client" }, db] };
+  const output: string[] = [];
+  await analyze(save(file), { load: 1, all: true }, (line) => output.push(line));
+  expect(output.join("\n")).toMatch(/99\.899% +MISSED/);
+  expect(output.join("\n")).toMatch(/is 99\.899%, or 8\.9\sh of downtime per year\. The 99\.9% SLO allows 8\.8\sh/);
+  const report = (await library.report(file, { as: "markdown", full: true })).replaceAll("\\", "");
+  expect(report).toMatch(/101% \(8\.9\sh of 8\.8\sh per year\)/);
+  expect(report).not.toMatch(/\| buy \|.*\| 99\.9% \|/);
+});

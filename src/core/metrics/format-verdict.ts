@@ -61,10 +61,14 @@ export function formatSlo(design: Design, slo: SloResult): string {
   return `${subject} is ${actual} (SLO: ${target})`;
 }
 
-/** Formats a journey's availability at this load, with enough digits to compare it with its SLO. */
-export function formatJourneyAvailability({ slos }: Verdict, { id, answeredRatio }: JourneyHeadline): string {
+/** Formats a journey's availability, by default at this load, with enough digits to compare it with its SLO. */
+export function formatJourneyAvailability(
+  { slos }: Verdict,
+  { id, answeredRatio }: Pick<JourneyHeadline, "id" | "answeredRatio">,
+  actual = answeredRatio,
+): string {
   const slo = slos.find((each) => each.type === "availability" && each.journey === id);
-  return slo === undefined ? formatAvailability(answeredRatio) : formatSloValues(slo).actual;
+  return slo === undefined ? formatAvailability(actual) : formatSloValues({ ...slo, actual }).actual;
 }
 
 /** Returns the fraction of the allowed latency, downtime, or cost that the design uses. Above 1, the SLO is missed. */

@@ -2,6 +2,7 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -131,6 +132,7 @@ export const journeyMetrics = {
     shortTitle: "Availability",
     unit: "availability",
     read: ({ answeredRatio }) => answeredRatio,
+    replacement: (journey, report) => (report ? formatJourneyAvailability(report.verdict, journey) : null),
     formula: "availability (outages only) × success rate with all components up, excluding intentional rejections",
     substituted: ({ answeredRatio, availability, saturated }) =>
       `${formatPercent(answeredRatio)} (${formatPercent(availability)} counting only outages)${saturated ? ". Requests that reach an overloaded component eventually time out." : ""}`,

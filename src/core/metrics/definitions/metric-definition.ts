@@ -81,7 +81,7 @@ export interface MetricDefinition<Row> {
   /** The text to show if the value is null. Defaults to a dash. */
   readonly nullText?: string;
   /** Returns text to show instead of a value that would mislead. */
-  readonly replacement?: (row: Row) => string | null;
+  readonly replacement?: (row: Row, report?: Report) => string | null;
   /** Reduces the number of significant digits displayed. Explanations ignore it. */
   readonly digits?: number;
   /** Returns the significant digits of a key metric, which its explanation also uses. Tables pass no report. */
@@ -132,7 +132,8 @@ export function formatMetric<Row>(metric: DisplayMetric<Row>, row: Row, report?:
   const [{ unit, read, nullText, replacement }, digits] = [metric, digitsOf(metric, row, report)];
   const amount = read(row);
   return (
-    replacement?.(row) ?? (amount === null && nullText !== undefined ? nullText : formatAmount(unit, amount, digits))
+    replacement?.(row, report) ??
+    (amount === null && nullText !== undefined ? nullText : formatAmount(unit, amount, digits))
   );
 }
 

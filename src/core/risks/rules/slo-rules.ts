@@ -3,12 +3,13 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatLatency } from "#src/core/util/precision.ts";
+import { digitsAgainst, formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedSla, isConfirmed, mayBeBuffered, mayBeReplicaPair } from "../evaluation/severity.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 
@@ -116,10 +117,11 @@ function findLargestCause(
   nodes: readonly NodeFacts[],
   journey: string,
   availability: number,
+  digits: number,
 ): { readonly text: string; readonly evidence?: Evidence } {
   const cause = maxBy(nodes, (node) => downtimeOf(node, journey));
   if (cause === undefined || downtimeOf(cause, journey) < minCauseFraction * (1 - availability)) return { text: "" };
-  const text = ` ${cause.name} causes ${formatDurationMs(downtimeOf(cause, journey) * millisecondsPerYear, { digits: 2 })}`;
+  const text = ` ${cause.name} causes ${formatDurationMs(downtimeOf(cause, journey) * millisecondsPerYear, { digits })}`;
   if (cause.metrics.availabilityFrom !== "service-level")
     return { text: `${text}.`, evidence: { largestCause: cause.id } };
   return {
@@ -150,7 +152,9 @@ const availabilityMissed: StructuralRule = {
         (node) => node.role !== "source" && !isConfirmed(node.definition, "mtbfHours"),
       );
       const isAssumed = !isOverloaded && hasDefaults && sumBy(known, (node) => downtimeOf(node, id)) < 1 - sloTarget;
-      const cause = isOverloaded ? null : findLargestCause(isAssumed ? design.nodes : known, id, availability);
+      const [downMs, allowedMs] = [(1 - availability) * millisecondsPerYear, (1 - sloTarget) * millisecondsPerYear];
+      const digits = digitsAgainst(formatDurationMs, downMs, allowedMs);
+      const cause = isOverloaded ? null : findLargestCause(isAssumed ? design.nodes : known, id, availability, digits);
       // An SLA is a floor, and a managed service usually does much better.
       const margin = cause?.evidence?.["managedService"] === undefined ? marginalMiss : 2;
       const isMarginal = 1 - availability < margin * (1 - sloTarget);
@@ -167,8 +171,8 @@ const availabilityMissed: StructuralRule = {
           title: `${name} misses its availability SLO${isAssumed ? " at assumed SLAs and failure rates" : ""}`,
           evidence: { availability, answeredRatio, target: sloTarget, ...cause?.evidence },
           impact: isOverloaded
-            ? `At this load, ${formatPercent(answeredRatio)} of requests succeed, and the SLO is ${formatPercent(sloTarget)}.`
-            : `Counting only outages, availability is ${formatAvailability(availability)}, or ${formatDurationMs((1 - availability) * millisecondsPerYear, { digits: 2 })} of downtime per year. The ${formatPercent(sloTarget)} SLO allows ${formatDurationMs((1 - sloTarget) * millisecondsPerYear, { digits: 2 })}.${cause?.text}`,
+            ? `At this load, ${formatJourneyAvailability(report.verdict, journey)} of requests succeed, and the SLO is ${formatPercent(sloTarget)}.`
+            : `Counting only outages, availability is ${formatJourneyAvailability(report.verdict, journey, availability)}, or ${formatDurationMs(downMs, { digits })} of downtime per year. The ${formatPercent(sloTarget)} SLO allows ${formatDurationMs(allowedMs, { digits })}.${cause?.text}`,
           detection: `Track the ${name} error rate against its error budget.`,
           response: isOverloaded
             ? "Shed load upstream, or offload the overloaded component."

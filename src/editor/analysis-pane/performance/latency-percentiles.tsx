@@ -3,6 +3,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { metricHeading } from "#src/core/metrics/definitions/metric-definition.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
@@ -33,7 +34,9 @@ export function LatencyPercentiles({ design, report, journey }: JourneyViewProps
         <SloFacts journey={journey} />
         <Fact label="Throughput">{cell(journey, "completedPerSecond", formatRateOf(completedPerSecond))}</Fact>
         {errorRate === null || errorRate === 0 ? null : <Fact label="Error rate">{cell(journey, "errorRate")}</Fact>}
-        <Fact label="Availability">{cell(journey, "answeredRatio")}</Fact>
+        <Fact label="Availability">
+          {cell(journey, "answeredRatio", formatJourneyAvailability(report.verdict, journey))}
+        </Fact>
         {maxPerSecond === null || bottleneck === null ? null : (
           <Fact label="Journey rate at saturation" detail={nodeName(design, bottleneck)}>
             {cell(journey, "maxPerSecond", formatMaxRateOf(maxPerSecond, { digits }))}

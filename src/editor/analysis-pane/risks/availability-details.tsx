@@ -34,7 +34,7 @@ export function AvailabilityDetails({ journey }: { readonly journey: JourneyRepo
           Journeys
           <span>1 year = 365.25 days</span>
         </h4>
-        <AvailabilityTable design={design} rows={report.journeys} />
+        <AvailabilityTable design={design} report={report} />
       </section>
       <CutSets design={design} report={report} initial={journey} />
       {report.outages.downtimeMinutesPerYear > 0 ? (

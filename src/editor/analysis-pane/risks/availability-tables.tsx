@@ -11,6 +11,7 @@ import {
 import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -23,13 +24,7 @@ import { useHighlight } from "../use-highlight.ts";
 import styles from "./availability.module.css";
 import tables from "./risk-tables.module.css";
 
-export function AvailabilityTable({
-  design,
-  rows,
-}: {
-  readonly design: Design;
-  readonly rows: readonly JourneyReport[];
-}) {
+export function AvailabilityTable({ design, report }: { readonly design: Design; readonly report: AnalysisReport }) {
   const nameOfRow = ({ id }: JourneyReport) => journeyName(design, id);
   const journey = createMetricCells(
     journeyMetrics,
@@ -55,7 +50,9 @@ export function AvailabilityTable({
         </span>
       ),
     },
-    journey.column("answeredRatio"),
+    journey.column("answeredRatio", {
+      cell: (row) => journey.cell(row, "answeredRatio", formatJourneyAvailability(report.verdict, row)),
+    }),
     outages.column("downtimeMinutesPerYear"),
     {
       id: "outages",
@@ -69,7 +66,7 @@ export function AvailabilityTable({
       ),
     },
   ];
-  return <Table caption="Availability by journey" columns={columns} rows={rows} rowKey={(row) => row.id} />;
+  return <Table caption="Availability by journey" columns={columns} rows={report.journeys} rowKey={(row) => row.id} />;
 }
 
 function AvailabilitySlo({ design, row }: { readonly design: Design; readonly row: JourneyReport }) {

@@ -1,8 +1,9 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
-import { formatAvailability, formatRate } from "#src/core/util/format.ts";
+import { formatRate } from "#src/core/util/format.ts";
 import { type Blocks, table, text } from "../document.ts";
 import { groupIdenticalNodes } from "../group-identical-nodes.ts";
 import type { ReportContext } from "../report-context.ts";
@@ -37,7 +38,7 @@ export function journeyAppendix(context: ReportContext): Blocks {
         ],
         [p50, p99],
         [
-          ["Availability", ({ answeredRatio }) => formatAvailability(answeredRatio)],
+          ["Availability", (journey) => formatJourneyAvailability(report.verdict, journey)],
           ["Bottleneck", (journey) => formatBottleneck(context, journey)],
         ],
       ),

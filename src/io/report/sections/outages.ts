@@ -12,9 +12,10 @@ import {
 import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
-import { formatAvailability, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
+import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { groupSimilarRows } from "#src/core/util/group-similar-rows.ts";
 import { type Blocks, table } from "../document.ts";
 import { formatNameList, groupIdenticalNodes } from "../group-identical-nodes.ts";
@@ -37,7 +38,7 @@ export function outageAppendix({ design, report }: Pick<ReportContext, "design" 
         report.journeys,
         [
           ["Journey", ({ id }) => journeyName(design, id)],
-          ["Availability (outages only)", ({ availability }) => formatAvailability(availability)],
+          ["Availability (outages only)", (row) => formatJourneyAvailability(report.verdict, row, row.availability)],
         ],
         [downtimeMinutesPerYear, impactMinutesPerYear, outagesPerYear, meanOutageMinutes],
       ),

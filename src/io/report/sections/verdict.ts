@@ -25,6 +25,7 @@ import { openRisks } from "#src/core/risks/open-risks.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { digitsAgainst } from "#src/core/util/precision.ts";
 import type { Block } from "../document.ts";
 import { formatNameList } from "../group-identical-nodes.ts";
 import { fontSizes } from "../page-layout.ts";
@@ -71,9 +72,11 @@ export function buildSloRows({
 
 function formatErrorBudget(slo: SloResult): string {
   if (slo.type !== "availability" || slo.target === 1) return "";
-  const downtime = (availability: number): string =>
-    formatDurationMs((1 - availability) * periodDays.year * 86_400_000, { digits: 2 });
-  return `${formatPercent(sloUsage(slo), { digits: 2 })} (${downtime(slo.actual)} of ${downtime(slo.target)} per year)`;
+  const downtimeMs = (availability: number): number => (1 - availability) * periodDays.year * 86_400_000;
+  const [usedMs, allowedMs, usage] = [downtimeMs(slo.actual), downtimeMs(slo.target), sloUsage(slo)];
+  const digits = digitsAgainst(formatDurationMs, usedMs, allowedMs);
+  const percent = formatPercent(usage, { digits: digitsAgainst(formatPercent, usage, 1) });
+  return `${percent} (${formatDurationMs(usedMs, { digits })} of ${formatDurationMs(allowedMs, { digits })} per year)`;
 }
 
 /**
