@@ -49,3 +49,17 @@ test.each([
   const { report } = await simulateDesign(design, { seconds: 3, replications: 1, warmup: 0 });
   expect(new Map(describeTotals(design, report).run).has("Still queued")).toBe(isReported);
 });
+
+test("counts the errors until health checks detect an outage that has a duration but no start time", async () => {
+  const sketch = sketchFrom("users 200/s -> lb (load balancer) -> api x2");
+  const run = async (time: Partial<ScenarioEffect>) => {
+    const effects = [{ type: "down", target: "api", amount: 1, ...time } as const];
+    const design = { ...sketch, scenarios: new Map([["test", { id: "test", effects }]]) };
+    return (await simulateDesign(design, { scenario: "test", seconds: 10, replications: 1, warmup: 0 })).report;
+  };
+  const [incident, permanent] = [await run({ forMs: 60_000 }), await run({})];
+  expect(Math.abs(incident.totals.failedRequests - expected / 2)).toBeLessThan(noise);
+  expect(incident.warmUp.inWords).not.toContain("health check");
+  expect(permanent.totals.failedRequests).toBe(0);
+  expect(permanent.warmUp.inWords).toContain("skips the health check delay");
+});

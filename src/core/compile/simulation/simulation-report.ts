@@ -52,7 +52,7 @@ export function simulationReport(
     replications: records.length,
     scenario,
     ...(whatIf.length > 0 && { whatIf }),
-    warmUp: warmUpReport(plan, warmUp),
+    warmUp: withInitialOutages(plan, warmUpReport(plan, warmUp)),
     ...(collapses !== null && { collapse: collapseReport(run, records, collapses) }),
     totals: runTotals(series, endMs / 1000),
     journeys: simulatedJourneys(compiled, pooled),
@@ -77,6 +77,12 @@ function collapseReport(
     meanSeconds: isTransient(plan) ? null : meanMs / 1000,
     steadySeconds: steadyRecords?.reduce((sum, { measuredMs }) => sum + measuredMs / 1000, 0) ?? null,
   };
+}
+
+function withInitialOutages({ timeline }: SimulationPlan, report: WarmUpReport): WarmUpReport {
+  if (!timeline.some(({ type, startMs }) => startMs === 0 && (type === "down" || type === "partition"))) return report;
+  const note = "An outage with no start time or duration skips the health check delay. To include it, set either one.";
+  return { ...report, inWords: `${report.inWords} ${note}` };
 }
 
 function warmUpReport(plan: SimulationPlan, outcome: WarmUpOutcome): WarmUpReport {

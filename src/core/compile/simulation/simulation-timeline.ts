@@ -26,7 +26,16 @@ export function timelineOf(
   }
   if (problems.length > 0) return fail(problems);
   timeline.push(...zoneOutageEffects(resolved, scenario.effects ?? []));
-  return succeed(timeline.sort((first, second) => first.startMs - second.startMs));
+  return succeed(timeline.map(afterHealthyStart).sort((first, second) => first.startMs - second.startMs));
+}
+
+/**
+ * The simulator takes a fault at time 0 as the initial state, which health checks have already detected. A fault that
+ * ends is an incident instead, so it must hit a healthy system.
+ */
+function afterHealthyStart(effect: TimedEffect): TimedEffect {
+  const isFault = !["traffic", "scale", "cold"].includes(effect.type);
+  return isFault && effect.startMs === 0 && (effect.endMs ?? 0) > 1 ? { ...effect, startMs: 1 } : effect;
 }
 
 /** Fails the machines that zone counts put in each zone. Whether a node can fail over depends on all zones that are down. */
