@@ -340,3 +340,25 @@ test("more capacity doesn't make a managed service redundant", () => {
   const { consequences } = whatIf(analysis, catalog, { load: 1, among: ({ target }) => target === "gateway" });
   expect(consequences).toMatchObject([{ loss: { scope: "part", isLeast: true } }]);
 });
+
+const twoConsumers = sketchFrom(`design (3 zones)
+meters (client) writes 60/s -> events (kafka) x3 with 24 partitions -> loader (worker) x6, archiver (worker) x6
+loader -> orders (postgres) with 1 standby: batch 10`);
+
+test("a broker's mark is the peak of its total backlog, although its consumers peak at different times", () => {
+  const effects = [
+    { type: "down", target: "loader", forMs: 100_000 },
+    { type: "down", target: "archiver", atMs: 3_600_000, forMs: 100_000 },
+  ] as const;
+  const answer = runToEnd(answerQuestion(solve(twoConsumers), { type: "failure", effects }));
+  expect(answer.ok && answer.value.impact?.peakBacklog).toBe(6000);
+  expect(answer.ok && answer.value.marks.find(({ node }) => node === "events")?.label).toBe("6,000 backlog");
+});
+
+test("no message leaves the backlog while its batch's target is down, if some consumers are also down", () => {
+  const { backlogs } = timed(twoConsumers, [
+    { type: "down", target: "orders", forMs: 30_000 },
+    { type: "errors", target: "loader", amount: 0.3, forMs: 30_000 },
+  ]).impact;
+  expect(Number(backlogs[0]?.peak) / (60 * 30)).toBeCloseTo(1, 2);
+});

@@ -2,7 +2,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
-import { addTo, indexById, unique } from "#src/core/util/collections.ts";
+import { indexById, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
 import { RequestLog } from "#src/core/what-if/timeline/request-log.ts";
@@ -52,14 +52,12 @@ export function lateFleets({ fleets, impact }: TimedResult): TimedResult["fleets
 
 /** @param targets a label for each component that an effect changes without taking it down */
 export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, string>): readonly AnswerMark[] {
-  const { settled, normalNetwork, impact, log, fleets } = result;
+  const { settled, normalNetwork, brokerPeaks, log, fleets } = result;
   const { resolved, state } = settled.compiled;
   const causes = new Set(overloadedBy(result).flatMap(({ id }) => (isReached(result, id) ? ownerId(id) : [])));
   const next = new Set(overloadedBy(result).map(({ id }) => ownerId(id)));
   const usualLog = new RequestLog().add(normalNetwork, 1);
   const late = lateFleets(result);
-  const backlogs = new Map<string, number>();
-  for (const { broker, peak } of impact.backlogs) if (broker !== undefined) addTo(backlogs, broker, peak);
   return withReplicaLoads(settled.loads()).flatMap(({ id, demandUtilization, blockedBy, limitBasis }): AnswerMark[] => {
     const node = resolved.nodeById.get(id);
     if (node === undefined || node.serving === null || ownerId(id) !== id) return [];
@@ -72,12 +70,12 @@ export function timedMarks(result: TimedResult, targets: ReadonlyMap<string, str
     ];
     const usage = `${formatUtilization(utilization)} ${limitBasis !== undefined && isVendorLimit(node) ? "of quota" : "util"}`;
     const [errorRate, usual] = [log.errorRateOf(id), usualLog.errorRateOf(id)];
-    const [target, backlog, loss] = [targets.get(id), backlogs.get(id), state.zoneLosses?.get(id)];
+    const [target, backlog, loss] = [targets.get(id), brokerPeaks.get(id), state.zoneLosses?.get(id)];
     if (result.failovers.has(id)) return mark("cause", "Fails over");
     if (state.down.has(id)) return mark("cause", "Down");
     if (causes.has(id) || (isLate && utilization > 1)) return mark("cause", usage);
     if (target !== undefined) return mark("cause", target);
-    if (backlog !== undefined) return mark("affected", `${formatCount(backlog, { digits })} backlog`);
+    if (backlog !== undefined) return mark("affected", `${formatCount(Math.round(backlog), { digits })} backlog`);
     if (blockedBy !== undefined) return mark("affected", "Blocked");
     if (next.has(id)) return mark("affected", `Next: ${usage}`);
     if (isLate) return mark(causes.size === 0 ? "cause" : "affected", "Scales late");

@@ -223,8 +223,10 @@ export class FluidNetwork implements TimingSource {
   }
 
   #successOf({ calls, flushes }: Inbox): number {
+    // Only the messages that the consumer processes reach a flush.
     const failuresOf = ({ call, routine }: Flush): number =>
-      (this.#sentOver(call) * (1 - this.ofCall(call).success)) / (this.traffic.visits[routine] ?? 0);
+      (this.#sentOver(call) * (1 - this.ofCall(call).success)) /
+      ((this.traffic.visits[routine] ?? 0) * (this.timings[routine]?.success ?? 1));
     const weightOf = (call: number): number => (this.traffic.attempts[call] ?? 0) + 1e-30;
     const successOf = (call: number): number =>
       this.ofCall(call).success * flushedFraction(flushes.get(call) ?? [], failuresOf);

@@ -34,6 +34,8 @@ export interface TimedResult {
   readonly network: FluidNetwork;
   readonly normalNetwork: FluidNetwork;
   readonly log: TimelineRun["log"];
+  /** Covers the same period as `impact.peakBacklog`. */
+  readonly brokerPeaks: ReadonlyMap<string, number>;
   readonly fleets: readonly FleetCounts[];
   readonly usual: TimelineRun["usual"];
   /** The time that each failover takes, by node ID. */
@@ -86,6 +88,7 @@ export function* timedImpact(
   const atEnd = { ...run.totals };
   let { requests } = atEnd;
   const peaksAtEnd = new Map([...run.backlogs].map(([key, { peak }]) => [key, peak]));
+  const brokerPeaksAtEnd = new Map(run.brokerPeaks);
   if (!run.isRecovered)
     for (const _ of run.runStage({ variant: rest, endMs: durationMs + maxRecoveryMs }, true)) {
       const offered = sumBy(run.network.offered, (rate) => rate);
@@ -136,6 +139,7 @@ export function* timedImpact(
     normal,
     settled,
     log: run.log,
+    brokerPeaks: isRecovered ? run.brokerPeaks : brokerPeaksAtEnd,
     fleets: fleets.map(({ node, from }) => {
       const steady = steadyCountOf(settled, node);
       const demand = steady * (itemById(settled.loads(), node)?.demandUtilization ?? 0);

@@ -1,5 +1,5 @@
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
-import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
+import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "../variant.ts";
 import { FluidNetwork } from "./fluid-network.ts";
@@ -34,6 +34,8 @@ export class TimelineRun {
   readonly points: TimedImpact["timeline"][number][] = [{ atMs: 0, backlog: 0, failedPerSecond: 0 }];
   /** By queue key. */
   readonly backlogs = new Map<string, BacklogRecord>();
+  /** The most messages that each broker has at one time, over all its consumers. */
+  readonly brokerPeaks = new Map<string, number>();
   readonly scaled = new Map<string, TimedImpact["scaled"][number]>();
   /** Each fleet's instance count during the last step. */
   readonly serving = new Map<string, number>();
@@ -181,6 +183,7 @@ export class TimelineRun {
     const multiple = sumBy(network.offered, (rate) => rate) / (sumBy(this.#normal.offered, (rate) => rate) || 1);
     totals.lostMessages += seconds * excessOf(network.droppedRate(), multiple * this.#normal.droppedRate());
     let backlog = 0;
+    const byBroker = new Map<string, number>();
     for (const record of this.backlogs.values()) record.emptyAtMs ??= toMs;
     for (const { settings, length, expiring, arrivals } of network.queues) {
       const { key, node, broker, entrySize } = settings;
@@ -193,7 +196,9 @@ export class TimelineRun {
       record.peak = Math.max(record.peak, entrySize * (length + expiring));
       record.emptyAtMs = null;
       backlog += entrySize * (length + expiring);
+      if (broker !== undefined) addTo(byBroker, broker, entrySize * (length + expiring));
     }
+    for (const [id, count] of byBroker) this.brokerPeaks.set(id, Math.max(count, this.brokerPeaks.get(id) ?? 0));
     this.points.push({ atMs: toMs, backlog, failedPerSecond: sumBy(added, (rate) => rate) });
   }
 
