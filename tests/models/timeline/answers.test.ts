@@ -362,3 +362,15 @@ test("no message leaves the backlog while its batch's target is down, if some co
   ]).impact;
   expect(Number(backlogs[0]?.peak) / (60 * 30)).toBeCloseTo(1, 2);
 });
+
+test.each([
+  [600_000, /^because .*health checks take .* and Billing is down\.$/],
+  [6_000_000, /^because Billing is down and health checks take/],
+  [360_000_000, /^because Billing is down\.$/],
+])("a zone outage of %d ms names the causes of its errors, largest first", (forMs, reason) => {
+  const design = sketchFrom(`design (3 zones)
+users 1000/s -> lb (load balancer) x3 -> api x6
+staff (client) 10/s -> billing (service) x1`);
+  const answer = runToEnd(answerQuestion(solve(design), { type: "failure", effects: [{ ...zoneDown, forMs }] }));
+  expect(answer.ok && answer.value.reason).toMatch(reason);
+});

@@ -178,7 +178,16 @@ function causesOf(
   );
   const required = stopped.filter((id) => settled.compiled.resolved.nodeById.get(id)?.kind.role !== "cache");
   const ofZone = zoneLosses === undefined ? [] : are(required.length > 0 ? required : stopped, "down");
-  const isDelay = delays.length > 0 && !keepsFailing && (impact.failedRequests > 1 || !isLasting);
+  // Failures above the final rate end with the failovers and health checks.
+  const earlyFailures = sumBy(
+    impact.timeline.filter(({ atMs }) => atMs <= impact.durationMs),
+    ({ atMs, failedPerSecond: rate }, index) =>
+      (Math.max(0, rate - failedPerSecond) * (atMs - (impact.timeline[index - 1]?.atMs ?? 0))) / 1000,
+  );
+  const isDelay =
+    delays.length > 0 &&
+    (keepsFailing ? earlyFailures > 0.1 * impact.failedRequests : impact.failedRequests > 1 || !isLasting);
+  const isMostlyDelay = !keepsFailing || earlyFailures > 0.5 * impact.failedRequests;
   // Counts the requests that a component delays or rejects.
   const harmOf = (id: string): number =>
     sumBy(impact.backlogs, ({ node, peak }) => (node === id ? peak : 0)) +
@@ -190,9 +199,10 @@ function causesOf(
     .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
     .sort(descending(harmOf));
   const causes = [
-    ...(isDelay ? delays : []),
+    ...(isDelay && isMostlyDelay ? delays : []),
     ...(isLasting && ofZone.length > 0 ? ofZone : isLasting || !isDelay ? failures : []),
     ...are(overloaded, "overloaded"),
+    ...(isDelay && !isMostlyDelay ? delays : []),
   ];
   const late = lateFleets(timed)
     .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
