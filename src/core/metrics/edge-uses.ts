@@ -1,5 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { operationsAt } from "#src/core/compile/resolve/read-write-operations.ts";
 import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
 import { listedCalls, type RouteCall } from "#src/core/design/route.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
@@ -99,6 +100,11 @@ function applyRoutes(design: Design, edge: DesignEdge): RoutedEdge {
     if (guessed["condition"] !== undefined) guessed["calls"] ??= guessed["condition"];
     drop("condition");
   }
+  const writes = ({ journey, calls }: EdgeUse): boolean =>
+    calls.some(({ operation }) =>
+      operation === undefined ? operationsAt(design, journey, edge.source).includes("write") : operation === "write",
+    );
+  if ("batch" in settings && users.length > 0 && !users.some(writes)) drop("batch");
   const isWeighted = ({ journey, isListed, calls }: EdgeUse): boolean =>
     journeyCallsOf(design, catalog, journey.id, edge.source).length > 1 &&
     (!isListed || (guessed["weight"] === undefined && callCountOf({ calls }) === 1));

@@ -33,8 +33,8 @@ export function conditionChips(
 ): readonly ChipContent[] {
   const [step] = hops;
   if (step === undefined) return [];
-  const { condition, calls, edge } = step.call;
-  const batch = Number(design.edges.get(edge)?.settings?.["batch"] ?? 1);
+  const { condition, calls, edge, operation } = step.call;
+  const batch = operation === "write" ? Number(design.edges.get(edge)?.settings?.["batch"] ?? 1) : 1;
   const count = calls * step.share;
   const text = [
     condition === "always" ? "" : conditionLabels[condition],

@@ -2,7 +2,7 @@ import { guess, isStore, isTelemetrySink, type SketchEdge, type SketchNode } fro
 import { hasAny, tokenize } from "../tokens.ts";
 import { jobs } from "./background-calls.ts";
 import { defaultBatchSize, isLabeledBatch } from "./guess-from-labels.ts";
-import { carries, type Visit } from "./node-traffic.ts";
+import { operationsOn, type Visit } from "./node-traffic.ts";
 import { settingsOf } from "./product-guesses.ts";
 import { namesAlert } from "./side-calls.ts";
 
@@ -11,9 +11,7 @@ const aggregationFactor = 100;
 const lambdaBatchSize = 100;
 
 export function guessBatch(visit: Visit, edge: SketchEdge): void {
-  const writes = visit.flows.some(
-    (flow) => carries(edge, flow) && (edge.values.get("operation") ?? flow.operation) === "write",
-  );
+  const writes = visit.flows.some((flow) => operationsOn(edge, flow).includes("write"));
   if (!writes || visit.isBatched) return;
   if (isLabeledBatch(edge)) guess(edge, "batch", defaultBatchSize, "label");
   else if (visit.isAlert || namesAlert(edge)) return;
