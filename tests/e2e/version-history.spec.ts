@@ -178,3 +178,30 @@ async function corruptSnapshot(page: Page, revision: number): Promise<void> {
     revision,
   );
 }
+
+test("a comparison with large differences fits the pane", async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openTemplate(page);
+  await componentNode(page, "Link cache").click();
+  await page.keyboard.press("Delete");
+  await expect.poll(async () => (await storedSnapshots(page)).length).toBeGreaterThan(1);
+  await clickMenuItem(page, "Version history");
+  const table = pane(page).getByRole("table");
+  await expect(table).toContainText("Max throughput");
+  const overflow = await pane(page).evaluate((element) => {
+    // Fill a clone with the widest texts, because React owns the original.
+    const clone = element.cloneNode(true) as HTMLElement;
+    element.after(clone);
+    const fill = (selector: string, text: string) => clone.querySelector(selector)?.replaceChildren(text);
+    fill("tbody td:nth-child(2)", "at least $8,600");
+    fill("tbody td:nth-child(3)", "at least $9,600");
+    fill("tbody td:last-child > span", "62 times as much");
+    fill("fieldset label > span:last-child", "at least $9,600");
+    const rightOf = (part: Element) => part.getBoundingClientRect().left + part.scrollWidth;
+    const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
+    const excess = right - clone.getBoundingClientRect().right;
+    clone.remove();
+    return excess;
+  });
+  expect(overflow).toBeLessThan(1);
+});

@@ -233,3 +233,10 @@ test("gives the price of a change that rounding hides in a large bill", () => {
   // An m7g.large costs $0.0816 an hour, or $60 a month.
   expect(compare(withAdmins(1), withAdmins(2)).headline.summary).toContain("$60 more per month");
 });
+
+test("a machine swap names the machine before the settings that follow from it", () => {
+  const on = (machine: string) => sketchFrom(`users 100/s -> api x2 on ${machine}`);
+  const { markers, changes } = compare(on("m7g.large"), on("m7g.2xlarge"));
+  expect(markers.get("api")?.text).toBe("m7g.2xlarge");
+  expect(changes[0]?.text).toMatch(/^API: machine m7g.large → m7g.2xlarge/);
+});

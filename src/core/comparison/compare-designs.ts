@@ -73,9 +73,9 @@ function buildMarkers(
     ...idsOnlyIn(after.design, before.design).map((id) => [id, { changeType: "new", text: "New" }] as const),
     ...idsOnlyIn(before.design, after.design).map((id) => [id, { changeType: "gone", text: "Removed" }] as const),
   ]);
-  for (const { changeType, description, elementIds, isUnmarked = false } of designChanges) {
+  for (const { changeType, description, markerText = description, elementIds, isUnmarked = false } of designChanges) {
     if (changeType === "changed" && !isUnmarked)
-      for (const id of elementIds) markers.set(id, { changeType, text: description });
+      for (const id of elementIds) markers.set(id, { changeType, text: markerText });
   }
   return markers;
 }

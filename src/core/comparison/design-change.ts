@@ -17,6 +17,8 @@ export interface DesignChange {
   readonly isStandalone?: boolean;
   /** The IDs of the affected components, connections, and notes. */
   readonly elementIds: readonly string[];
+  /** Replaces the description on the canvas, where only a few characters fit. */
+  readonly markerText?: string;
   /** Suppresses the change marker on the canvas. */
   readonly isUnmarked?: boolean;
 }

@@ -3,6 +3,7 @@ import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { DesignNode, Position } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { formatMoney, inSentence } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -24,6 +25,8 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
     ...[...later.values()].flatMap((node): readonly DesignChange[] => {
       const previous = earlier.get(node.id);
       const changes = previous === undefined || previous === node ? [] : describeNodeChanges(previous, node, compared);
+      const machine = node.settings?.["machine"];
+      const isSwap = typeof machine === "string" && machine !== previous?.settings?.["machine"];
       return changes.length === 0
         ? []
         : [
@@ -31,6 +34,7 @@ export function findNodeChanges(compared: VersionPair): readonly DesignChange[] 
               changeType: "changed",
               subject: displayName(node),
               description: changes.join(", "),
+              ...(isSwap && { markerText: machine }),
               elementIds: [node.id],
             },
           ];
@@ -80,12 +84,16 @@ function describeNodeChanges(
     ...(kind && displayedSettings(kind, node.settings)),
     ...(kind && isAutoSized(node, kind) && { instances: "auto" }),
   });
+  // List the edited settings before those that follow from them.
+  const form = (kind?.form ?? []).toSorted(
+    ascending(({ name }) => (sameJson(previous.settings?.[name], current.settings?.[name]) ? 1 : 0)),
+  );
   const settings =
     previous.kind !== current.kind
       ? [
           `${inSentence(catalog.get(previous.kind)?.title ?? previous.kind)} → ${inSentence(kind?.title ?? current.kind)}`,
         ]
-      : describeSettingChanges(kind?.form ?? [], settingsOf(previous), settingsOf(current));
+      : describeSettingChanges(form, settingsOf(previous), settingsOf(current));
   return [
     ...renamed,
     ...settings,
