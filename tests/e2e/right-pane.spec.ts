@@ -22,6 +22,8 @@ test("the inspector exists only with a selection, and never moves or covers the 
     await expect(inspector).toHaveCount(0);
   }
   expect(names.size).toBe(6);
+  await page.keyboard.press("/");
+  await expect(page.locator('[aria-keyshortcuts="/"]')).toBeFocused();
 });
 
 test("the inspector yields to a tab, and shows any selection", { tag: "@prove" }, async ({ page }) => {

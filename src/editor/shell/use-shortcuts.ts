@@ -71,10 +71,7 @@ function isTextInput(target: EventTarget | null): boolean {
   return target instanceof HTMLInputElement && !["button", "checkbox", "radio", "range"].includes(target.type);
 }
 
-/**
- * Returns true inside menus, sliders, and tab lists, which handle letter and arrow keys themselves. None of them
- * handles "?".
- */
+/** Returns true inside menus and sliders, which handle characters themselves, except for "?". */
 function handlesOwnKeys(target: EventTarget | null): boolean {
-  return target instanceof HTMLElement && target.closest('[role="menu"], [role="slider"], [role="tablist"]') !== null;
+  return target instanceof HTMLElement && target.closest('[role="menu"], [role="slider"]') !== null;
 }
