@@ -197,7 +197,7 @@ test("a comparison with large differences fits the pane", async ({ page }) => {
     fill("tbody td:nth-child(3)", "at least $9,600");
     fill("tbody td:last-child > span", "62 times as much");
     fill("fieldset label > span:last-child", "at least $9,600");
-    const rightOf = (part: Element) => part.getBoundingClientRect().left + part.scrollWidth;
+    const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
     const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
     const excess = right - clone.getBoundingClientRect().right;
     clone.remove();
