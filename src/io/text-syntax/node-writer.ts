@@ -135,6 +135,9 @@ function writeMention(
   const read = { id, name, settings: own, ...definedFields({ parent: node.parent }) };
   if (isExplicit) return { typed, untyped: null, read: { ...read, kind } };
   const named = product === null ? kindOf(textOf(plain)) : null;
+  // Without its type, a third party that has a rate can be read as a client.
+  if (rates.length > 0 && catalog.get(named ?? "")?.role === "external" && kind !== "client")
+    return { typed, untyped: null, read: { ...read, kind } };
   if (named !== null && plain !== inQuotes && !isGroup) {
     const isGuessable = isGuessed(node, "kind") && kindDirectory.checkSettings(named, own).length === 0;
     if (named === kind || isGuessable)

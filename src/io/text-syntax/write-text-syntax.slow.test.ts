@@ -69,3 +69,9 @@ test("writes a call before its reply if both ends start journeys", () => {
   );
   expect(replies.map(({ source, target }) => [source, target])).toEqual([["orders-api", "api"]]);
 });
+
+test("writes the type of a third party that has a rate and no caller left", () => {
+  const { design } = applyTextSyntax("api -> maps api 1k/s");
+  const text = writeTextSyntax({ ...design, edges: new Map() });
+  expect(applyTextSyntax(text).design.nodes.get("maps-api")?.kind).toBe("external-api");
+});
