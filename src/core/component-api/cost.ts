@@ -11,6 +11,7 @@ import {
   includedIops,
   licensePrice,
 } from "./deployment/instance-price.ts";
+import { dataDiskBytes } from "./deployment/machine-families.ts";
 import { hoursPerMonth } from "./prices/resources.ts";
 
 /** A component's usage in a 730-hour month. Capacity is billed as provisioned, and usage at the mean rate. */
@@ -216,7 +217,7 @@ function diskUses(
   { bytes, copies, count }: { bytes: number | null; copies: number; count: number },
 ): readonly ResourceUse[] {
   // A machine's price includes its local disks, but managed SQL databases use them only for temporary files.
-  const localBytes = machine === null || machine.id.startsWith("db.") ? 0 : (machine.localDiskBytes * count) / copies;
+  const localBytes = (dataDiskBytes(machine) * count) / copies;
   if (localBytes > 0 && localBytes >= (bytes ?? 0)) return [];
   const billedBytes =
     bytes === null || hosting === null ? bytes : billedGigabytes(bytes - localBytes) * bytesPerGigabyte;

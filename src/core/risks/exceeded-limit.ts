@@ -15,6 +15,9 @@ export interface ReportChange {
 /** Allowed error rate increase, because a timeout fails a few requests that would have succeeded late. */
 export const toleratedErrorRate = 0.001;
 
+/** The fraction of a disk at which growth forecasts warn. */
+export const maxDiskUse = 0.8;
+
 /** Relative differences below this are rounding errors. */
 const rounding = 1e-6;
 
@@ -108,7 +111,7 @@ function* storageLimits(design: Design, { before, after }: ReportChange): Genera
     if (!fillsSooner) continue;
     const resourceName = resource === "shard" ? "planned shard size" : resource;
     const when = warnAfterDays === 0 ? "" : ` in ${formatDays(warnAfterDays)}`;
-    yield `${nodeName(design, node)} would use over ${formatPercent(0.8)} of its ${resourceName}${when}`;
+    yield `${nodeName(design, node)} would use over ${formatPercent(maxDiskUse)} of its ${resourceName}${when}`;
   }
 }
 

@@ -33,6 +33,31 @@ describe("the planner", () => {
     ]);
   });
 
+  it.each([
+    ["wide-column-store", { replicas: 3 }, 3],
+    ["key-value-store", { replicas: 5 }, 5],
+    ["document-store", { replicas: 3 }, 3],
+    ["time-series-database", { replicationFactor: 7 }, 7],
+    ["stream", { messageCopies: 5 }, 5],
+    ["queue", { messageCopies: 5 }, 5],
+    ["cache", { copies: 3 }, 3],
+  ])("keeps an instance of a %s for each replica", (kind, settings, to) => {
+    expect(reductionsOf(singleNodeDesign(["db", kind, { ...settings, instances: 8 }]))).toMatchObject([
+      { to, because: { of: "limit" } },
+    ]);
+  });
+
+  it.each([[{ machine: "i4i.2xlarge" }], [{ diskBytes: 1.875e12 }]])(
+    "keeps enough disks for the stored data without a record size: %j",
+    (disk) => {
+      // Three replicas of 2.2 TB must stay below 80% of 1.875 TB per instance: 6.6 / 1.5 = 4.4.
+      const settings = { ...disk, instances: 8, replicas: 3, storedBytes: 2.2e12 };
+      expect(reductionsOf(singleNodeDesign(["db", "wide-column-store", settings]))).toMatchObject([
+        { to: 5, because: { description: "its data would need 88% of its disks" } },
+      ]);
+    },
+  );
+
   it("keeps enough instances for the open connections", () => {
     // 100 messages/s at 0.001/s per connection is 100,000 connections. At 70% of 20,000 per instance, that needs 7.1
     // instances.

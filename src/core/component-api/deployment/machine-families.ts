@@ -126,3 +126,8 @@ function baseMachine(
 function networkDisk(cpus: number): Pick<Machine, "diskIops" | "diskBytesPerSecond"> {
   return { diskIops: Math.min(160_000, 1500 * cpus), diskBytesPerSecond: Math.min(5e9, 36e6 * cpus) };
 }
+
+/** Returns the local disk space that can store data. A managed database uses its local disks only for temporary files. */
+export function dataDiskBytes(machine: Machine | null): number {
+  return machine === null || machine.id.startsWith("db.") ? 0 : machine.localDiskBytes;
+}

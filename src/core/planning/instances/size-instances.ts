@@ -1,9 +1,11 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
-import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
-import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
+import { findExceededLimit, maxDiskUse } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -67,7 +69,7 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
         fewer === null
           ? limitViolation(id, "its other settings would be invalid")
           : (findViolation(problem, constraints, fewer.trial, id) ??
-            (count < instances ? limitViolation(id, exceededLimit(fewer.trial)) : null));
+            (count < instances ? limitViolation(id, exceededLimit(fewer.trial, node)) : null));
       if (violation !== null) {
         reasons.set(id, violation);
         low = count + 1;
@@ -212,18 +214,36 @@ const limitRules: ReadonlySet<string> = new Set([
   "structure.survivors-overloaded",
 ]);
 
-/** Returns a function that describes the memory, storage, connection, or failover limit that a reduction exceeds. */
+/** Returns a function that describes the replication, memory, storage, connection, or failover limit that a reduction exceeds. */
 function limitCheckOf(
   { catalog, maxUtilization }: InstanceProblem,
   sized: Variant,
-): (reduced: Variant) => string | null {
+): (reduced: Variant, changed: ScalableNode) => string | null {
   const reportOf = ({ analysis, load }: Variant) => reportForRules(analysis, catalog, load, limitRules);
   const sizedReport = once(() => reportOf(sized));
-  return (reduced) => {
+  return (reduced, { id, node }) => {
+    const [count, replicas] = [instancesOf(reduced, id), replicationFactorOf(node)];
+    if (count < replicas) return `it would have fewer instances than its replication factor of ${replicas}`;
     const [before, after] = [sizedReport(), reportOf(reduced)];
+    const [oldUse, use] = [diskUseOf(before, node, instancesOf(sized, id)), diskUseOf(after, node, count)];
+    if (use > Math.max(maxDiskUse, oldUse * (1 + 1e-6)))
+      return `its data would need ${formatUtilization(use)} of its disks`;
     const risks = openRisks(after.risks).filter(({ rule }) => limitRules.has(rule));
     const [added] = risksMissingFrom(before.risks, risks);
     const limit = findExceededLimit(sized.design, { before, after }, maxUtilization);
     return limit ?? (added === undefined ? null : `the design would have a new risk: ${added.title}`);
   };
+}
+
+/** The configured number of replicas. The models cap it at the instance count, so no metric reveals a lost one. */
+function replicationFactorOf({ kind, rawSettings, settings }: ResolvedNode): number {
+  const { messageCopies, copies, replicationFactor } = settings;
+  return Number(kind.quorum(rawSettings)?.replicas ?? messageCopies ?? copies ?? replicationFactor ?? 1);
+}
+
+/** Returns the fraction of the disks that the data needs, or 0 if their size is unknown. Local disks can't grow. */
+function diskUseOf({ data }: AnalysisReport, { node, kind, rawSettings }: ResolvedNode, instances: number): number {
+  const store = data.growth.stores.find((each) => each.node === node.id);
+  const diskBytes = store?.diskBytes ?? instances * dataDiskBytes(kind.deployment(rawSettings)?.machine ?? null);
+  return store && diskBytes > 0 ? Math.max(store.storedBytes, store.bytesAtHorizon ?? 0) / diskBytes : 0;
 }
