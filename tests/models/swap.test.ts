@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { answerSwap } from "#src/core/advice/questions/answer-swap.ts";
+import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guarantees.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { changeComponentType } from "#src/core/inference/change-component-type.ts";
@@ -171,6 +172,26 @@ test.each([
 test("a work queue doesn't replace a stream that two consumers read", () => {
   const { outcome, result } = answer(shop("orders kafka -> billing worker, email worker"), "RabbitMQ");
   expect([outcome, result]).toEqual(["bad", "RabbitMQ isn't a direct replacement"]);
+});
+
+test("leads with the split messages and claims no gain if the swap also misses an SLO", () => {
+  const sketch = shop("orders kafka -> billing worker, email worker");
+  const design = { ...sketch, requirements: { ...sketch.requirements, availabilityTarget: 0.9991 } };
+  const { result, reason, rows, notes } = answer(design, "SQS");
+  expect(result).toBe("Amazon SQS isn't a direct replacement");
+  expect(reason).toContain("also fails because availability");
+  expect(rows[0]?.whatIf).toEqual({ text: "Not comparable" });
+  expect(notes.join()).not.toContain("Traffic");
+
+  const versionOf = (each: Design) => ({ design: each, report: solve(each).report() });
+  const compare = (after: Design) => compareDesigns({ before: versionOf(design), after: versionOf(after), catalog });
+  const { headline, metrics } = compare(swap(design, "SQS"));
+  expect(headline.summary).toBe("Warning: 2 consumers now each get only some of the messages");
+  expect(headline.detail).toContain("now misses an SLO: availability");
+  expect(metrics[0]?.verdict).not.toBe("better");
+
+  const journeys = new Map([...design.journeys].map(([id, journey]) => [id, { ...journey, ratePerSecond: 10 }]));
+  expect(compare({ ...edited(design, { partitions: 48 }), journeys }).headline.summary).not.toContain("Warning");
 });
 
 test.each(["", ": batch 500", ": batch 500, 3 KB"])("keeps the data size of a time-series database%s", (options) => {

@@ -18,6 +18,7 @@ import {
   type MetricComparison,
   toComparedValue,
 } from "./metric-comparison.ts";
+import { findSplitConsumers } from "./split-consumers.ts";
 
 type ValueOrReason = number | string;
 
@@ -136,9 +137,11 @@ function compareMaxThroughput(compared: VersionPair): MetricComparison {
       ? "not computed yet"
       : (maxThroughputOf(report) ?? (failsBelowLimit(report) ? "requests fail" : Number.POSITIVE_INFINITY));
   const metric = { of: "design", figure: "maxThroughput" } as const;
-  return compare(compared, "carries", metric, (version) => withTraffic(version, read), {
+  const row = compare(compared, "carries", metric, (version) => withTraffic(version, read), {
     note: describeBottleneckChange(compared),
   });
+  const isFalseGain = row.verdict === "better" && findSplitConsumers(compared.before, compared.after).length > 0;
+  return isFalseGain ? { ...row, difference: "skips work", verdict: "unknown" } : row;
 }
 
 /** Returns a note such as "bottleneck: Search API, was Elasticsearch". */

@@ -1,5 +1,6 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
+import { formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
@@ -9,6 +10,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
 import type { ChangeLine, ChangeType } from "./design-change.ts";
 import type { MetricComparison } from "./metric-comparison.ts";
+import { findSplitConsumers } from "./split-consumers.ts";
 
 export interface ComparisonHeadline {
   /** The effect of the change, as one sentence without a period. */
@@ -25,8 +27,21 @@ interface HeadlineInput {
   readonly nodeCounts: NodeChangeCounts;
 }
 
-/** Summarizes a comparison, leading with max throughput and cost. */
-export function buildComparisonHeadline(
+/** Summarizes a comparison, leading with max throughput and cost, and names an SLO that the change breaks. */
+export function buildComparisonHeadline(compared: VersionPair, input: HeadlineInput): ComparisonHeadline {
+  const { before, after } = compared;
+  const { summary, detail } = describeEffect(compared, input);
+  // Max throughput already accounts for overloads and latency SLOs.
+  const missed = (after.report === null || isBelowPeak(after) ? [] : missedSlos(after.report.verdict)).find(
+    (slo) =>
+      slo.type === "availability" &&
+      before.report?.verdict.slos.some((old) => old.type === slo.type && old.journey === slo.journey && old.met),
+  );
+  if (missed === undefined) return { summary, detail };
+  return { summary, detail: `The design now misses an SLO: ${formatSlo(after.design, missed)}. ${detail}`.trimEnd() };
+}
+
+function describeEffect(
   { before, after }: VersionPair,
   { changes, metrics, nodeCounts }: HeadlineInput,
 ): ComparisonHeadline {
@@ -41,6 +56,12 @@ export function buildComparisonHeadline(
     return { summary: "All components are new", detail: "The earlier version was empty." };
   const maxThroughput = metrics.find(({ id }) => id === "carries");
   const cost = metrics.find(({ id }) => id === "cost");
+  const split = nodeNames(after.design, findSplitConsumers(before, after));
+  if (split.length > 0)
+    return {
+      summary: `Warning: ${split.length} consumers now each get only some of the messages`,
+      detail: `The metrics omit the work that ${formatNameList(split)} skip. If each needs every message, give it its own queue.`,
+    };
   if (maxThroughput === undefined || maxThroughput.verdict === "unknown")
     return { summary: formatChangeCounts(nodeCounts, changes.length), detail: "" };
   // Skipped work looks like a gain in every metric.

@@ -1,6 +1,7 @@
 import { startRiskChecks } from "#src/core/analysis/full-report.ts";
 import { diffFindings, type FindingChange, mergeDuplicateChanges } from "#src/core/comparison/finding-diff.ts";
 import { compareGuarantees, type GuaranteeChange } from "#src/core/comparison/guarantees/compare-guarantees.ts";
+import { findSplitConsumers } from "#src/core/comparison/split-consumers.ts";
 import { reportInSteps } from "#src/core/compile/analyze.ts";
 import { applyRefinement, computeRefinement } from "#src/core/compile/refinement/compute-refinement.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
@@ -81,6 +82,7 @@ export function* answerSwap(
   const swap: SolvedSwap = {
     target,
     changed: [...design.nodes].flatMap(([id, node]) => (sameJson(node, swapped.value.nodes.get(id)) ? [] : id)),
+    splitConsumers: findSplitConsumers(original, solved),
     before: yield* inStage(3, refined(original)),
     after: yield* inStage(3, refined(solved)),
     fixed: withFixes && (yield* inStage(3, refined(withFixes))),
@@ -158,25 +160,17 @@ function describeSwap(
     before.verdict.passed ||
     (!before.verdict.overloaded &&
       (after.verdict.overloaded || missedSlos(after.verdict).length > missedSlos(before.verdict).length));
-  if (failure !== null && breaks)
-    return { outcome: "bad", result: `The design fails with ${to}`, reason: `because ${failure}.` };
-  // Consumers that each got every message now compete for them, which would read as a gain in capacity.
-  const starved = before.nodes.filter(
-    ({ id, backlog, demandPerSecond }) =>
-      backlog?.brokers.includes(swap.target) &&
-      (itemById(after.nodes, id)?.demandPerSecond ?? 0) < 0.75 * demandPerSecond,
-  );
-  if (starved.length > 1)
+  if (swap.splitConsumers.length > 0) {
+    const names = joinWithAnd(nodeNames(swap.before.design, swap.splitConsumers));
+    const also = failure !== null && breaks ? ` The design also fails because ${failure}.` : "";
     return {
       outcome: "bad",
       result: `${to} isn't a direct replacement`,
-      reason: `because ${joinWithAnd(
-        nodeNames(
-          swap.before.design,
-          starved.map(({ id }) => id),
-        ),
-      )} would each get only some of the messages. Give each its own queue, and compare again.`,
+      reason: `because ${names} would each get only some of the messages. Give each its own queue, and compare again.${also}`,
     };
+  }
+  if (failure !== null && breaks)
+    return { outcome: "bad", result: `The design fails with ${to}`, reason: `because ${failure}.` };
   const [oldData, newData] = storedData(swap);
   // Storage that only one side prices isn't a saving or an added cost.
   const isOneSided = oldData && newData && (oldData.recordBytes === null) !== (newData.recordBytes === null);
@@ -209,7 +203,11 @@ function riskList(title: string, changes: readonly FindingChange[]): AnswerList 
 }
 
 /** Explains a total that changes by over 10% more or less than the component's own cost does. */
-function describeOtherCosts({ changed, before, after }: Omit<SolvedSwap, "target" | "fixed">): string | false {
+function describeOtherCosts({
+  changed,
+  before,
+  after,
+}: Pick<SolvedSwap, "changed" | "before" | "after">): string | false {
   const [old = [], next = []] = [before, after].map(({ design, report }) =>
     costsByElement(design, report).filter(({ id }) => !changed.includes(id)),
   );
@@ -252,9 +250,11 @@ function swapNotes(swap: SolvedSwap, to: string, isMachine: boolean): readonly s
     data?.bytesAtHorizon ? formatBytes(data.bytesAtHorizon) : "an unknown size",
   );
   const carried =
-    oldSize === newSize
-      ? "Traffic and data size carry over"
-      : `Traffic carries over, but projected storage changes from ${oldSize} to ${newSize}`;
+    swap.splitConsumers.length > 0
+      ? "The metrics omit the messages that each consumer no longer gets"
+      : oldSize === newSize
+        ? "Traffic and data size carry over"
+        : `Traffic carries over, but projected storage changes from ${oldSize} to ${newSize}`;
   return [
     from !== into && `Now: ${from}. After the swap: ${into}.`,
     !isMachine && `${carried}. Capacity and price are the defaults for ${to}, and migration work isn't included.`,

@@ -18,6 +18,8 @@ export interface SolvedSwap {
   readonly target: string;
   /** The target, and the replicas and proxies that change with it. */
   readonly changed: readonly string[];
+  /** The consumers that would compete for messages that each gets today. */
+  readonly splitConsumers: readonly string[];
   readonly before: SolvedState;
   readonly after: SolvedState;
   readonly fixed: SolvedState | null;
@@ -84,7 +86,9 @@ export function swapRows(swap: SolvedSwap): readonly AnswerRow[] {
   };
   const name = nodeName(before.design, target);
   return [
-    row("Max throughput", null, readThroughput),
+    row("Max throughput", null, (state) =>
+      state === before || swap.splitConsumers.length === 0 ? readThroughput(state) : ["Not comparable", Number.NaN],
+    ),
     ...journeysOf("latency", mostAffectedJourney(swap)).map((id) =>
       row("p99 latency", journeyName(before.design, id), readLatency(id)),
     ),
