@@ -248,17 +248,19 @@ test("a note explains that utilization excludes throttled requests", () => {
 });
 
 test.each([
-  [{}, {}, 16],
-  [{ standbys: 1 }, {}, 16],
-  [{ standbys: 1 }, { amount: 1 }, 1],
-  [{ manualPromotionMinutes: 0 }, {}, 1],
-])("RDS waits for an operator unless a standby takes over: %j, %j", (settings, extent, minutes) => {
+  [{}, {}, {}, 16],
+  [{ standbys: 1 }, {}, {}, 16],
+  [{ standbys: 1 }, {}, { amount: 1 }, 1],
+  [{ manualPromotionMinutes: 0 }, {}, {}, 1],
+  [{}, { failoverOnly: true }, {}, 1],
+  [{ manualPromotionMinutes: 15 }, { failoverOnly: true }, {}, 16],
+])("RDS waits for an operator unless a standby takes over: %j, %j, %j", (settings, replica, extent, minutes) => {
   const { impact, notes } = answerOf(
     {
       nodes: [
         ["client", "client"],
         ["db", "relational-database", { hosting: "rds", ...settings }],
-        ["copy", "read-replica"],
+        ["copy", "read-replica", replica],
       ],
       edges: [
         ["client", "db"],

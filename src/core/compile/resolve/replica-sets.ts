@@ -3,7 +3,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode, Settings } from "#src/core/design/document.ts";
 import { formatReplicaSetName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId, replicaSetId, replicationEdgeId } from "#src/core/design/replica-set-id.ts";
-import { drawnReaders, replicatedShards, withoutReplacedStandbys } from "./replica-topology.ts";
+import { drawnReaders, hasDrawnStandby, replicatedShards, withoutReplacedStandbys } from "./replica-topology.ts";
 import type { Catalog, ResolvedNode } from "./resolved-design.ts";
 
 /**
@@ -18,7 +18,7 @@ export function withReplicaSets(
   const nodes = drawn.map((node) =>
     node.kind.role === "replica"
       ? onEveryShard(node, replicatedShards(design, catalog, node.node.id))
-      : withReaders(node, replicasPerShardOf(node.settings) + drawnReaders(design, catalog, node.node.id)),
+      : withFailoverTargets(design, catalog, node),
   );
   const databases = nodes.filter(({ settings }) => replicasPerShardOf(settings) > 0);
   return [...nodes, ...databases.map((database, offset) => resolveReplicaSet(database, nodes.length + offset))];
@@ -34,9 +34,15 @@ function onEveryShard(replica: ResolvedNode, shards: number): ResolvedNode {
   };
 }
 
-function withReaders(database: ResolvedNode, count: number): ResolvedNode {
-  const rawSettings = withoutReplacedStandbys(database.node, count).settings;
-  if (rawSettings === database.node.settings) return database;
+function withFailoverTargets(design: Design, catalog: Catalog, database: ResolvedNode): ResolvedNode {
+  const { node, settings } = database;
+  const readers = replicasPerShardOf(settings) + drawnReaders(design, catalog, node.id);
+  let rawSettings = withoutReplacedStandbys(node, readers).settings;
+  // A hosting's promotion delay applies to its read replicas, and not to a standby.
+  const isDelayAssumed = settings["manualPromotionMinutes"] && rawSettings?.["manualPromotionMinutes"] === undefined;
+  if (isDelayAssumed && hasDrawnStandby(design, catalog, node))
+    rawSettings = { ...rawSettings, manualPromotionMinutes: 0 };
+  if (rawSettings === node.settings) return database;
   return { ...database, rawSettings, settings: database.kind.resolve(rawSettings) };
 }
 

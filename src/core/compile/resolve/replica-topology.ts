@@ -67,6 +67,14 @@ export function withoutReplacedStandbys(node: DesignNode, readers: number): Desi
   return { ...node, settings: { ...node.settings, standbys } };
 }
 
+/** Whether a failover-only replica is drawn in a database's region. */
+export function hasDrawnStandby(design: Design, catalog: Catalog, database: DesignNode): boolean {
+  return [...primariesOfReplicas(design, catalog)].some(([id, primary]) => {
+    const replica = primary.id === database.id ? design.nodes.get(id) : undefined;
+    return replica?.settings?.["failoverOnly"] === true && distanceOf(design, primary, replica) !== "betweenRegions";
+  });
+}
+
 function hasSharedStorage(node: DesignNode | undefined): boolean {
   const { replication, hosting = "" } = node?.settings ?? {};
   return (replication ?? findHosting(String(hosting))?.settings["replication"]) === "shared-storage";
