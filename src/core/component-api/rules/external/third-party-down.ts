@@ -20,19 +20,19 @@ export const thirdPartyDownRule: FailureRule<object> = {
     const errorRateOf = ({ id }: { readonly id: string }): number => outageErrorRates.get(id) ?? 0;
     const failedJourneys = design.journeys.filter((journey) => errorRateOf(journey) > 0);
     const [worst] = failedJourneys.toSorted(
-      (first, second) => errorRateOf(second) - errorRateOf(first) || first.availability - second.availability,
+      (first, second) => errorRateOf(second) - errorRateOf(first) || first.answeredRatio - second.answeredRatio,
     );
     const [first] = unprotectedPaths;
     const { availability } = node.metrics;
     if (first === undefined || worst === undefined || availability === 1) return null;
     // Divide out the requests that this service fails, to get the journey's availability if it never failed.
-    const availabilityWithout = Math.min(1, worst.availability / (1 - errorRateOf(worst) * (1 - availability)));
+    const availabilityWithout = Math.min(1, worst.answeredRatio / (1 - errorRateOf(worst) * (1 - availability)));
     const minutesPerYear = (1 - availability) * minutesPerAverageYear;
-    const [withIt, withoutIt] = [formatAvailability(worst.availability), formatAvailability(availabilityWithout)];
+    const [withIt, withoutIt] = [formatAvailability(worst.answeredRatio), formatAvailability(availabilityWithout)];
     const comparison =
       withIt === withoutIt
         ? ""
-        : `${worst.name} has ${withIt} availability, and would have ${withoutIt} without this dependency. `;
+        : `${worst.name} has ${withIt} availability, and would have ${withoutIt} without this dependency's outages. `;
     return {
       title: `${failedJourneys.map(({ name }) => name).join(", ")} ${failedJourneys.length === 1 ? "fails" : "fail"} whenever ${node.name} is down`,
       nodes: unprotectedPaths.map(({ from }) => from.id),
@@ -43,7 +43,7 @@ export const thirdPartyDownRule: FailureRule<object> = {
         minutesPerYear: expectedDowntimeMinutes(node.metrics),
       },
       evidence: {
-        availability: worst.availability,
+        availability: worst.answeredRatio,
         availabilityWithoutIt: availabilityWithout,
         availabilityOfService: availability,
       },
