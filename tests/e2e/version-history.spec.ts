@@ -188,20 +188,24 @@ test("a comparison with large differences fits the pane", async ({ page }) => {
   await clickMenuItem(page, "Version history");
   const table = pane(page).getByRole("table");
   await expect(table).toContainText("Max throughput");
-  const overflow = await pane(page).evaluate((element) => {
+  await expect(table.getByRole("button", { name: /explain Max throughput/ })).toHaveCount(2);
+  const { overflow, labelWidth } = await pane(page).evaluate((element) => {
     // Fill a clone with the widest texts, because React owns the original.
     const clone = element.cloneNode(true) as HTMLElement;
     element.after(clone);
     const fill = (selector: string, text: string) => clone.querySelector(selector)?.replaceChildren(text);
-    fill("tbody td:nth-child(2)", "at least $8,600");
-    fill("tbody td:nth-child(3)", "at least $9,600");
+    fill("tbody td:nth-child(2) > *", "at least $486,000");
+    fill("tbody td:nth-child(3) > *", "at least $496,000");
     fill("tbody td:last-child > span", "62 times as much");
     fill("fieldset label > span:last-child", "at least $9,600");
     const rightOf = (child: Element) => child.getBoundingClientRect().left + child.scrollWidth;
     const right = Math.max(...Array.from(clone.querySelectorAll("table, fieldset"), rightOf));
     const excess = right - clone.getBoundingClientRect().right;
+    const width = clone.querySelector("tbody th")?.clientWidth;
     clone.remove();
-    return excess;
+    return { overflow: excess, labelWidth: width };
   });
   expect(overflow).toBeLessThan(1);
+  // "throughput" needs about 75 px.
+  expect(labelWidth).toBeGreaterThan(85);
 });
