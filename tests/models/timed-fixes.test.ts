@@ -202,3 +202,25 @@ test("the p99 row shows a slowdown's failures, and the SLO that its fix still mi
   expect(p99?.whatIf.text).toMatch(/^3\ss \(\d+% fail\)$/);
   expect(p99?.withFixes?.text).toMatch(/\(misses 2\ss SLO\)$/);
 });
+
+// Round robin sends each of 4 instances a quarter of the requests, and health checks take 30 s.
+test.each([
+  [{}, 1, 0],
+  [{ retries: 0 }, 1, 1 / 4],
+  [{ retries: 1 }, 2, (2 / 4) * (1 / 3)],
+  [{ retries: 1, retryOn: "any" }, 2, (2 / 4) * (1 / 3)],
+  [{ retryTarget: "same" }, 1, 1 / 4],
+  [{ retryTarget: "same", policy: "least-connections" }, 1, 0],
+])("Kong with %j and %d failed instances fails a request only if every attempt reaches one", (kong, amount, rate) => {
+  const design = designOf("users 100/s -> kong x2 -> api x4", { kong });
+  const { impact } = answer(design, failure({ type: "down", target: "api", amount }));
+  expect(Number(impact?.failedRequests) / (100 * 30)).toBeCloseTo(rate, 2);
+});
+
+test("blames the backlog of a short zone outage on health checks, and not on a failed replica", () => {
+  const design = designOf(`design (3 zones)
+users 100 writes/s -> kong x3 -> api x6 -> kafka x3 with 24 partitions -> worker x6
+api -> postgres with 1 failover replica`);
+  const { reason } = answer(design, { type: "failure", effects: [{ type: "down", target: "zone:2", forMs: 20_000 }] });
+  expect(reason).toMatch(/^because health checks take/);
+});

@@ -1,9 +1,11 @@
+import { instanceCountOf, onlyFailedFraction } from "#src/core/compile/link/upstreams.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import { unitsIn } from "#src/core/compile/resolve/zone-placement.ts";
 import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
 import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { withEdgeHealthCheck } from "#src/core/component-api/health-checks.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { computeBacklogs, computeDataLoss } from "./backlog-and-data-loss.ts";
 import { type Baseline, busiestAtBaseline } from "./baseline.ts";
@@ -80,7 +82,7 @@ export function assessOutage(
   const failovers = failoverTimes(analysis.compiled.resolved, state, outage);
   const dataLosses = computeDataLoss(baseline, state, outage);
   const firstJourneys = computeJourneyImpacts(baseline, initial, shardErrorRates(baseline, outage, initial));
-  const settleAfter = (afterMs: number, checks: NodeTimes = []) => {
+  const settleAfter = (afterMs: number, checks: Detections = []) => {
     const finished = failovers.filter(([, ms]) => ms <= afterMs);
     const undetected = checks.filter(([, ms]) => ms > afterMs);
     return settleCascade(
@@ -172,14 +174,14 @@ function combinePhases(all: readonly FailoverPhase[]): FailoverPhase {
 }
 
 /** Returns how long requests go to newly failed instances. A failed consumer only delays messages. */
-function requestDetectionTimes({ analysis }: Baseline, variant: Variant): NodeTimes {
+function requestDetectionTimes({ analysis }: Baseline, variant: Variant): Detections {
   const { state, model } = variant.compiled;
   return detectionTimes(variant, state.instancesLeft).filter(
     ([id]) => !analysis.compiled.state.instancesLeft.has(id) && waitsFor(variant.analysis, model.journeyIds, id),
   );
 }
 
-function sortedTimes(times: NodeTimes): readonly number[] {
+function sortedTimes(times: readonly (NodeTimes | Detections)[number][]): readonly number[] {
   return unique(times.map(([, ms]) => ms)).sort((a, b) => a - b);
 }
 
@@ -259,18 +261,15 @@ function withVerdict(baseline: Baseline, found: Consequence, awaitedMs: number |
 }
 
 type NodeTimes = readonly (readonly [node: string, ms: number])[];
+/** `errorRatio` is the fraction of calls to the node that fail until then. */
+type Detections = readonly (readonly [node: string, ms: number, errorRatio: number])[];
 
 /**
  * Returns the failures that remain after the `finished` failovers. The model gives a promoted replica the same capacity
  * as its primary. The failed instances of an `undetected` node still get their share of its requests.
  */
-export function stateAfter(
-  state: ScenarioState,
-  finished: NodeTimes,
-  undetected: NodeTimes,
-  left = state.instancesLeft,
-): Partial<ScenarioState> {
-  const misrouted = undetected.map(([id]) => [id, 1 - (left.get(id) ?? 1)] as const);
+export function stateAfter(state: ScenarioState, finished: NodeTimes, undetected: Detections): Partial<ScenarioState> {
+  const misrouted = undetected.map(([id, , ratio]) => [id, ratio] as const);
   const errorRatio = new Map([...misrouted, ...state.errorRatio]);
   const down = new Set(state.down);
   const [failedInstances, instancesLeft] = [new Map(state.failedInstances), new Map(state.instancesLeft)];
@@ -312,20 +311,32 @@ export function failoverTimes(
   });
 }
 
-/** Returns how long routers keep using each node's failed instances. A proxy that retries tries another instance. */
+/** Returns how long routers keep using each node's failed instances, unless their retries hide nearly every error. */
 export function detectionTimes(
-  { compiled: { resolved, model, state } }: Variant,
+  { compiled: { resolved, model, state, stationOfNode } }: Variant,
   left: ReadonlyMap<string, number>,
-): NodeTimes {
-  const times = new Map<string, number>();
+): Detections {
+  const found = new Map<string, Detections[number]>();
   for (const { edge, retries, proxy } of model.calls) {
     const { source, target, edge: record } = resolved.edges[edge] ?? {};
     const id = target?.node.id ?? "";
-    if (!left.has(id) || state.failedInstances?.has(id) || (proxy && retries > 0)) continue;
-    const ms = (record && source?.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record))) ?? 0;
-    if (ms > (times.get(id) ?? 0)) times.set(id, ms);
+    if (!source || !target || !record || !left.has(id) || state.failedInstances?.has(id)) continue;
+    // The analytic solver wraps some proxy calls around a plain call on the same edge.
+    if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
+    const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
+    const total = instanceCountOf(target) / (state.instancesLeft.get(id) ?? 1);
+    const lost = 1 - (left.get(id) ?? 1);
+    const failed = proxy?.retries ? onlyFailedFraction(proxy, lost * total, total) : lost;
+    // Requests that wait to reconnect to a failed instance count as its connections, so it gets few new ones.
+    const { dispatch } = model.stations[stationOfNode[target.index] ?? -1] ?? {};
+    if (proxy?.retries && proxy.retryTarget === "same" && dispatch === "least-connections") continue;
+    if (ms === 0 || (failed < lost && failed < minErrorRate)) continue;
+    // The solver repeats a call that retries any error, so each attempt gets the root of the error rate.
+    const ratio = proxy?.retryOn === "any" ? failed ** (1 / (1 + retries)) : failed;
+    const [, longestMs = 0, highest = 0] = found.get(id) ?? [];
+    found.set(id, [id, Math.max(ms, longestMs), Math.max(ratio, highest)]);
   }
-  return [...times];
+  return [...found.values()];
 }
 
 /** Returns the time until a standby or a replica replaces a node's failed machines, if one can. */

@@ -164,9 +164,11 @@ function causesOf(
     `${new Set(times.values()).size > 1 ? "up to " : ""}${duration(Math.max(...times.values()))}`;
   const { failedPerSecond = 0 } = impact.timeline.find(({ atMs }) => atMs === impact.durationMs) ?? {};
   const keepsFailing = (failedPerSecond * impact.durationMs) / 1000 > 0.1 * impact.failedRequests + 1;
+  // A short outage can end before a broker notices its failed consumers.
+  const isUndetected = (id: string): boolean => undetected.has(id) && settled.compiled.state.errorRatio.has(id);
   const isLasting =
     keepsFailing ||
-    network.inboxes.some(({ success }) => success < 0.99) ||
+    network.inboxes.some(({ success, queue }) => success < 0.99 && !isUndetected(queue.settings.node)) ||
     network.droppedRate() > 1.01 * timed.normalNetwork.droppedRate() + 1e-6;
   const delays = [
     failovers.size > 0 && `the failover of ${names(failovers.keys())} takes ${longest(failovers)}`,

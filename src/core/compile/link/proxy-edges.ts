@@ -6,7 +6,7 @@ import type { ScenarioState } from "../scenario.ts";
 import { connectionPoolOf, unqueuedTimeoutRatio, withConnectionLimit } from "./connection-limits.ts";
 import { unhealthyFraction } from "./deep-health-checks.ts";
 import { unprotectedCall } from "./edge-stations.ts";
-import { findUpstreams, loadAddingRetries, proxyCallOf } from "./upstreams.ts";
+import { findUpstreams, loadAddingRetries, onlyFailedFraction, proxyCallOf } from "./upstreams.ts";
 
 const MIN_FAILED_FRACTION = 1e-9;
 
@@ -87,9 +87,9 @@ function misroutedFraction(
   resolved: ResolvedDesign,
   state: ScenarioState,
   edge: ResolvedEdge,
-  { upstream, retries, retryTarget }: ProxyCall,
+  proxy: ProxyCall,
 ): number {
-  const { targets, healthCheck, ejection, failOpenThreshold } = upstream;
+  const { targets, healthCheck, ejection, failOpenThreshold } = proxy.upstream;
   let [running, failed, allRemoved] = [0, 0, 1];
   for (const { edge: index, instances } of targets) {
     const each = resolved.edges[index] ?? edge;
@@ -108,10 +108,6 @@ function misroutedFraction(
   const total = running + failed;
   const isDetected = healthCheck !== null || (ejection !== null && ejection.maxEjectedRatio * total >= failed);
   const isInPanic = running < (failOpenThreshold ?? 0) * total;
-  let onlyFailed = isDetected && !isInPanic ? 0 : 1;
-  for (let attempt = 0; attempt <= (retryTarget === "same" ? 0 : retries); attempt++) {
-    const skipped = retryTarget === "untried" ? attempt : retryTarget === "other" ? Math.min(1, attempt) : 0;
-    onlyFailed *= Math.max(0, failed - skipped) / Math.max(1, total - skipped);
-  }
+  const onlyFailed = isDetected && !isInPanic ? 0 : onlyFailedFraction(proxy, failed, total);
   return Math.max(onlyFailed, failOpenThreshold === null ? allRemoved : 0);
 }

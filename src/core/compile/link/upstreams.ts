@@ -105,3 +105,13 @@ function countInstances({ index, target }: ResolvedEdge, targets: Upstream["targ
 export function loadAddingRetries({ retries, retryOn }: ProxyCall, timeoutMs: number | null): number {
   return retryOn === "any" || (retryOn === "timeout" && timeoutMs !== null) ? retries : 0;
 }
+
+/** Returns the fraction of calls whose every attempt goes to a failed instance, if the proxy picks among all of them. */
+export function onlyFailedFraction({ retries, retryTarget }: ProxyCall, failed: number, total: number): number {
+  let fraction = 1;
+  for (let attempt = 0; attempt <= (retryTarget === "same" ? 0 : retries); attempt++) {
+    const skipped = retryTarget === "untried" ? attempt : retryTarget === "other" ? Math.min(1, attempt) : 0;
+    fraction *= Math.max(0, failed - skipped) / Math.max(1, total - skipped);
+  }
+  return fraction;
+}

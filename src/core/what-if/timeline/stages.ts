@@ -108,14 +108,14 @@ export function* stagesOf(
     for (const untilMs of ends) {
       const finished = failovers.filter(([, ms]) => untilMs > failedAtMs + ms);
       const undetected = checks.filter(([, ms]) => untilMs <= failedAtMs + ms);
-      const failures = stateAfter(state, finished, undetected, left);
+      const failures = stateAfter(state, finished, undetected);
       const variant =
         finished.length + undetected.length > 0 ? withFailures(during.value, base.catalog, failures) : during.value;
       yield succeed({
         endMs: untilMs,
         variant: settleCascade(variant, base.catalog, wasSaturated)?.variant ?? during.value,
         failovers: new Map(finished),
-        undetected: new Map(undetected),
+        undetected: new Map(undetected.map(([id, ms]) => [id, ms])),
         lost: lost.filter((each) => untilMs <= each.untilMs),
         isTransient: untilMs < endMs,
       });
