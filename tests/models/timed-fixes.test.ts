@@ -224,3 +224,21 @@ api -> postgres with 1 failover replica`);
   const { reason } = answer(design, { type: "failure", effects: [{ type: "down", target: "zone:2", forMs: 20_000 }] });
   expect(reason).toMatch(/^because health checks take/);
 });
+
+test.each(["hooks", "notifier"])("drains every message owed behind a partial connection after %s is down", (target) => {
+  const design = edited(
+    designOf("users 100 writes/s -> events (kafka) -> notifier (worker) x4 -> hooks (rabbitmq) -> sender (worker) x1", {
+      sender: { capacityPerSecond: 50 },
+    }),
+    { edgeSettings: { "notifier-to-hooks": { calls: 0.3 } } },
+  );
+  const effects = [{ type: "down", target, forMs: 300_000 }] as const;
+  // 30 messages/s are owed for 300 s, and the sender has 20/s to spare.
+  const expectedMs = (1000 * 30 * 300) / 20;
+  expect(Number(answer(design, { type: "failure", effects }).impact?.recoveryMs) / expectedMs).toBeCloseTo(1, 1);
+  const { analysis, report } = solve(design);
+  const outage = { scope: "part", target, effects, isLeast: true, repairMs: 300_000 } as const;
+  const { aftermath } = assessOutage(computeBaseline(analysis, catalog, 1, report), outage) ?? {};
+  expect(aftermath?.node).toBe("sender");
+  expect(Number(aftermath?.lastsMs) / expectedMs).toBeCloseTo(1, 2);
+});

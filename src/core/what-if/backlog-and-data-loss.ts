@@ -1,5 +1,5 @@
 import { sharesStorage } from "#src/core/compile/resolve/replica-topology.ts";
-import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerRates, flushedFraction, flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
 import { backlogAfterOutage, drainMs } from "#src/core/engine/messaging/backlog.ts";
@@ -7,7 +7,7 @@ import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
-import type { BacklogConsequence, DataLoss } from "./outage-impact-types.ts";
+import type { BacklogConsequence, DataLoss, RecoveryDelay } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
 
 /** Message rates below this value are treated as rounding errors. */
@@ -19,30 +19,18 @@ const minMessageRate = 1e-6;
  */
 export function computeBacklogs(
   baseline: Baseline,
-  { compiled, solution }: SettledCascade,
+  during: SettledCascade,
   repairMs: number | null,
 ): readonly BacklogConsequence[] {
-  const fromBrokers = compiled.resolved.edges.filter(
-    ({ source, condition }) => source.kind.role === "broker" && condition !== "fallback",
-  );
+  const { compiled } = during;
+  const fromBrokers = compiled.resolved.edges.filter(isDelivery);
   const consumers = new Set(fromBrokers.map(({ target }) => target));
   return compiled.resolved.nodes.flatMap((consumer): readonly BacklogConsequence[] => {
     if (!consumers.has(consumer)) return [];
     const feeding = fromBrokers.filter(({ target }) => target === consumer);
     const now = baseline.nodes.get(consumer.node.id);
     if (now === undefined || now.arrivalsPerSecond === 0) return [];
-    let visits = 0;
-    let done = 0;
-    for (const call of feeding.flatMap((edge) => compiled.callsOfEdge[edge.index] ?? [])) {
-      const outcome = solution.routines[compiled.model.calls[call]?.routine ?? -1];
-      const rate = solution.calls[call]?.attemptsPerSecond ?? 0;
-      visits += rate;
-      const flushed = flushedFraction(flushesOf(compiled, call), (flush) => {
-        const { visitsPerSecond = 0, successRatio = 0 } = solution.routines[flush.routine] ?? {};
-        return (solution.calls[flush.call]?.failedPerSecond ?? 0) / (visitsPerSecond * successRatio);
-      });
-      done += rate * (outcome?.successRatio ?? 0) * flushed;
-    }
+    const { visits, done } = deliveriesOver(during, feeding);
     const fromFailedCopies = sumBy(
       feeding
         .flatMap(({ source, copyGroup }) =>
@@ -77,6 +65,63 @@ export function computeBacklogs(
         ...(senders !== undefined && senders !== "drop" && { senders }),
       },
     ];
+  });
+}
+
+function isDelivery({ source, condition }: ResolvedEdge): boolean {
+  return source.kind.role === "broker" && condition !== "fallback";
+}
+
+/** Returns the messages per second that a consumer gets over these edges, and those that it completes. */
+function deliveriesOver(
+  { compiled, solution }: SettledCascade,
+  feeding: readonly ResolvedEdge[],
+): { readonly visits: number; readonly done: number } {
+  let visits = 0;
+  let done = 0;
+  for (const call of feeding.flatMap((edge) => compiled.callsOfEdge[edge.index] ?? [])) {
+    const outcome = solution.routines[compiled.model.calls[call]?.routine ?? -1];
+    const rate = solution.calls[call]?.attemptsPerSecond ?? 0;
+    visits += rate;
+    const flushed = flushedFraction(flushesOf(compiled, call), (flush) => {
+      const { visitsPerSecond = 0, successRatio = 0 } = solution.routines[flush.routine] ?? {};
+      return (solution.calls[flush.call]?.failedPerSecond ?? 0) / (visitsPerSecond * successRatio);
+    });
+    done += rate * (outcome?.successRatio ?? 0) * flushed;
+  }
+  return { visits, done };
+}
+
+/**
+ * Returns the drain time of each consumer that's downstream of a backlog. It gets the messages that it missed during
+ * the outage only after the repair, and can be slower than the consumer that releases them.
+ */
+export function computeDownstreamDrains(
+  baseline: Baseline,
+  during: SettledCascade,
+  backlogs: readonly BacklogConsequence[],
+  forMs: number,
+): readonly RecoveryDelay[] {
+  const { nodeById, incoming, outgoing } = during.compiled.resolved;
+  const missedBy = ({ node, index }: ResolvedNode, key: "visits" | "done"): number => {
+    const feeding = (incoming[index] ?? []).filter(isDelivery);
+    const usual = feeding.length === 0 ? 0 : (baseline.nodes.get(node.id)?.arrivalsPerSecond ?? 0);
+    return (Math.max(0, usual - deliveriesOver(during, feeding)[key]) * forMs) / 1000;
+  };
+  return backlogs.flatMap(({ node, messages, drainMs: ownMs }) => {
+    const first = nodeById.get(node);
+    if (first === undefined || !messages || ownMs === null) return [];
+    // The other messages were never sent, because their requests failed.
+    const kept = Math.min(1, messages / missedBy(first, "done"));
+    const reached = new Set([first]);
+    for (const { index } of reached) for (const { target } of outgoing[index] ?? []) reached.add(target);
+    return [...reached].slice(1).flatMap((consumer): RecoveryDelay | [] => {
+      const [{ id }, late] = [consumer.node, kept * missedBy(consumer, "visits")];
+      const index = baseline.analysis.compiled.resolved.nodeById.get(id)?.index ?? -1;
+      const rates = late < 1 ? null : consumerRates(baseline.analysis, baseline.solution, index);
+      const lastsMs = rates && drainMs(rates, late + (backlogs.find((own) => own.node === id)?.messages ?? 0));
+      return lastsMs === null ? [] : { node: id, by: "messages", lastsMs };
+    });
   });
 }
 

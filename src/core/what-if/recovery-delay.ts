@@ -8,7 +8,7 @@ import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import { backlogRecoveryMs } from "#src/core/engine/queueing/recovery-time.ts";
 import { withoutAsyncCalls } from "#src/core/engine/solve/closed-journeys.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { computeBacklogs } from "./backlog-and-data-loss.ts";
+import { computeBacklogs, computeDownstreamDrains } from "./backlog-and-data-loss.ts";
 import type { Baseline } from "./baseline.ts";
 import type { RecoveryDelay } from "./outage-impact-types.ts";
 import type { SettledCascade } from "./settle-cascade.ts";
@@ -33,7 +33,8 @@ const flowsCache = new WeakMap<Baseline, Flows>();
 export function computeRecoveryDelay(baseline: Baseline, during: SettledCascade, forMs: number): RecoveryDelay | null {
   const open = findOpenBreakers(baseline, during, forMs);
   const { edges } = during.compiled.resolved;
-  const messages = computeBacklogs(baseline, during, forMs).flatMap(({ node, drainMs }): readonly RecoveryDelay[] => {
+  const backlogs = computeBacklogs(baseline, during, forMs);
+  const messages = backlogs.flatMap(({ node, drainMs }): readonly RecoveryDelay[] => {
     if (drainMs === null) return [];
     // An open circuit breaker blocks the consumer even after the outage ends, so more messages accumulate.
     const cutOffMs = Math.max(
@@ -53,6 +54,7 @@ export function computeRecoveryDelay(baseline: Baseline, during: SettledCascade,
     ...requestBacklogDelays(baseline, during, forMs),
     ...open.map(({ edge, openMs }): RecoveryDelay => ({ node: edge.target.node.id, by: "breaker", lastsMs: openMs })),
     ...messages,
+    ...computeDownstreamDrains(baseline, during, backlogs, forMs),
   ]);
 }
 

@@ -7,11 +7,12 @@ import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
-import { appendTo, sumBy } from "#src/core/util/collections.ts";
+import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { unbufferedSendsOf } from "../load-impact.ts";
 import type { Variant } from "../variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
+import { OwedCalls } from "./owed-calls.ts";
 import {
   attemptOf,
   fixedTiming,
@@ -63,10 +64,13 @@ export class FluidNetwork implements TimingSource {
   readonly #calleesFirst: readonly number[];
   /** The success rate of each consumer's deliveries, counting only the failures that don't depend on load. */
   readonly #usualSuccess: ReadonlyMap<string, number>;
+  /** By consumer. All stages of a timeline share it. */
+  readonly #owed: Map<string, OwedCalls>;
 
   constructor(variant: Variant, normal?: FluidNetwork) {
     const { model, conditions, unthrottled, graph } = variant.prepared;
     this.variant = variant;
+    this.#owed = normal ? normal.#owed : new Map();
     this.pools = serverPoolsOf(variant);
     this.inboxes = this.pools.flatMap(({ inbox }) => inbox ?? []);
     this.#limits = rateLimitsOf(variant);
@@ -109,6 +113,7 @@ export class FluidNetwork implements TimingSource {
         return { ...journey, ratePerSecond: rate };
       });
       this.traffic = solveTraffic({ ...model, journeys }, graph, this.#outcomes, 1);
+      const sent = this.inboxes.map(({ partialCalls }) => partialCalls.map(({ call }) => this.#sentOver(call)));
       const demands = weightedLimiterArrivals(this.variant.compiled, this.traffic);
       for (const [index, { queue, randomLoss }] of this.#limits.entries()) {
         const limit = model.limiters[index]?.ratePerSecond ?? 0;
@@ -122,7 +127,33 @@ export class FluidNetwork implements TimingSource {
             error = Math.max(error, this.#updatePool(pool, seconds, readyOf));
         this.#updateCalls();
       }
+      for (const [index, inbox] of this.inboxes.entries()) this.#addOwedCalls(inbox, sent[index] ?? []);
       settled = error < tolerance ? settled + 1 : 0;
+    }
+  }
+
+  /** Ends the time step. Returns the seconds until a queue is empty at these rates. */
+  commit(seconds: number): number {
+    const untilEmpty = Math.min(...this.queues.map((queue) => queue.commit(seconds)));
+    for (const { queue, calls, partialCalls, success } of this.inboxes) {
+      const failedMessages = (1 - success) * sumBy(calls, (call) => this.traffic.attempts[call] ?? 0);
+      const kept = seconds * (queue.arrivals.value * (1 - success) - queue.rejected);
+      const added = partialCalls.map(({ call, edge, fraction }) => {
+        const perMessage = Math.min(1, (this.#sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
+        return [edge, Math.max(0, kept) * perMessage * (1 - fraction)] as const;
+      });
+      getOrCreate(this.#owed, queue.settings.key, () => new OwedCalls()).record(queue.length, added);
+    }
+    return untilEmpty;
+  }
+
+  /** @param sent The rate of each partial call without the owed ones. */
+  #addOwedCalls({ queue, partialCalls }: Inbox, sent: readonly number[]): void {
+    const drained = Math.max(0, queue.served - queue.arrivals.value);
+    for (const { call, edge } of partialCalls) {
+      const extra = drained * (this.#owed.get(queue.settings.key)?.perMessage(edge) ?? 0);
+      const usual = sumBy(partialCalls, (other, index) => (other.edge === edge ? (sent[index] ?? 0) : 0));
+      if (usual > 0) this.#outcomes.attempts[call] = (this.#outcomes.attempts[call] ?? 1) * (1 + extra / usual);
     }
   }
 

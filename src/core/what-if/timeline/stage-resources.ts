@@ -14,6 +14,7 @@ import { retriesOf, upstreamEdges } from "../recovery-delay.ts";
 import type { Variant } from "../variant.ts";
 import { Damped } from "./damped.ts";
 import { FluidQueue, type QueueSettings } from "./fluid-queue.ts";
+import { type PartialCall, partialCallsOf } from "./owed-calls.ts";
 
 /** A request is assumed to fail after this long in one queue. It's the default timeout of NGINX and of an AWS ALB. */
 export const maxRequestWaitMs = 60_000;
@@ -46,6 +47,7 @@ export interface Inbox {
   readonly calls: readonly number[];
   /** The visits to the consumer's servers per delivery, which is more than 1 if it replicates writes. */
   readonly visits: number;
+  readonly partialCalls: readonly PartialCall[];
   /** By delivery call. */
   readonly flushes: ReadonlyMap<number, readonly Flush[]>;
   /** The quotas and flush targets that limit how fast the backlog drains. Other dependencies slow the consumer down. */
@@ -150,7 +152,7 @@ function inboxOf(
   const logs = edges.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
   const entrySize = Math.min(...edges.map(({ batch }) => batch));
   const maxLength = Math.min(...logs.map(({ maxMessages }) => maxMessages ?? unlimited)) / entrySize;
-  const { arrivals } = awaitedTraffic(variant.prepared, mix);
+  const { arrivals, attempts } = awaitedTraffic(variant.prepared, mix);
   const usage = consumerUsageOf(variant.compiled, variant.prepared, model.stations[station]?.node ?? -1);
   const brokers = edges.map(({ source }) => limitsDelivery(source) && variant.compiled.stationOfNode[source.index]);
   const hasSpareQuota = (limiter: number): boolean =>
@@ -160,6 +162,7 @@ function inboxOf(
     queue: new FluidQueue({ key: node, node, broker, groups, maxLength, maxWaitSeconds: unlimited, entrySize }),
     calls,
     visits: Math.max(1, arrivals[station] ?? 0),
+    partialCalls: partialCallsOf(model, attempts),
     flushes: new Map(calls.map((call) => [call, flushesOf(variant.compiled, call)])),
     drainLimits: usage.filter(({ of, resource }) =>
       of === "limiters" ? hasSpareQuota(resource) : !arrivals[resource] || brokers.includes(resource),

@@ -118,7 +118,7 @@ export class TimelineRun {
         continue;
       }
       failed = now;
-      const untilEmptyMs = 1000 * Math.min(...network.queues.map((queue) => queue.commit(seconds)));
+      const untilEmptyMs = 1000 * network.commit(seconds);
       stepMs = 2 * Math.max(toMs - this.atMs, toMs === changeMs ? stepMs / 2 : 0);
       // Waits peak before new instances arrive, and a long step would miss that.
       for (const { growth, waitMs } of network.queues)
