@@ -1,4 +1,5 @@
 import { zoneFailures } from "#src/core/compile/results/availability/zone-failures.ts";
+import { threeReplicasFix } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { addInstancesFix, redundancyFix } from "#src/core/component-api/rules/fixes.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
@@ -138,8 +139,13 @@ const recommendedZones = 3;
 
 function survivingSettings({ analysis }: StructureContext, node: NodeFacts, isStopped: boolean): Settings {
   const { placements, nodeById } = analysis.compiled.resolved;
-  const { fix } = isStopped ? redundancyFix(node) : addInstancesFix(node);
+  const copies = node.settings["messageCopies"];
+  const messageCopies = typeof copies === "number" ? copies : null;
+  // A broker's extra instance has none of the messages, unless they're replicated to a majority.
+  const needsQuorum = copies !== undefined && node.metrics.availabilityFrom === "failures-and-repairs";
+  const survive = needsQuorum ? () => threeReplicasFix(node, { messageCopies }) : redundancyFix;
+  const { fix } = isStopped ? survive(node) : addInstancesFix(node);
   const zones = placements?.get(nodeById.get(node.id)?.index ?? -1)?.zones.length ?? recommendedZones;
-  const needsZones = isStopped && zones < (fix === undefined ? recommendedZones : 2);
+  const needsZones = isStopped && zones < (fix === undefined || needsQuorum ? recommendedZones : 2);
   return { ...fix?.edit.nodeSettings?.[node.id], ...(needsZones && { zones: recommendedZones }) };
 }

@@ -21,7 +21,10 @@ export function consumersOf({ callees }: NodeFacts): readonly CallFacts[] {
 }
 
 /** Returns a fix that raises the broker to at least three instances and three replicas of each message. */
-export function threeReplicasFix(node: NodeFacts, { messageCopies }: BrokerRuleSettings): Pick<Finding, "fix"> {
+export function threeReplicasFix(
+  node: NodeFacts,
+  { messageCopies }: Pick<BrokerRuleSettings, "messageCopies">,
+): Pick<Finding, "fix"> {
   const machines = Math.max(3, node.metrics.instances ?? 1);
   const { fix } = setInstancesFix(node, machines);
   if (fix === undefined || messageCopies === null || messageCopies >= 3) return fix === undefined ? {} : { fix };
