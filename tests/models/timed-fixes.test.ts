@@ -242,3 +242,27 @@ test.each(["hooks", "notifier"])("drains every message owed behind a partial con
   expect(aftermath?.node).toBe("sender");
   expect(Number(aftermath?.lastsMs) / expectedMs).toBeCloseTo(1, 2);
 });
+
+test("replicates the messages of a broker that a zone outage stops", () => {
+  const design = designOf("design (3 zones)\nusers 100 writes/s -> api x6 -> rabbitmq x1 -> worker x6");
+  const { fixes, impactWithFixes } = verified(design, failure({ type: "down", target: "zone:1" }));
+  expect(fixes[0]?.edit.nodeSettings?.["rabbitmq"]).toEqual({ instances: 3, messageCopies: 3 });
+  expect(impactWithFixes?.failedRequests).toBeLessThan(100 * 60);
+});
+
+test.each([
+  [{ target: "zone:1", forMs: 600_000 }, true, "Make Orders fail over to Spare automatically"],
+  [{ target: "orders", amount: 1, forMs: 3_600_000 }, true, "Make Orders fail over to Spare automatically"],
+  [{ target: "zone:1", forMs: 600_000 }, false, "Run Orders with 1 standby"],
+])("avoids a manual promotion in the outage %j, if failover-only is %s", (outage, failoverOnly, title) => {
+  const design = designOf(
+    "design (3 zones)\nusers 100 writes/s -> api x6 -> orders (postgres) x1\norders -> spare (read replica) x1",
+    {
+      orders: { manualPromotionMinutes: 15 },
+      spare: { failoverOnly },
+    },
+  );
+  const found = verified(design, { type: "failure", effects: [{ type: "down", ...outage }] });
+  expect(titlesOf(found)).toEqual([title]);
+  expect(found.impactWithFixes?.failedRequests).toBeCloseTo(100 * 60, -2);
+});

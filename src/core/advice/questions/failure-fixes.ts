@@ -1,8 +1,10 @@
 import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { findReplicaFailover } from "#src/core/compile/results/availability/replica-failovers.ts";
 import { setInstancesFix, suggestedTimeoutMs } from "#src/core/component-api/rules/fixes.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { ScenarioEffect, Settings } from "#src/core/design/document.ts";
+import { nodeName } from "#src/core/design/names.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { countAtTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
@@ -25,11 +27,8 @@ interface FailureFixes {
 }
 
 /** Lists the changes that might help with a failure, starting with the fixes of the risks that describe it. */
-export function failureFixes(
-  { normal, settled, undetected }: TimedResult,
-  catalog: Catalog,
-  effects: readonly ScenarioEffect[],
-): FailureFixes {
+export function failureFixes(result: TimedResult, catalog: Catalog, effects: readonly ScenarioEffect[]): FailureFixes {
+  const { normal, settled, undetected } = result;
   const targets = new Set(effects.flatMap(({ target }) => target ?? []));
   if (targets.size === 0) return { redundancy: [], isolation: [] };
   const { downZones, zoneLosses, down } = settled.compiled.state;
@@ -44,9 +43,10 @@ export function failureFixes(
     const caveat = risk.fix.edit.newNodes && "Adds a second integration to maintain.";
     return { ...risk.fix, node: normal.design.nodes.has(target) ? target : null, ...definedFields({ caveat }) };
   });
+  const promotions = nodes.flatMap((node) => automaticFailoverFix(node, result) ?? []);
   // A spare barely changes the errors before a health check. If the survivors are overloaded, they get a capacity fix.
   const spares = failed
-    .filter(({ id }) => !undetected.has(id))
+    .filter(({ id }) => !undetected.has(id) && !promotions.some(({ node }) => node === id))
     .flatMap((node) => {
       const outages = effects.filter(({ type, target }) => type === "down" && target === node.id);
       const lost =
@@ -58,7 +58,30 @@ export function failureFixes(
     .filter(({ id }) => effects.some(({ type, target, amount }) => type === "down" && target === id && !amount))
     .flatMap((node) => optionalPublishFix(node, normal) ?? []);
   const isolation = [...failed.flatMap((node) => isolate(node, ofRisks, normal)), ...publishes];
-  return { redundancy: [...ofRisks, ...spares], isolation };
+  return { redundancy: [...ofRisks, ...promotions, ...spares], isolation };
+}
+
+/** Returns a fix for a failed primary whose replica waits for an operator, even if the outage ends before that. */
+function automaticFailoverFix(
+  { id, name, settings }: NodeFacts,
+  { normal, settled, failovers }: TimedResult,
+): CandidateFix | null {
+  const { resolved } = normal.compiled;
+  const { down, zoneLosses } = settled.compiled.state;
+  const node = resolved.nodeById.get(id);
+  if (!node || !settings["manualPromotionMinutes"] || !(down.has(id) || failovers.has(id))) return null;
+  const failover = findReplicaFailover(resolved, node, down);
+  if (failover === null || (failovers.get(id) ?? failover.afterMs) < failover.afterMs) return null;
+  const standby = failover.replicas.find((replica) => replica.settings["failoverOnly"] === true);
+  if (standby === undefined)
+    return zoneLosses?.has(id) && settings["standbys"] === 0
+      ? settingsFix(id, `Run ${name} with 1 standby`, { standbys: 1 })
+      : null;
+  const title = `Make ${name} fail over to ${nodeName(normal.design, standby.node.id)} automatically`;
+  return {
+    ...settingsFix(id, title, { manualPromotionMinutes: 0 }),
+    caveat: "Needs a failover manager, or Multi-AZ on Amazon RDS.",
+  };
 }
 
 function optionalPublishFix(
