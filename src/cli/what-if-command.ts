@@ -84,7 +84,7 @@ function formatSummary(design: Design, result: WhatIf): string {
       verdict === "lost" ? "DOWN" : formatOutageVerdict(result, verdict),
       formatOutageErrors(consequence).join(" "),
       busiest === null ? "" : `${nodeName(design, busiest.node)} ${formatUtilization(busiest.utilization)}`,
-      formatSlowestP99(design, consequence),
+      formatSlowestP99(design, consequence).toReversed().join(": "),
     ];
   });
   const singlePoints = nodeNames(design, result.singlePoints);
@@ -96,7 +96,7 @@ function formatSummary(design: Design, result: WhatIf): string {
     `${formatWhatIfHeadline(result)}.`,
     ...(singlePoints.length === 0 ? [] : [`Single points of failure: ${singlePoints.join(", ")}`]),
     "",
-    ...formatTextTable(["Outage", "", "errors", "busiest component", "p99"], rows),
+    ...formatTextTable(["Outage", "", "errors", "busiest component", "p99 change"], rows),
     ...(smallestOutages.some(({ verdict, transition }) => verdict === "fine" && transition)
       ? ["The errors of a tolerated outage stop when health checks remove the failed instances."]
       : []),

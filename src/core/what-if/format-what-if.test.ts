@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { describeDataLoss } from "./format-what-if.ts";
+import { describeDataLoss, formatSlowestP99 } from "./format-what-if.ts";
 
 test.each([
   [0.146, "(less than 1 on average)"],
@@ -8,4 +8,12 @@ test.each([
 ])("describes %d lost writes as %s", (writes, text) => {
   const loss = { node: "redis", through: "asynchronous-copy", windowMs: 5, writes, meetsRecoveryPoint: null } as const;
   expect(describeDataLoss(sketchFrom("redis"), loss)).toContain(text);
+});
+
+test("names the journey of a p99 change, and omits a p99 that barely changes", () => {
+  const design = sketchFrom("users 10/s -> api\nstaff 1/s -> admin api");
+  const [{ id = "", name = "" } = {}] = design.journeys.values();
+  const cellOf = (afterMs: number) => formatSlowestP99(design, { slowest: { journey: id, beforeMs: 100, afterMs } });
+  expect(cellOf(200)).toEqual([expect.stringMatching(/^100\sms → 200\sms$/), name]);
+  expect(cellOf(100.1)).toEqual([]);
 });

@@ -177,13 +177,12 @@ function isNoticeable({ beforeMs, afterMs }: NonNullable<Consequence["slowest"]>
   return beforeMs === null || afterMs === null || Math.abs(afterMs / beforeMs - 1) > 0.01;
 }
 
-/** Formats the p99 latency of the worst-affected journey, including the baseline value if it changed noticeably. */
-export function formatSlowestP99(design: Design, { slowest }: Pick<Consequence, "slowest">): string {
-  if (slowest === null) return "";
-  const { beforeMs, afterMs } = slowest;
-  const slos = design.journeys.get(slowest.journey)?.latencyTargets;
-  if (!isNoticeable(slowest)) return formatLatency(afterMs, slos);
-  return formatLatencyChange(beforeMs, afterMs, slos).join(" → ");
+/** Formats the largest noticeable p99 change for a table cell, and then its journey if the design has several. */
+export function formatSlowestP99(design: Design, { slowest }: Pick<Consequence, "slowest">): readonly string[] {
+  if (slowest === null || !isNoticeable(slowest)) return [];
+  const { journey, beforeMs, afterMs } = slowest;
+  const change = formatLatencyChange(beforeMs, afterMs, design.journeys.get(journey)?.latencyTargets).join(" → ");
+  return design.journeys.size > 1 ? [change, journeyName(design, journey)] : [change];
 }
 
 /** Formats a list of names and truncates a long one: "A, B, C, and 2 more." */

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { capitalize, formatUtilization } from "#src/core/util/format.ts";
@@ -48,17 +49,7 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
       align: "end",
       sortValue: ({ failedPerSecond, interruption, transition }) =>
         failedPerSecond || ((transition ?? interruption)?.failedPerSecond ?? 0),
-      cell: (consequence) => {
-        const [rate, duration] = formatOutageErrors(consequence);
-        return duration === undefined ? (
-          rate
-        ) : (
-          <span className={tables["pair"]}>
-            <span>{rate}</span>
-            <span>{duration}</span>
-          </span>
-        );
-      },
+      cell: (row) => renderPair(formatOutageErrors(row)),
     },
     {
       id: "next",
@@ -67,23 +58,28 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
       sortValue: (row) => findBottleneck(row)?.utilization ?? 0,
       cell: (row) => {
         const next = findBottleneck(row);
-        return next === null ? null : (
-          <span className={tables["pair"]}>
-            <span>{formatUtilization(next.utilization)}</span>
-            <span>{nodeName(design, next.node)}</span>
-          </span>
-        );
+        return next && renderPair([formatUtilization(next.utilization), nodeName(design, next.node)]);
       },
     },
     {
       id: "p99",
-      header: "p99",
+      header: "p99 change",
       align: "end",
       hideIfNarrow: true,
-      sortValue: ({ slowest }) => slowest?.afterMs ?? 0,
-      cell: (row) => formatSlowestP99(design, row),
+      sortValue: (row) => (formatSlowestP99(design, row).length > 0 ? (row.slowest?.afterMs ?? Number.MAX_VALUE) : 0),
+      cell: (row) => renderPair(formatSlowestP99(design, row)),
     },
   ];
+}
+
+function renderPair([value, label]: readonly string[]): ReactNode {
+  if (label === undefined) return value;
+  return (
+    <span className={tables["pair"]}>
+      <span>{value}</span>
+      <span>{label}</span>
+    </span>
+  );
 }
 
 /** Returns null if the outage adds no load to the busiest component, which would otherwise repeat in every row. */
