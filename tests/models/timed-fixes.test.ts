@@ -4,6 +4,8 @@ import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
+import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
+import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
@@ -215,6 +217,31 @@ test.each([
   const design = designOf("users 100/s -> kong x2 -> api x4", { kong });
   const { impact } = answer(design, failure({ type: "down", target: "api", amount }));
   expect(Number(impact?.failedRequests) / (100 * 30)).toBeCloseTo(rate, 2);
+});
+
+// Sampling adds up to 0.02 (four standard errors of 12,000 requests), and using mean loads adds 0.01. A retry sees the
+// same loads as the attempt before it, but the model treats them as independent, which adds up to 0.08.
+test.each(
+  ["power-of-two", "least-connections"].flatMap((policy) =>
+    [0, 2].flatMap((retries) => [10, 100, 1000].map((rate) => ({ policy, retries, rate }))),
+  ),
+)("matches the simulated errors of $policy with $retries retries at $rate req/s", ({ policy, retries, rate }) => {
+  const design = designOf(`users ${rate}/s -> gateway x2 -> api x4`, {
+    gateway: { policy, retries, retryTarget: "other", failedChecks: 100, healthCheckIntervalMs: 60_000 },
+    api: { capacityPerSecond: 2000, latencyMs: 20, concurrency: 40 },
+  });
+  const seconds = 12_000 / rate;
+  const effects: ScenarioEffect[] = [{ type: "down", target: "api", amount: 2, atMs: 0, forMs: 1000 * seconds }];
+  const scenarios = new Map([["outage", { id: "outage", effects }]]);
+  const options = { load: 1, seed: 1, seconds, warmUpSeconds: 0, scenario: "outage", tracedRequests: 0 };
+  const planned = planDesignRun({ ...design, scenarios }, catalog, options);
+  const timed = runToEnd(timedImpact({ design, catalog }, effects, 1));
+  if (!planned.ok || !timed.ok) throw new Error("The outage is invalid.");
+  const run = new SimulationRun(planned.value.plan, 1);
+  while (!run.advance(1_000_000));
+  const simulated = Number(reportDesignRun(planned.value, run.result, null).report.journeys[0]?.errorRate);
+  const predicted = Number(timed.value.impact.failedRequests) / 12_000;
+  expect(Math.abs(predicted - simulated)).toBeLessThan(retries === 0 ? 0.03 : 0.11);
 });
 
 test("blames the backlog of a short zone outage on health checks, and not on a failed replica", () => {

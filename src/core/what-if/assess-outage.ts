@@ -1,4 +1,4 @@
-import { instanceCountOf, onlyFailedFraction } from "#src/core/compile/link/upstreams.ts";
+import { instanceCountOf } from "#src/core/compile/link/upstreams.ts";
 import type { ResolvedDesign, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import { unitsIn } from "#src/core/compile/resolve/zone-placement.ts";
@@ -27,6 +27,7 @@ import type {
 } from "./outage-impact-types.ts";
 import { computeRecoveryDelay } from "./recovery-delay.ts";
 import { settleCascade, withFailures } from "./settle-cascade.ts";
+import { undetectedErrorRate } from "./undetected-error-rate.ts";
 import { evaluateEffects, type Variant } from "./variant.ts";
 import { waitsFor } from "./waits-for.ts";
 
@@ -312,27 +313,24 @@ export function failoverTimes(
 }
 
 /** Returns how long routers keep using each node's failed instances, unless their retries hide nearly every error. */
-export function detectionTimes(
-  { compiled: { resolved, model, state, stationOfNode } }: Variant,
-  left: ReadonlyMap<string, number>,
-): Detections {
+export function detectionTimes(variant: Variant, left: ReadonlyMap<string, number>): Detections {
+  const { resolved, model, state } = variant.compiled;
   const found = new Map<string, Detections[number]>();
-  for (const { edge, retries, proxy } of model.calls) {
+  for (const call of model.calls) {
+    const { edge, retries, proxy } = call;
     const { source, target, edge: record } = resolved.edges[edge] ?? {};
     const id = target?.node.id ?? "";
     if (!source || !target || !record || !left.has(id) || state.failedInstances?.has(id)) continue;
     // The analytic solver wraps some proxy calls around a plain call on the same edge.
     if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
     const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
+    if (ms === 0) continue;
     const total = instanceCountOf(target) / (state.instancesLeft.get(id) ?? 1);
     const lost = 1 - (left.get(id) ?? 1);
-    const failed = proxy?.retries ? onlyFailedFraction(proxy, lost * total, total) : lost;
-    // Requests that wait to reconnect to a failed instance count as its connections, so it gets few new ones.
-    const { dispatch } = model.stations[stationOfNode[target.index] ?? -1] ?? {};
-    if (proxy?.retries && proxy.retryTarget === "same" && dispatch === "least-connections") continue;
-    if (ms === 0 || (failed < lost && failed < minErrorRate)) continue;
+    const failed = undetectedErrorRate(variant, call, lost * total, total);
+    if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;
     // The solver repeats a call that retries any error, so each attempt gets the root of the error rate.
-    const ratio = proxy?.retryOn === "any" ? failed ** (1 / (1 + retries)) : failed;
+    const ratio = !proxy || proxy.retryOn === "any" ? failed ** (1 / (1 + retries)) : failed;
     const [, longestMs = 0, highest = 0] = found.get(id) ?? [];
     found.set(id, [id, Math.max(ms, longestMs), Math.max(ratio, highest)]);
   }

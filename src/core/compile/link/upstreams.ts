@@ -106,12 +106,20 @@ export function loadAddingRetries({ retries, retryOn }: ProxyCall, timeoutMs: nu
   return retryOn === "any" || (retryOn === "timeout" && timeoutMs !== null) ? retries : 0;
 }
 
-/** Returns the fraction of calls whose every attempt goes to a failed instance, if the proxy picks among all of them. */
-export function onlyFailedFraction({ retries, retryTarget }: ProxyCall, failed: number, total: number): number {
+/**
+ * Returns the fraction of calls whose every attempt goes to a failed instance, if the proxy picks among all of them.
+ * @param picksFailed The probability for one attempt, given the instances that it can use.
+ */
+export function onlyFailedFraction(
+  { retries, retryTarget }: Pick<ProxyCall, "retries" | "retryTarget">,
+  failed: number,
+  total: number,
+  picksFailed = (down: number, all: number): number => down / all,
+): number {
   let fraction = 1;
   for (let attempt = 0; attempt <= (retryTarget === "same" ? 0 : retries); attempt++) {
     const skipped = retryTarget === "untried" ? attempt : retryTarget === "other" ? Math.min(1, attempt) : 0;
-    fraction *= Math.max(0, failed - skipped) / Math.max(1, total - skipped);
+    fraction *= failed > skipped ? picksFailed(failed - skipped, Math.max(1, total - skipped)) : 0;
   }
   return fraction;
 }
