@@ -119,3 +119,37 @@ describe("warnings about time-dependent behavior that the analysis ignores", () 
     expect(metricsOf(answers)).toEqual(metricsOf(plain));
   });
 });
+
+describe("a replication factor above the instance count", () => {
+  const withStore = (kind: string, settings: object) =>
+    reportOf({
+      nodes: [client, ["api", "service", {}], ["store", kind, settings]],
+      edges: [
+        ["client", "api"],
+        ["api", "store"],
+      ],
+    }).report;
+
+  it.each([
+    ["wide-column-store", { replicas: 3 }],
+    ["key-value-store", { replicas: 3, billing: "machines", mtbfHours: 4380, mttrMinutes: 60 }],
+    ["time-series-database", { replicationFactor: 3 }],
+    ["stream", { messageCopies: 3 }],
+    ["queue", { messageCopies: 3, mtbfHours: 4380, mttrMinutes: 5 }],
+    ["cache", { copies: 3 }],
+  ])("warns that two instances of a %s can't store three replicas", (kind, settings) => {
+    const warningsAt = (instances: number) => withStore(kind, { ...settings, instances }).warnings.join();
+    expect(warningsAt(2)).toContain("store has too few instances for its replication factor of 3");
+    expect(warningsAt(3)).not.toContain("replication factor");
+  });
+
+  it("reports the replicas that fit, unless the product is serverless", () => {
+    const settings = { instances: 2, replicas: 3, writeQuorum: 2, readQuorum: 2 };
+    expect(withStore("wide-column-store", settings).data.stores).toMatchObject([
+      { copies: 2, tolerates: { writes: 0, reads: 0 } },
+    ]);
+    const serverless = withStore("wide-column-store", { ...settings, billing: "requests" });
+    expect(serverless.data.stores).toMatchObject([{ copies: 3 }]);
+    expect(serverless.warnings).toEqual([]);
+  });
+});

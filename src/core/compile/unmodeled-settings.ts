@@ -1,3 +1,4 @@
+import { configuredReplicas, maxReplicas } from "#src/core/component-api/replication.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import { modelsBursts } from "#src/core/engine/solve/burst-delays.ts";
@@ -36,7 +37,7 @@ export function findUnmodeledSettings(compiled: CompiledDesign): UnmodeledSettin
   if (plainBoxCount > 1) warnings.push(`${plainBoxCount} plain boxes have no component type and add no latency.`);
   for (const node of resolved.nodes) {
     const { order, shedding, coalescing } = nodeWarnings(node);
-    warnings.push(...machineWarnings(node));
+    warnings.push(...machineWarnings(node), ...replicaWarnings(node));
     if (node.settings["model"] && node.settings["workload"])
       warnings.push(
         `${nameOf(node)} runs a model, so its workload has no effect. Set its input and output tokens instead.`,
@@ -86,6 +87,14 @@ function machineWarnings(node: ResolvedNode): readonly string[] {
   if (hosting?.vendor && hosting.vendor !== machine.vendor)
     return [`${nameOf(node)}: ${hosting.title} doesn't offer ${machine.id}, so its price is an estimate.`];
   return machine.note === undefined ? [] : [`${nameOf(node)}: ${machine.note}`];
+}
+
+function replicaWarnings(node: ResolvedNode): readonly string[] {
+  const [replicas, max] = [configuredReplicas(node.settings), maxReplicas(node.settings)];
+  if (replicas <= max || node.kind.reliability(node.rawSettings).basis === "service-level") return [];
+  return [
+    `${nameOf(node)} has too few instances for its replication factor of ${replicas}, so the analysis uses a factor of ${max}. Use at least ${replicas} instances, or lower the factor.`,
+  ];
 }
 
 export function ignoredBurstsWarning({ model }: CompiledDesign, { id, name }: Journey, node: number): string {

@@ -242,13 +242,29 @@ export const quorumSettings = v.pipe(
   }),
 );
 
+/** Returns the number of replicas that fit: one per instance, unless a serverless product places them itself. */
+export function maxReplicas({ instances, billing }: Readonly<Record<string, unknown>>): number {
+  return typeof instances === "number" && billing !== "requests" ? instances : Number.POSITIVE_INFINITY;
+}
+
+/** Returns the replication factor in the settings, which can exceed `maxReplicas`. */
+export function configuredReplicas(settings: Readonly<Record<string, unknown>>): number {
+  const { replicas, messageCopies, copies, replicationFactor } = settings;
+  return Number(replicas ?? messageCopies ?? copies ?? replicationFactor ?? 1);
+}
+
 export function quorumOf(settings: {
   readonly replicas: number | null;
   readonly writeQuorum: number;
   readonly readQuorum: number;
 }): QuorumSettings | null {
-  const { replicas, writeQuorum, readQuorum } = settings;
-  return replicas === null ? null : { replicas, writeQuorum, readQuorum };
+  if (settings.replicas === null) return null;
+  const replicas = Math.min(settings.replicas, maxReplicas(settings));
+  return {
+    replicas,
+    writeQuorum: Math.min(settings.writeQuorum, replicas),
+    readQuorum: Math.min(settings.readQuorum, replicas),
+  };
 }
 
 export function majorityOf(members: number): QuorumSettings {

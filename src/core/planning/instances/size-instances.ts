@@ -1,6 +1,7 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
+import { configuredReplicas } from "#src/core/component-api/replication.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -237,8 +238,7 @@ function limitCheckOf(
 
 /** The configured number of replicas. The models cap it at the instance count, so no metric reveals a lost one. */
 function replicationFactorOf({ kind, rawSettings, settings }: ResolvedNode): number {
-  const { messageCopies, copies, replicationFactor } = settings;
-  return Number(kind.quorum(rawSettings)?.replicas ?? messageCopies ?? copies ?? replicationFactor ?? 1);
+  return Math.max(kind.quorum(rawSettings)?.replicas ?? 1, configuredReplicas(settings));
 }
 
 /** Returns the fraction of the disks that the data needs, or 0 if their size is unknown. Local disks can't grow. */

@@ -1,4 +1,5 @@
 import { formatCount } from "#src/core/util/format.ts";
+import { quorumOf } from "../../replication.ts";
 import type { FailureRule } from "../failure-rule.ts";
 import { writersOf } from "../node-queries.ts";
 
@@ -37,7 +38,8 @@ export const splitBrainRule: FailureRule<ReplicatedStore> = {
     const isHalt = store.splitBrain === "even-members";
     const isLeaderless = store.splitBrain === "weak-writes";
     const hasQuorum = isHalt || isLeaderless;
-    const members = settings.replicas ?? store.copies;
+    const quorum = quorumOf({ replicas: null, writeQuorum: 1, readQuorum: 1, ...settings });
+    const members = quorum?.replicas ?? store.copies;
     return {
       title: isHalt
         ? `${name} stops if a network partition splits it in half`
@@ -51,12 +53,12 @@ export const splitBrainRule: FailureRule<ReplicatedStore> = {
       },
       evidence: {
         copies: members,
-        writeQuorum: hasQuorum ? (settings.writeQuorum ?? null) : null,
-        readQuorum: hasQuorum ? (settings.readQuorum ?? null) : null,
+        writeQuorum: hasQuorum ? (quorum?.writeQuorum ?? null) : null,
+        readQuorum: hasQuorum ? (quorum?.readQuorum ?? null) : null,
         failuresTolerated: store.tolerates.writes,
         writesPerSecond,
       },
-      impact: `If a network partition separates the ${formatCount(members)} replicas, ${reasons[store.splitBrain]}. ${isLeaderless ? `With a write quorum of ${formatCount(settings.writeQuorum ?? 1)}, reads can miss acknowledged writes, and only the last write to a key survives` : `In 15 minutes, ${formatCount(atRisk)} writes ${isHalt ? "fail" : "can be overwritten or lost when the partition heals"}`}.`,
+      impact: `If a network partition separates the ${formatCount(members)} replicas, ${reasons[store.splitBrain]}. ${isLeaderless ? `With a write quorum of ${formatCount(quorum?.writeQuorum ?? 1)}, reads can miss acknowledged writes, and only the last write to a key survives` : `In 15 minutes, ${formatCount(atRisk)} writes ${isHalt ? "fail" : "can be overwritten or lost when the partition heals"}`}.`,
       detection: isLeaderless
         ? `Members of ${name} mark each other as down, and their replicas diverge.`
         : `Members of ${name} that disagree on cluster size, or two members that claim to be primary.`,
