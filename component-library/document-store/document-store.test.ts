@@ -19,7 +19,7 @@ test("fans out a read without the shard key, up to the shard count", () => {
 
 test("rejects a quorum larger than the replica count", () => {
   expect(store.check({ replicas: 3, writeQuorum: 4 })[0]?.expected).toBe("at most 3");
-  expect(store.quorum({ replicas: 3, writeQuorum: 2, readQuorum: 2 })).toEqual({
+  expect(store.quorum({ instances: 3, replicas: 3, writeQuorum: 2, readQuorum: 2 })).toEqual({
     replicas: 3,
     writeQuorum: 2,
     readQuorum: 2,
