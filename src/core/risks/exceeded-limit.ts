@@ -1,3 +1,4 @@
+import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
 import { steadySuccessRatio } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
@@ -14,9 +15,6 @@ export interface ReportChange {
 
 /** Allowed error rate increase, because a timeout fails a few requests that would have succeeded late. */
 export const toleratedErrorRate = 0.001;
-
-/** The fraction of a disk at which growth forecasts warn. */
-export const maxDiskUse = 0.8;
 
 /** Relative differences below this are rounding errors. */
 const rounding = 1e-6;
@@ -111,7 +109,7 @@ function* storageLimits(design: Design, { before, after }: ReportChange): Genera
     if (!fillsSooner) continue;
     const resourceName = resource === "shard" ? "planned shard size" : resource;
     const when = warnAfterDays === 0 ? "" : ` in ${formatDays(warnAfterDays)}`;
-    yield `${nodeName(design, node)} would use over ${formatPercent(maxDiskUse)} of its ${resourceName}${when}`;
+    yield `${nodeName(design, node)} would use over ${formatPercent(maxStorageUse)} of its ${resourceName}${when}`;
   }
 }
 

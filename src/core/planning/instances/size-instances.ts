@@ -1,12 +1,13 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
 import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
 import { configuredReplicas } from "#src/core/component-api/replication.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { exceedsTarget, saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { risksMissingFrom } from "#src/core/risks/diff-risks.ts";
-import { findExceededLimit, maxDiskUse } from "#src/core/risks/exceeded-limit.ts";
+import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import { openRisks } from "#src/core/risks/open-risks.ts";
 import type { ScalableNode } from "#src/core/sizing/scalable-nodes.ts";
 import { descending } from "#src/core/util/collections.ts";
@@ -227,7 +228,7 @@ function limitCheckOf(
     if (count < replicas) return `it would have fewer instances than its replication factor of ${replicas}`;
     const [before, after] = [sizedReport(), reportOf(reduced)];
     const [oldUse, use] = [diskUseOf(before, node, instancesOf(sized, id)), diskUseOf(after, node, count)];
-    if (use > Math.max(maxDiskUse, oldUse * (1 + 1e-6)))
+    if (use > Math.max(maxStorageUse, oldUse * (1 + 1e-6)))
       return `its data would need ${formatUtilization(use)} of its disks`;
     const risks = openRisks(after.risks).filter(({ rule }) => limitRules.has(rule));
     const [added] = risksMissingFrom(before.risks, risks);

@@ -19,7 +19,7 @@ import { type OperationRates, operationRates } from "../operation-rates.ts";
 
 const daysPerYear = 365;
 /** Usage fraction that triggers a warning. Disk alerts commonly start at 80%. */
-const warnFraction = 0.8;
+export const maxStorageUse = 0.8;
 
 /**
  * Projects when data stores and servers run out of capacity, from this load and the growth rate in the requirements.
@@ -71,7 +71,7 @@ function limitAt(
   used: number,
   daysUntil: (fraction: number) => number | null,
 ): readonly GrowthLimitReport[] {
-  const warnAfterDays = daysUntil(warnFraction);
+  const warnAfterDays = daysUntil(maxStorageUse);
   return warnAfterDays === null ? [] : [{ node, resource, used, warnAfterDays, fullAfterDays: daysUntil(1) }];
 }
 
