@@ -8,7 +8,7 @@ import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import { isBackingKind } from "#src/core/inference/sketch.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { getOrCreate, unique } from "#src/core/util/collections.ts";
-import { formatCount, inSentence } from "#src/core/util/format.ts";
+import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { callsAt } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 
@@ -26,7 +26,7 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
       Object.entries(node.settings ?? {}).filter(([key]) => node.guessed?.[key] === type && !isSized(key)),
     );
     if (Object.keys(values).length === 0) continue;
-    if (type === "worker" && neighbors(design, node, "source").length === 0) continue;
+    if (type === "worker" && kind.id !== "cdn" && neighbors(design, node, "source").length === 0) continue;
     const text = type === "product" ? productText(node, kind, values) : behaviorText(subject, kind, values);
     guesses.push({ type, record: node.id, subject, rules: [type], values, ...text });
   }
@@ -167,12 +167,19 @@ function behaviorText(name: string, kind: ComponentKind, values: Settings): Gues
     };
   }
   if (kind.id === "cdn") {
+    const { hitRatio } = values;
+    const labelOf = (ratio: number): string => (ratio === 0 ? "no caching" : `${formatPercent(ratio)} hit ratio`);
     return {
-      question: `Does ${name} cache API responses?`,
-      label: "no caching",
-      reason: `Guessed because ${name} leads only to APIs, which it doesn't cache by default.`,
-      effect: "Every request reaches the origin",
-      alternatives: [{ label: "70% hit ratio", values: { hitRatio: 0.7 } }],
+      question: `What percentage of reads does ${name} serve from its cache?`,
+      label: labelOf(Number(hitRatio)),
+      reason:
+        hitRatio === 0
+          ? `Guessed because ${name} leads only to application code, and has no hit rate or TTL.`
+          : `Guessed because ${name} has no hit rate, and this one is typical of cacheable content.`,
+      effect: `${formatPercent(1 - Number(hitRatio))} of reads reach the origin`,
+      alternatives: [0, 0.5, 0.9]
+        .filter((ratio) => ratio !== hitRatio)
+        .map((ratio) => ({ label: labelOf(ratio), values: { hitRatio: ratio } })),
     };
   }
   if ("readFrom" in values) {

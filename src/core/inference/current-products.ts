@@ -35,7 +35,9 @@ function withProductGuessesOf(node: DesignNode, current: DesignNode): DesignNode
   const merge = <Value>(old: Readonly<Record<string, Value>> = {}, fresh: Readonly<Record<string, Value>> = {}) =>
     Object.fromEntries([
       ...Object.entries(fresh).filter(([key]) => current.guessed?.[key] === "product" || isAdded(key)),
-      ...Object.entries(old).filter(([key]) => node.guessed?.[key] !== "product"),
+      ...Object.entries(old).filter(
+        ([key]) => node.guessed?.[key] !== "product" || current.guessed?.[key] === "worker",
+      ),
     ]);
   const settings = merge(node.settings, current.settings);
   if (sameJson(settings, node.settings ?? {})) return node;

@@ -23,7 +23,6 @@ import { type BuiltNode, toLabel } from "./build-nodes.ts";
 import { connectUnreached, measureCoverage, warnAboutUnreached } from "./complete-traffic.ts";
 import { describeImport } from "./describe-import.ts";
 import type { ImportSource } from "./graph-reader.ts";
-import { guessCdnHits } from "./guess-cdn-hits.ts";
 import type { ImportChoices, ImportPreview } from "./import-preview.ts";
 import { ImportRows } from "./import-rows.ts";
 import { isMeasuredGraph, type Measured } from "./imported-graph.ts";
@@ -100,7 +99,7 @@ export function buildImport(
   // Traces and sequence diagrams list every call.
   const listsCalls = graphs.some((each) => isMeasuredGraph(each) || each.sequence !== undefined);
   if (!listsCalls && current === undefined && typedRates(choices).length > 0)
-    design = guessCdnHits(connectUnreached(design, added, rows), rows);
+    design = connectUnreached(design, added, rows);
   design = inferTraffic(addSchedules(design, components, rows, (id) => isNew(id) || typedRates(choices).length > 0));
   design = reviewGuesses(design, { isNew, locate, components, rows });
   const traced = graphs.flatMap(({ journeys = [] }) => journeys);

@@ -64,7 +64,7 @@ describe("calls", () => {
     ["", "app -> api -> x: a, y: b x3 in parallel", "x label=a & y calls=3 label=b"],
     ["", "app -> api -> x, y: parallel; api -> x: parallel, z: x2 parallel", "x & y, x & z calls=2"],
     ["", "app -> api -> x || y; api -> app", "x"],
-    ["", "app -> api -> cdn -> api", "cdn"],
+    ["", "app -> api -> cdn 90% -> api", "cdn"],
     ["api -> x", "app -> api -> nothing", ""],
     ["api -> x: on write x3, y: 10%", "app -> api -> x, y: 20%", "x calls=3, y calls=0.2"],
     ["api -> x: x3", "app -> api -> x, nothing else", "x"],

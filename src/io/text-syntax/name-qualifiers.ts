@@ -1,6 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { findPresets, type PresetMatch } from "#src/core/component-api/find-presets.ts";
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
+import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { modelSettingsIn } from "#src/core/inference/names/model-settings.ts";
 import { parseName } from "#src/core/inference/names/parse-name.ts";
@@ -53,7 +54,11 @@ export function typeInParentheses(
   const isDefinite = match?.by !== "id" && !namesContents && typeNoun.test(normalizeForSearch(baseName));
   const baseKind = isDefinite ? recognizeName(baseName).kind : null;
   if (baseKind !== null && catalog.get(baseKind)?.role !== catalog.get(kind)?.role) return null;
-  if (match === undefined) return { kind, preset: presetForName(qualifier, kind) };
+  if (match === undefined) {
+    const preset = presetForName(qualifier, kind);
+    // A CDN's product doesn't say what it caches.
+    return { kind, preset: kind === "cdn" && preset !== null ? omit(omit(preset, "hitRatio"), "ttlMs") : preset };
+  }
   // The cast is safe because the conformance tests check that presets are valid JSON.
   return { kind, preset: match.preset.settings as Settings, presetTitle: match.preset.title };
 }

@@ -12,13 +12,6 @@ function reportOf(text: string, change: Change = {}) {
 }
 
 test.each([
-  ["cloudflare -> lb -> chat backend", "load balancer>chat backend", 100],
-  ["azure front door -> api gateway -> orders", "api gateway>orders", 100],
-  ["cloudflare 60% hit rate -> api", "cloudflare>api", 40],
-  ["cloudflare -> web server", "cloudflare>web server", 30],
-  ["cloudflare -> lb -> cart service", "load balancer>cart service", 100],
-  ["cloudflare -> image service", "cloudflare>image service", 30],
-  ["cdn -> api", "cdn>api", 10],
   ["api -> redis; api -> mysql: on miss; api -> orders db: 20%", "api>orders db", 20],
   ["api -> redis; api -> mysql: on miss; api -> orders db: on miss 20%", "api>orders db", 4],
 ])("guesses which calls a cache saves in %s", (text, edge, rate) => {

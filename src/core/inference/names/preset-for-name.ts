@@ -28,19 +28,13 @@ export function presetForName(name: string, kindId: string): Settings | null {
 
 /**
  * Returns the settings that a node's name implies. An imported node's product is a fact from its source, so it implies
- * settings too, whereas a product that the user picks selects only a logo. A site proxy's hit ratio is always a guess.
+ * settings too, whereas a product that the user picks selects only a logo. A CDN's hit ratio is always a guess.
  */
 export function presetForNode({ kind, name = "", product, from, settings }: DesignNode): Settings | null {
-  const usesProduct =
-    product !== undefined && (from !== undefined || (isSiteProxy(kind, product) && !presetForName(name, kind)));
+  const usesProduct = product !== undefined && (from !== undefined || (kind === "cdn" && !presetForName(name, kind)));
   const named = (usesProduct ? presetForName(product, kind) : null) ?? presetForName(name, kind);
   const machine = settings?.["machine"];
   return (typeof machine === "string" ? dedicatedTier(kind, machine, named) : null) ?? named;
-}
-
-/** Cloudflare and Azure Front Door also proxy whole sites, and don't cache API responses by default. */
-export function isSiteProxy(kindId: string, name: string): boolean {
-  return kindId === "cdn" && /cloudflare|front.?door/i.test(name) && !/cdn|cache/i.test(name);
 }
 
 /** A service that's billed by usage can also sell machines, as MongoDB Atlas does with "M30". */

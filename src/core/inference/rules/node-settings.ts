@@ -7,7 +7,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
 import { areInDifferentRegions, isBackingKind, isReplication, type SketchNode } from "../sketch.ts";
-import { guessFromConnections, guessFromName, isApiProxy } from "./product-guesses.ts";
+import { guessFromConnections, guessFromName, guessHitRatio } from "./product-guesses.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
 
 /** Cached because validating settings is slow and an edit leaves most nodes unchanged. */
@@ -18,8 +18,8 @@ export function completeNode(node: SketchNode): DesignNode {
   const { record } = node;
   if (record.guessed === undefined) return record;
   const replication = replicationSettings(node);
-  const isApplication = isDynamicWebServer(node) || isApiProxy(node);
-  const speed = guessWorkerSpeed(node);
+  const isApplication = isDynamicWebServer(node);
+  const speed = { ...guessWorkerSpeed(node), ...guessHitRatio(node) };
   const deployment = guessFromConnections(node);
   const inputs = `${deployment && JSON.stringify(deployment)} ${node.kind} ${node.isTypedByPosition} ${Object.keys(replication)} ${isApplication} ${Object.values(speed)}`;
   const cached = results.get(record);
@@ -52,8 +52,7 @@ function withGuesses(
     for (const [key] of absent) guessed[key] = rule;
     return true;
   };
-  if (isApplication && kind === "cdn" && cachingSettings.every((key) => settings[key] === undefined))
-    fill({ hitRatio: 0 }, "worker");
+  if (kind === "cdn") fill(speed, "worker");
   const preset = { ...guessFromName({ ...record, kind }), ...deployment };
   if (!fill(preset, "product")) {
     // Apply the preset one setting at a time, because a value can conflict with the user's settings, such as three
@@ -90,7 +89,6 @@ function hasBusyWorkers({ calibrated, guessed }: DesignNode, settings: Settings)
   );
 }
 
-const cachingSettings = ["keys", "ttlMs", "filling"];
 const speedSettings = ["concurrency", "capacityPerSecond", "latencyMs"];
 
 /** Token counts decide a model's bill and speed, so their defaults become a guess for the user to confirm. */

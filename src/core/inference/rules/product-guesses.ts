@@ -4,9 +4,8 @@ import { hasPresetValue } from "#src/core/component-api/replication.ts";
 import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
-import { isSiteProxy, presetForNode } from "../names/preset-for-name.ts";
-import { depthsFrom, forwards, isReplication, isStore, type SketchNode } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
+import { presetForNode } from "../names/preset-for-name.ts";
+import { depthsFrom, forwards, isBackingKind, isReplication, isStore, type SketchNode } from "../sketch.ts";
 import { isOverhead } from "./node-traffic.ts";
 
 const sizeSettings = ["machine", "cpusPerInstance", "ramBytes"];
@@ -107,25 +106,22 @@ function servesLogins(node: SketchNode): boolean {
   return labels.every((label) => login.test(label) && !/token|refresh|client/i.test(label));
 }
 
-const apiNames = tokenize("api backend bff graphql");
-const serviceNames = tokenize("service svc microservice");
-const contentNames = tokenize(
-  "web frontend page site content static asset image photo thumbnail media video tile file",
-);
-
-function isApi({ kind, name }: SketchNode): boolean {
-  if (kind === "api-gateway" || hasAny(name, apiNames)) return true;
-  return kind === "service" && hasAny(name, serviceNames) && !hasAny(name, contentNames);
+/** A CDN caches nothing in front of application code, unless the user states a TTL or a call on miss. */
+export function guessHitRatio(node: SketchNode): Settings {
+  if (node.kind !== "cdn") return {};
+  const settings = settingsOf(node);
+  // Each of these replaces the hit ratio.
+  if (settings["keys"] != null || settings["filling"] === "push") return {};
+  const reached = depthsFrom([node], (edge) => forwards(edge.source) && !isOverhead(edge));
+  const origins = [...reached.keys()].filter((each) => !forwards(each) || each.kind === "api-gateway");
+  const isCached =
+    origins.length === 0 ||
+    origins.some(servesFiles) ||
+    "ttlMs" in userSettings(node.record) ||
+    node.outgoing.some(({ values }) => values.get("condition") === "miss");
+  return { hitRatio: isCached ? Number(settings["hitRatio"] ?? catalog.get("cdn")?.resolve({})["hitRatio"]) : 0 };
 }
 
-export function isApiProxy(node: SketchNode): boolean {
-  if (!isSiteProxy(node.kind, `${node.record.name ?? ""} ${node.record.product ?? ""}`)) return false;
-  const passesOn = (each: SketchNode): boolean => each === node || (forwards(each) && !isApi(each));
-  const reached = depthsFrom([node], (edge) => passesOn(edge.source) && !isOverhead(edge));
-  const origins = [...reached.keys()].filter((each) => !passesOn(each));
-  return (
-    origins.length > 0 &&
-    origins.every(isApi) &&
-    !node.outgoing.some(({ values }) => values.get("condition") === "miss")
-  );
+function servesFiles({ kind, role, outgoing }: SketchNode): boolean {
+  return kind === "web-server" ? outgoing.every(isOverhead) : role === "store" && !isBackingKind(kind);
 }

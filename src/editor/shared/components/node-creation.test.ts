@@ -39,7 +39,7 @@ describe("addConnectedNode", () => {
   });
 });
 
-it("stores a chosen product, and leaves a site proxy's hit ratio to inference", () => {
+it("stores a chosen product, and leaves a CDN's hit ratio to inference", () => {
   const [design, at, product] = [emptyDesign("D"), { x: 0, y: 0 }, "Azure Data Explorer"];
   const store = createNode(design, { kind: "time-series-database", product }, at, null);
   expect(store).toMatchObject({ name: product, product });

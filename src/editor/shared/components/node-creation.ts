@@ -8,7 +8,7 @@ import type { Command, Design, DesignEdge, DesignNode, Position, Settings } from
 import { nextId } from "#src/core/design/ids.ts";
 import { uniqueNodeName } from "#src/core/design/names.ts";
 import { emptyContainerSize, nodeSize } from "#src/core/design/node-sizes.ts";
-import { isSiteProxy, presetForName } from "#src/core/inference/names/preset-for-name.ts";
+import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { SessionState, Tool } from "#src/editor/session/session.ts";
 
@@ -39,7 +39,9 @@ export function createNode(
   const preset = kind?.presets.find(({ title }) => title === component.preset);
   const product = component.product ?? (kind && preset && productOfPreset(preset.title, kind));
   const settings = component.product ? presetForName(component.product, component.kind) : preset?.settings;
-  const guessed = preset && isSiteProxy(component.kind, preset.title) ? { hitRatio: "product" } : {};
+  // A CDN's product doesn't say what it caches.
+  const caching = component.kind === "cdn" && product ? ["hitRatio", "ttlMs"] : [];
+  const guessed = Object.fromEntries(caching.filter((key) => settings?.[key]).map((key) => [key, "product"]));
   const id = nextId(design, component.kind);
   return {
     id,
