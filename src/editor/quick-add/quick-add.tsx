@@ -102,12 +102,10 @@ function QuickAddInput() {
   useQuickAddActions(open);
 
   function submit(): void {
-    if (preview === null || preview.plan.isEmpty) return;
-    const { drawn, undoLabel, mentions, error } = preview.plan;
-    if (error !== null) {
-      session.notify("problem", formatTextError(error));
-      return;
-    }
+    if (preview === null) return;
+    const { drawn, undoLabel, mentions, error, isEmpty } = preview.plan;
+    if (error !== null) session.notify("problem", formatTextError(error));
+    if (isEmpty || error !== null) return;
     const before = session.store.getState().design;
     const command = inSelectedJourney(session, upsertRecords, true);
     if (!session.runOrNotify(undoLabel, command, { records: drawn, kinds: kindDirectory })) return;

@@ -1,7 +1,6 @@
 import { omit } from "#src/core/design/commands/command-result.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { limits } from "#src/core/design/limits.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import type { Draft } from "../text-syntax/design-draft.ts";
 import { EdgePlanner } from "../text-syntax/edge-planner.ts";
@@ -56,7 +55,7 @@ export function buildEdges(
       if (edge !== undefined && isMeasured === true) draft.edges.set(id, omit(edge, "guessed"));
     }
   }
-  if (planner.isTruncated) rows.warnTruncated(`Only the first ${formatCount(limits.edges)} connections were imported.`);
+  rows.hasTooManyEdges ||= planner.isTruncated;
   planner.finish();
   return sources;
 }

@@ -30,6 +30,7 @@ import { matchComponents } from "./match-components.ts";
 import { realRequestsOf } from "./merge-journeys.ts";
 import { baseName } from "./paths.ts";
 import { reviewGuesses } from "./review-guesses.ts";
+import { overLimit } from "./size-limits.ts";
 
 export interface BuiltImport {
   /** The new design, or the updated one. It's laid out. */
@@ -50,10 +51,10 @@ export function buildImport(
 ): Result<BuiltImport, Problem> {
   const graphs = [graph, ...overlays];
   const count = sumBy(graphs, ({ components }) => components.length);
-  if (count > limits.nodes) {
-    const message = `The file has ${formatCount(count)} components.`;
-    return fail({ code: "too-large", path: "$", message, expected: `at most ${formatCount(limits.nodes)}` });
-  }
+  const refuse = (limit: number, pluralNoun: string) => fail({ ...overLimit(limit, pluralNoun), path: "$" });
+  if (count > limits.nodes) return refuse(limits.nodes, "components");
+  if (sumBy(graphs, ({ journeys = [] }) => journeys.length) > limits.journeys)
+    return refuse(limits.journeys, "journeys");
   if (count === 0 && (graph.notes ?? []).length === 0 && (graph.pages?.names.length ?? 0) < 2) {
     const message = graph.warnings[0]?.message ?? "The file has no components.";
     return fail({ code: "shape", path: "$", message, expected: "a file with at least one component" });
@@ -79,6 +80,7 @@ export function buildImport(
       },
       choices,
     );
+    if (layerGraph.isTruncated || rows.hasTooManyEdges) return refuse(limits.edges, "connections");
     layers.push(layer);
     design = layer.design;
   }

@@ -17,6 +17,8 @@ export class ImportRows {
   prefix = "";
   /** The inputs that this import lacks, and that an earlier one may have read. */
   lostInputs: readonly string[] = [];
+  /** True if the edge limit left out a connection. The import is then refused. */
+  hasTooManyEdges = false;
   readonly #warnings: ImportWarning[] = [];
   readonly #truncations = new Set<string>();
   readonly #answers: ReadonlyMap<string, boolean | string>;

@@ -205,6 +205,8 @@ export interface ImportedGraph {
   readonly moves?: readonly KeyMove[];
   readonly notes?: readonly ImportedNote[];
   readonly warnings: readonly ImportWarning[];
+  /** True if the reader stopped because it found too many connections. The import is then refused. */
+  readonly isTruncated?: boolean;
   /** The files and other inputs that the source refers to and that weren't provided, such as ".env". */
   readonly missingInputs?: readonly string[];
   /** The folders whose files the source lists, as a kustomization does, and the listed files that weren't provided. */

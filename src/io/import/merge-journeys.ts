@@ -1,7 +1,6 @@
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
-import { limits } from "#src/core/design/limits.ts";
 import { keepJourneyCalls } from "#src/core/planning/journeys/keep-journey-calls.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatRateOf } from "#src/core/util/format.ts";
@@ -12,13 +11,10 @@ import type { ImportedJourney } from "./imported-graph.ts";
 import { mergeRoute, userRoute } from "./merge-routes.ts";
 
 /** Returns the ID of each measured journey by key. A journey keeps the ID of an existing one with the same name. */
-export function assignJourneyIds(
-  { graph, current, rows }: Layer,
-  reserved: Iterable<string>,
-): ReadonlyMap<string, string> {
+export function assignJourneyIds({ graph, current }: Layer, reserved: Iterable<string>): ReadonlyMap<string, string> {
   const used = new Set(reserved);
   return new Map(
-    rows.limit(graph.journeys ?? [], limits.journeys / 2, "journeys").map(({ key, name = key }) => {
+    (graph.journeys ?? []).map(({ key, name = key }) => {
       const existing = [...current.journeys.values()].find(
         ({ id, name: other }) => other === toLabel(name) && !used.has(id),
       );

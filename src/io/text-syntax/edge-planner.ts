@@ -24,7 +24,7 @@ export interface PlannedEdge extends Omit<ParsedEndpoint, "nodeIndex">, Pick<Par
 
 /** Adds connections to a draft. An existing connection is updated instead of duplicated. */
 export class EdgePlanner {
-  /** True once the edge limit has left out a connection. */
+  /** True once the draft is over the edge limit. No more connections are drawn, so refuse the input. */
   isTruncated = false;
   readonly #draft: Draft;
   readonly #groups: GroupResolver;
@@ -149,9 +149,9 @@ export class EdgePlanner {
     const ids: string[] = [];
     for (const source of sources) {
       for (const target of targets) {
-        this.isTruncated ||= this.#draft.edges.size >= limits.edges;
         if (this.isTruncated) return ids;
         ids.push(...this.#draw({ ...planned, source, target }));
+        this.isTruncated = this.#draft.edges.size > limits.edges;
       }
     }
     return ids;

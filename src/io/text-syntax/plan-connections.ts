@@ -23,7 +23,7 @@ type End = Partial<ParsedEndpoint> & { readonly node: string };
 /**
  * Adds the text's connections to the draft. Returns the calls of its journey blocks, and the first arrow that a limit
  * cut short, if any.
- * @param ids the node ID of each parsed component, up to the component limit
+ * @param ids the node ID of each parsed component
  */
 export function planConnections(
   { nodes, arrows }: ParsedText,

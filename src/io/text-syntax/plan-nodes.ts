@@ -8,7 +8,7 @@ import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import type { Draft } from "./design-draft.ts";
 import { callFactKeys } from "./facts/fact-meanings.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedNode, ParsedText, ParseWarning } from "./parsed-text.ts";
+import type { ParsedNode, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { planNode, resolveNewNode } from "./plan-node.ts";
 import { withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
 import { mergeAmounts } from "./read-amounts.ts";
@@ -16,6 +16,8 @@ import { mergeAmounts } from "./read-amounts.ts";
 interface PlannedNodes {
   /** The node ID of each parsed component. */
   readonly ids: readonly string[];
+  /** The first new component over the limit, if any. Planning stops there. */
+  readonly truncatedAt?: TextRange;
   /** Call this once the connections exist. It retries the amounts that didn't fit the type that a name suggests. */
   readonly finish: () => void;
 }
@@ -26,12 +28,15 @@ export function planNodes(
   draft: Draft,
   nameIndex: NodeNameIndex,
   warn: (warning: ParseWarning) => void,
+  maxNewNodes = Number.POSITIVE_INFINITY,
 ): PlannedNodes {
   const ids: string[] = [];
   const mentions = new Map<string, ParsedNode[]>();
   const presets = new Map<string, Settings>();
   for (const component of withGroupReferences(nodes, draft)) {
     const { id, preset } = planNode(component, ids[component.parentIndex ?? -1] ?? null, draft, nameIndex, warn);
+    if (draft.nodes.size - draft.before.nodes.size > maxNewNodes)
+      return { ids, truncatedAt: component.at, finish: () => {} };
     ids.push(id);
     appendTo(mentions, id, component);
     if (preset !== null) presets.set(id, { ...preset, ...presets.get(id) });

@@ -48,7 +48,6 @@ export class NotePlanner {
     const newNotes = notes.flatMap((parsedNote): readonly Note[] => {
       const nodeId = parsedNote.nodeIndex === undefined ? null : ids[parsedNote.nodeIndex];
       const annotation = this.#noteOf(parsedNote);
-      // Skip notes that already exist, and notes whose component was dropped because the design has too many.
       return nodeId === undefined || existingKeys.has(keyOf(nodeId, annotation.text ?? ""))
         ? []
         : [{ annotation, nodeId }];

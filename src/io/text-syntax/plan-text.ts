@@ -6,6 +6,7 @@ import { limits } from "#src/core/design/limits.ts";
 import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-nodes.ts";
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
+import { overLimit } from "../import/size-limits.ts";
 import { reusesPath } from "./connect-hops.ts";
 import { formatNotice, formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
@@ -27,7 +28,7 @@ export interface PlanContext extends PlacementArea {
   readonly design: Design;
   /** IDs of the selected items. If the text starts with an arrow, it connects from them. */
   readonly selected?: ReadonlySet<string>;
-  /** The maximum number of components to add. A file can add more than the quick add field can. */
+  /** The maximum number of distinct new components. A file can add more than the quick add field can. */
   readonly maxNodes?: number;
   /** True if the text is a whole design. Its components get no positions, so the first view gives it the grid layout. */
   readonly isWholeDesign?: boolean;
@@ -72,21 +73,16 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
   };
   for (const warning of typed.warnings) warn(warning);
-  /** Warnings about what's left out, which the limit on other warnings must not hide. */
-  const truncations: ParseWarning[] = [];
   const draft = new Draft(design);
   const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(typed, draft, warn) }, draft);
 
-  const { ids, finish } = planNodes({ ...parsed, nodes: parsed.nodes.slice(0, maxNodes) }, draft, nameIndex, warn);
+  const { ids, finish, truncatedAt: extraNodeAt } = planNodes(parsed, draft, nameIndex, warn, maxNodes);
+  if (extraNodeAt !== undefined) return refuseOverLimit(extraNodeAt, maxNodes, "new components");
   const blocks = new JourneyPlanner(parsed, ids, draft, warn);
   for (const [index, component] of parsed.nodes.entries()) {
     const node = draft.nodes.get(ids[index] ?? "");
     if (node !== undefined)
       planRates(node, { at: component.at, rates: blocks.uncoveredRates(node.id, component) }, draft, warn);
-  }
-  const firstSkipped = parsed.nodes[maxNodes];
-  if (firstSkipped !== undefined) {
-    truncations.push({ at: firstSkipped.at, text: `Only the first ${formatCount(maxNodes)} components are added.` });
   }
 
   const arrows = parsed.arrows.filter(({ at, from, to }) => {
@@ -95,10 +91,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     return !reusesPath(design, { source, target, ...to?.[0]?.flow }, (text) => warn({ at, text }));
   });
   const { hops, truncatedAt } = planConnections({ ...parsed, arrows }, ids, selected, draft, warn);
-  if (truncatedAt !== null) {
-    const text = `The limit is ${formatCount(limits.edges)} connections, so the rest are left out, starting with this arrow.`;
-    truncations.push({ at: truncatedAt, text });
-  }
+  if (truncatedAt !== null) return refuseOverLimit(truncatedAt, limits.edges, "connections");
   finish();
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
@@ -133,11 +126,23 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     mentions,
     ties: nameIndex.ties.filter((tied) => tied.every((id) => design.nodes.has(id))),
     error,
-    warnings: [
-      ...(error === null ? [] : [{ at: error.at, text: formatTextError(error) }]),
-      ...truncations,
-      ...warnings,
-    ],
+    warnings: error === null ? warnings : [{ at: error.at, text: formatTextError(error) }, ...warnings],
+  };
+}
+
+/** Returns a plan that changes nothing, because part of a design could pass where the whole design fails. */
+function refuseOverLimit(at: TextRange, limit: number, pluralNoun: string): TextPlan {
+  const error = { ...overLimit(limit, pluralNoun), at };
+  return {
+    drawn: { nodes: [], edges: [], journeys: [], annotations: [] },
+    isEmpty: true,
+    undoLabel: "",
+    summary: "",
+    notice: "",
+    mentions: [],
+    ties: [],
+    error,
+    warnings: [{ at, text: formatTextError(error) }],
   };
 }
 

@@ -44,7 +44,7 @@ export function checkDepth(depth: number, at: SourceLocation): void {
   if (depth > limits.depth) throw new ChartError(`Blocks are nested more than ${limits.depth} levels deep.`, at);
 }
 
-export function checkCount(count: number, noun: "components" | "connections", at: SourceLocation): void {
+export function checkCount(count: number, noun: "components" | "connections" | "messages", at: SourceLocation): void {
   const limit = noun === "components" ? limits.nodes : limits.edges;
   if (count > limit) throw new ChartError(`The diagram has more than ${formatCount(limit)} ${noun}.`, at);
 }

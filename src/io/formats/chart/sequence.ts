@@ -1,7 +1,6 @@
 import type { Settings } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { addTo, appendTo, definedFields, getOrCreate, groupBy, sumBy, unique } from "#src/core/util/collections.ts";
-import { formatCount } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { type ImportedMessage, maxCallsPerRequest, type SourceLocation } from "../../import/imported-graph.ts";
 import { type Chart, checkCount, checkDepth } from "./chart.ts";
@@ -80,11 +79,7 @@ export class Sequence {
       isAsync: message.isAsync || message.isDashed,
       hasDashedReply: false,
     }));
-    checkCount(this.#pairs.size, "connections", at);
-    if (this.#calls.length === limits.edges) {
-      this.#chart.warn(`Only the first ${formatCount(limits.edges)} messages were read.`, at);
-      return;
-    }
+    checkCount(this.#calls.length + 1, "messages", at);
     const path = this.#open.map(({ branch }) => branch);
     appendTo(this.#received, target, this.#calls.length);
     this.#calls.push({

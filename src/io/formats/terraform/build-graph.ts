@@ -124,7 +124,6 @@ export function buildGraph(references: References): ImportedGraph {
     (type) => !plumbingType.test(type) && /^\w{1,80}$/.test(type),
   );
   const message = `Skipped ${formatQuantity(unreadTypes.length, "resource type")} with no matching component type: ${formatNameList(unreadTypes)}.`;
-  const truncated = "The resources have too many references, so some connections are missing.";
   const declared = links.map((link) => {
     // A function with several triggers has no single number of calls per invocation.
     const isOnlyTrigger = link.role === undefined && incoming.get(link.target)?.length === 1;
@@ -151,7 +150,8 @@ export function buildGraph(references: References): ImportedGraph {
       ...mergeConnections([...declared, ...guessed, ...triggers], workloads.connections, active),
       ...providers.connections,
     ],
-    warnings: [...(found.isTruncated ? [{ message: truncated }] : []), ...(unreadTypes[0] ? [{ message }] : [])],
+    warnings: unreadTypes[0] ? [{ message }] : [],
+    ...(found.isTruncated && { isTruncated: true }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { findEntries, splitWords } from "#src/core/component-api/names/name-table.ts";
+import { limits } from "#src/core/design/limits.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { resolveKind } from "#src/io/import/resolve-kind.ts";
 import { productOfPort, tierOfKind } from "./classify-workload.ts";
@@ -71,7 +72,6 @@ export function findProvider(name: string): string | undefined {
 
 /** An application that has keys for more providers than this supports them all, but uses few. */
 const maxProviders = 3;
-const maxExternals = 100;
 
 /** Adds the components that the workloads call but the files don't define, and returns them. */
 export function findExternals(members: readonly Member[], unresolved: readonly UnresolvedAddress[]): Member[] {
@@ -79,7 +79,8 @@ export function findExternals(members: readonly Member[], unresolved: readonly U
   const add = (caller: Member, name: string, { name: caption, at }: Variable, details: Partial<Member>): void => {
     const hints = [details.product ?? []].flat();
     const key = `external.${name}`;
-    if (!externals.has(key) && externals.size < maxExternals) {
+    // One more than the limit is enough for the import to be refused.
+    if (!externals.has(key) && externals.size <= limits.nodes) {
       const { kind } = resolveKind({ key, name, hints, fallbackKind: "service" });
       const workload = { key, name, at, caption, ...emptySettings() };
       const links = { calls: new Map(), callers: new Set<Member>() };
