@@ -19,6 +19,9 @@ export const singleRateRule = "single-rate";
 /** Marks the write journey that inference splits from a total rate. */
 export const writeShareRule = "write-share";
 
+/** Marks a call that inference put behind a cache. Writes still make the call. */
+export const cacheMissRule = "cache-miss";
+
 /** Marks a count or a machine that the analysis chose. It's never saved with the design. */
 export const autoSizeRule = "auto-size";
 
@@ -41,6 +44,11 @@ export function userSettings(record: Guessable): Settings {
   const { settings = {}, guessed } = record;
   if (guessed === undefined) return settings;
   return Object.fromEntries(Object.entries(settings).filter(([key]) => !Object.hasOwn(guessed, key)));
+}
+
+/** Returns the values that inference set, including fields such as `kind`. */
+export function guessedValues(record: Guessable): Settings {
+  return Object.fromEntries(Object.keys(record.guessed ?? {}).map((key) => [key, valueAt(record, key) ?? null]));
 }
 
 /** Marks the values of these keys as confirmed, so that inference no longer changes them. */

@@ -1,6 +1,6 @@
-import { storesBehind } from "#src/core/compile/resolve/call-conditions.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import { storesBehind } from "#src/core/component-api/cache-aside.ts";
 import { unique } from "#src/core/util/collections.ts";
 import type { MoveContext } from "./move-context.ts";
 

@@ -22,7 +22,7 @@ function interchangeableEdges(edges: readonly ResolvedEdge[]): readonly (readonl
   for (const edge of edges.filter((candidate) => upstreamPolicyOf(candidate) !== null)) {
     const { calls, condition, weight, circuitBreaker, target, copyGroup } = edge;
     const isShared = weight > 0 && circuitBreaker === null && target.kind.role !== "replica";
-    const journeys = typeof calls === "number" ? null : Object.keys(calls);
+    const journeys = typeof calls === "number" ? null : Object.keys(calls).filter((id) => calls[id] !== 0);
     const paths = [...(edge.journeyCalls?.values() ?? [])].flat().flatMap(({ path }) => path ?? []);
     const key = isShared ? JSON.stringify([copyGroup, journeys, condition, paths]) : edge.index;
     appendTo(groups, key, edge);

@@ -1,11 +1,13 @@
+import { isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { EdgeSettings } from "#src/core/design/edge-settings.ts";
+import { cacheMissRule } from "#src/core/design/guesses.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { meanCalls } from "./call-plan.ts";
 import { readersAt, receivesOnlyWrites } from "./read-write-operations.ts";
 import type { CallCondition, JourneyCall, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
-/** An outgoing call before its condition, such as "on cache miss", is inferred. */
+/** An outgoing call before its condition, such as "on cache miss", is resolved. */
 export interface UnresolvedCall {
   readonly target: ResolvedNode;
   readonly cache: ResolvedNode | null;
@@ -13,48 +15,49 @@ export interface UnresolvedCall {
   readonly mode: ResolvedEdge["mode"];
 }
 
-type InferredCondition = Pick<ResolvedEdge, "condition" | "of" | "conditionInferred" | "exceptions">;
+type ResolvedCondition = Pick<ResolvedEdge, "condition" | "of" | "conditionInferred" | "exceptions">;
 export type TargetsOf = (node: ResolvedNode) => readonly ResolvedNode[];
 
 export const always: CallCondition = { condition: "always", of: null };
 const noExceptions: ReadonlyMap<string, CallCondition> = new Map();
 
 /**
- * Returns the condition of each outgoing call, by its index in file order. An explicit condition applies to all
- * journeys. Otherwise, a journey that checks a cache first calls the data store only on a miss, and other journeys
- * always call it.
+ * Returns a function that resolves each outgoing call's condition. A call on a miss also runs for a journey that skips
+ * the cache. Inference stores that condition. In a file that omits it, it's the default for a store behind a cache.
  */
-export function inferCallConditions(
+export function resolveConditions(
   design: Design,
   source: ResolvedNode,
   calls: readonly UnresolvedCall[],
   targetsOf: TargetsOf,
-): (callIndex: number) => InferredCondition {
+): (call: UnresolvedCall & Pick<ResolvedEdge, "edge">, callIndex: number) => ResolvedCondition {
   const lookups = new CacheAsideLookups(calls, targetsOf, () => readersAt(design, source.node.id));
   // If only write journeys reach this node, its cache applies only to calls that are explicitly reads.
   const readsWhileWriting =
     calls.some(({ settings }) => settings.operation === "read") && receivesOnlyWrites(design, source.node.id);
   const isWritten = ({ operation }: EdgeSettings): boolean =>
     operation === undefined ? readsWhileWriting : operation === "write";
-  return (callIndex) => {
-    const call = calls[callIndex];
-    if (call === undefined) throw new Error(`${source.node.id} has no call at index ${callIndex}`);
-    const { settings, target, mode } = call;
-    if (settings.condition !== undefined) {
-      const dependsOnCache = settings.condition === "hit" || settings.condition === "miss";
-      const nearestCacheId = source.kind.role === "cache" ? source.node.id : lookups.nearest(callIndex);
-      const of = settings.of ?? (dependsOnCache ? nearestCacheId : null);
-      return { condition: settings.condition, of, conditionInferred: false, exceptions: noExceptions };
+  const isCache = source.kind.role === "cache";
+  return ({ edge, settings, target, mode }, callIndex) => {
+    const isGuessedMiss = edge.guessed?.["condition"] === cacheMissRule;
+    const { condition } = settings;
+    if (condition !== undefined && !isGuessedMiss) {
+      const dependsOnCache = condition === "hit" || condition === "miss";
+      const of = settings.of ?? (dependsOnCache ? (isCache ? source.node.id : lookups.nearest(callIndex)) : null);
+      const { exceptions = noExceptions } =
+        condition === "miss" && !isCache && of !== null ? lookups.missesBefore(callIndex, of) : {};
+      return { condition, of, conditionInferred: false, exceptions };
     }
     const expected = target.expectations.incomingCondition;
     if (expected !== undefined)
       return { condition: expected, of: null, conditionInferred: true, exceptions: noExceptions };
-    if (mode === "synchronous" && source.kind.role === "cache")
+    if (mode === "synchronous" && isCache)
       return { condition: "miss", of: source.node.id, conditionInferred: true, exceptions: noExceptions };
-    if (mode !== "synchronous" || isWritten(settings) || source.kind.role === "router" || !lookups.canGuard(callIndex))
+    const canMiss = mode === "synchronous" && !isWritten(settings) && source.kind.role !== "router";
+    if (!canMiss || !(isGuessedMiss || lookups.canGuard(callIndex)))
       return { conditionInferred: false, exceptions: noExceptions, ...always };
-    const { defaultCondition, exceptions } = lookups.missesBefore(callIndex);
-    return { ...defaultCondition, conditionInferred: defaultCondition.of !== null || exceptions.size > 0, exceptions };
+    const misses = lookups.missesBefore(callIndex);
+    return { ...misses, conditionInferred: misses.of !== null || misses.exceptions.size > 0 };
   };
 }
 
@@ -131,7 +134,6 @@ export class CacheAsideLookups {
   /** IDs of the journeys that read at this node. */
   private readonly readers: readonly string[];
   private readonly allReadersCheckAllCaches: boolean;
-  private storesRead: ReadonlySet<ResolvedNode> | null = null;
 
   constructor(calls: readonly UnresolvedCall[], targetsOf: TargetsOf, findReaders: () => readonly string[]) {
     this.calls = calls;
@@ -156,42 +158,34 @@ export class CacheAsideLookups {
     return found === undefined ? null : (this.calls[found]?.cache?.node.id ?? null);
   }
 
-  /**
-   * Whether a cache hit can skip this call. The target must be a data store, but not a secondary store with different
-   * data from another that the caller reads.
-   */
+  /** Whether a call without a condition runs only on a miss. */
   canGuard(callIndex: number): boolean {
     const call = this.calls[callIndex];
     if (call === undefined || (this.cacheIndices.length === 0 && call.settings.of === undefined)) return false;
-    const stores = storesBehind(call.target, this.targetsOf);
-    if (stores === null) return false;
-    const isSideStore = stores.every(({ expectations }) => expectations.hasDistinctData === true);
-    return !isSideStore || !this.readsOtherStoreKind(stores);
+    return isBehindCache(call.target, this.targetsOf, () =>
+      this.calls
+        .filter((other) => other.mode === "synchronous" && this.readers.some((id) => this.isRead(other, id)))
+        .map(({ target }) => target),
+    );
   }
 
   /**
    * Returns the "on cache miss" condition of a call, plus overrides for journeys that check a different cache or none.
+   * @param stated The cache of a condition that the user set.
    */
-  missesBefore(callIndex: number): {
-    readonly defaultCondition: CallCondition;
-    readonly exceptions: InferredCondition["exceptions"];
-  } {
+  missesBefore(callIndex: number, stated?: string | null): Omit<ResolvedCondition, "conditionInferred"> {
     const call = this.calls[callIndex];
-    const nearest = this.cacheCheckedBefore(callIndex, null);
+    const nearest = stated ?? this.cacheCheckedBefore(callIndex, null);
     if (this.allReadersCheckAllCaches && call?.settings.of === undefined)
-      return { defaultCondition: missOf(nearest), exceptions: noExceptions };
+      return { ...missOf(nearest), exceptions: noExceptions };
     const checked = this.readers.flatMap((id) =>
       this.isRead(call, id) ? [[id, this.cacheCheckedBefore(callIndex, id)] as const] : [],
     );
     const [first] = checked;
-    const defaultCondition = first === undefined || checked.some(([, cache]) => cache === nearest) ? nearest : first[1];
-    const others = checked
-      .filter(([, cache]) => cache !== defaultCondition)
-      .map(([id, cache]) => [id, missOf(cache)] as const);
-    return {
-      defaultCondition: missOf(defaultCondition),
-      exceptions: others.length === 0 ? noExceptions : new Map(others),
-    };
+    const usual =
+      stated ?? (first === undefined || checked.some(([, cache]) => cache === nearest) ? nearest : first[1]);
+    const others = checked.filter(([, cache]) => cache !== usual).map(([id, cache]) => [id, missOf(cache)] as const);
+    return { ...missOf(usual), exceptions: others.length === 0 ? noExceptions : new Map(others) };
   }
 
   /**
@@ -213,18 +207,6 @@ export class CacheAsideLookups {
     return this.nearest(callIndex, checked);
   }
 
-  /** Whether reads also query a data store of another type that isn't a replica of these stores. */
-  private readsOtherStoreKind(stores: readonly ResolvedNode[]): boolean {
-    const kinds = new Set(stores.map(({ kind }) => kind));
-    const replicas = new Set(stores.flatMap(this.targetsOf));
-    this.storesRead ??= new Set(
-      this.calls
-        .filter((call) => call.mode === "synchronous" && this.readers.some((id) => this.isRead(call, id)))
-        .flatMap(({ target }) => storesBehind(target, this.targetsOf) ?? []),
-    );
-    return [...this.storesRead].some((store) => !kinds.has(store.kind) && !replicas.has(store));
-  }
-
   /** Whether a read makes this call directly, rather than as a fallback. */
   private isRead(call: UnresolvedCall | undefined, journeyId: string | null): boolean {
     if (call === undefined) return false;
@@ -232,27 +214,4 @@ export class CacheAsideLookups {
     if (operation === "write" || condition === "fallback") return false;
     return journeyId === null || meanCalls({ calls }, journeyId) > 0;
   }
-}
-
-/** A cache is cache-aside if its component type requires that, or if it has no origin to serve its misses. */
-function isCacheAside(cache: ResolvedNode, targetsOf: TargetsOf): boolean {
-  return cache.expectations.cacheAside === true || targetsOf(cache).length === 0;
-}
-
-/**
- * Returns the data stores and replicas that a call reaches through routers. Null if it can reach any other node type.
- */
-export function storesBehind(target: ResolvedNode, targetsOf: TargetsOf): readonly ResolvedNode[] | null {
-  const stores: ResolvedNode[] = [];
-  const reached = new Set([target]);
-  // Set iteration also visits the nodes that are added during the loop.
-  for (const node of reached) {
-    const { role, category } = node.kind;
-    const targets = role === "router" ? targetsOf(node) : [];
-    if (role === "store" || role === "replica" || (role === "router" && targets.length === 0 && category === "data"))
-      stores.push(node);
-    else if (targets.length === 0) return null;
-    for (const next of targets) reached.add(next);
-  }
-  return stores.length === 0 ? null : stores;
 }

@@ -209,7 +209,7 @@ function planGroups(groups: readonly CallGroup[], outcomes: CacheOutcomes, conte
 function matchesCacheOutcomes(edge: ResolvedEdge, outcomes: CacheOutcomes, context: PlanContext): boolean {
   if (edge.condition !== "hit" && edge.condition !== "miss") return true;
   if (context.operation === "write") return true;
-  // If the cache wasn't checked, neither its hit edges nor its miss edges run.
+  // A cache behind another that hit has no outcome, so neither its hit edges nor its miss edges run.
   return edge.of !== null && outcomes.get(edge.of) === edge.condition;
 }
 
@@ -244,7 +244,8 @@ function planLookups(
     );
     const step = withFallbacks(attempt, group, context);
     if (calls === 1) return step;
-    const skipped = { probability: 1 - calls, step: planGroups(branching, outcomes, context) };
+    // A request that skips the cache needs the data as much as one that misses.
+    const skipped = { probability: 1 - calls, step: planForOutcome("miss") };
     return { op: "choice", options: [{ probability: calls, step }, skipped] };
   }
   // The cache lookup runs in parallel with other calls, so the plan can't branch on its result until all finish. Choose
@@ -293,9 +294,10 @@ function planKeys(
     return keys === 0 ? emptyProgram : planGroups(groups, new Map([...outcomes, [cacheId, outcome]]), context);
   };
   const trip = (keys: number): Program => atCache(edge, context, (at) => planLookupTrip(at, keys, forKeys, context));
-  return inParallel(meanCalls(edge, context.journeyId), edge.concurrentCalls, (lookups) =>
-    inRoundTrips(lookups, edge.callsPerTrip, trip),
-  );
+  const calls = meanCalls(edge, context.journeyId);
+  if (calls >= 1) return inParallel(calls, edge.concurrentCalls, (keys) => inRoundTrips(keys, edge.callsPerTrip, trip));
+  const skipped = { probability: 1 - calls, step: forKeys("miss", 1) };
+  return { op: "choice", options: [{ probability: calls, step: trip(1) }, skipped] };
 }
 
 /** Plans one cache round trip for `keys` keys. `forKeys` builds the follow-up calls for the hits or the misses. */

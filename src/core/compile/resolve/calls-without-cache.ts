@@ -6,7 +6,7 @@ import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
 
 /**
  * Adjusts an edge whose caller's caches are down, so that every lookup is a miss. An on-miss call then runs once per
- * lookup. Returns null for an on-hit call, which never runs. Writes and journeys that don't use these caches are
+ * lookup, and at least once. Returns null for an on-hit call, which never runs. Writes and journeys that don't use these caches are
  * unchanged.
  * @param siblings All calls from the same caller.
  */
@@ -34,7 +34,13 @@ export function withoutCaches(
     const lookups = siblings.filter(
       (other) => other.cache?.node.id === condition.of && (other.operation ?? other.condition) !== "write",
     );
-    return meanCalls(edge, id) * sumBy(lookups, (lookup) => meanCalls(lookup, id));
+    return (
+      meanCalls(edge, id) *
+      Math.max(
+        1,
+        sumBy(lookups, (lookup) => meanCalls(lookup, id)),
+      )
+    );
   });
   const defaultCondition = isCacheDown(edge) ? always : edge;
   const exceptions = [...edge.exceptions]

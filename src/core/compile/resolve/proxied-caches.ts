@@ -1,30 +1,5 @@
-import { reachableFrom } from "#src/core/util/graph.ts";
 import type { ResolvedDesign, ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 import { routingFractions } from "./routing-fractions.ts";
-
-/**
- * Returns the cache that a call looks up: its target, or the first cache behind a proxy that leads only to cache-aside
- * caches. That one stands for all of the proxy's shards in a hit or miss condition.
- */
-export function cacheBehind(
-  target: ResolvedNode,
-  targetsOf: (node: ResolvedNode) => readonly ResolvedNode[],
-): ResolvedNode | null {
-  if (!isProxy(target)) return target.kind.role === "cache" ? target : null;
-  if (!targetsOf(target).some((node) => node.kind.role === "cache" || isProxy(node))) return null;
-  const next = (node: ResolvedNode) => (isProxy(node) ? targetsOf(node).filter(isServing) : []);
-  const ends = [...reachableFrom([target], next)].filter((node) => !isProxy(node));
-  return ends.every(({ expectations }) => expectations.cacheAside === true) ? (ends[0] ?? null) : null;
-}
-
-/** A gateway or rate limiter keeps its own counters in a cache, so it isn't a proxy for it. */
-function isProxy({ kind, expectations }: ResolvedNode): boolean {
-  return kind.role === "router" && expectations.admission !== "asks";
-}
-
-function isServing({ expectations }: ResolvedNode): boolean {
-  return expectations.incomingMode === "synchronous";
-}
 
 export interface CacheShare {
   readonly cache: ResolvedNode;

@@ -76,7 +76,8 @@ function traceJourney(journey: Journey, outgoing: ReadonlyMap<string, readonly D
       const isListed = listed !== null && settings.condition !== "fallback" && settings.mode !== "replication";
       const uses = isListed ? listed.filter((call) => call.edge === edge.id) : [settings];
       for (const { calls = 1, condition, operation = visit } of uses) {
-        const isForOtherJourneys = typeof calls !== "number" && !Object.hasOwn(calls, journey.id);
+        const isForOtherJourneys =
+          typeof calls !== "number" && !(Object.hasOwn(calls, journey.id) && calls[journey.id]);
         if (isForOtherJourneys || condition === (visit === "read" ? "write" : "read")) continue;
         if (operation === "read") reading.add(node);
         pending.push({ node: edge.target, visit: operation });

@@ -1,14 +1,14 @@
+import { cacheBehind } from "#src/core/component-api/cache-aside.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeDefaults, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
 import type { CircuitBreaker } from "#src/core/engine/model/analysis-model.ts";
 import { findAdmissionChecks } from "./admission-checks.ts";
-import { inferCallConditions, type UnresolvedCall } from "./call-conditions.ts";
+import { resolveConditions, type UnresolvedCall } from "./call-conditions.ts";
 import { withCopyGroups } from "./copies.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { poolerConnections } from "./pooler-stations.ts";
-import { cacheBehind } from "./proxied-caches.ts";
 import type { ResolvedEdge, ResolvedNode } from "./resolved-design.ts";
 
 /** Applies defaults and inferred settings to one node's outgoing edges, which must be in file order. */
@@ -27,12 +27,12 @@ export function resolveEdgesOf(
     const cache = cacheBehind(target, targetsOf);
     return { edge, index, target, primary, cache, settings, mode: inferMode(source, target, settings, isDestination) };
   });
-  const conditionAt = inferCallConditions(design, source, calls, targetsOf);
+  const conditions = resolveConditions(design, source, calls, targetsOf);
   const redeliveries = redeliveriesOf(source, calls);
   const admissionChecks = findAdmissionChecks(design, source, calls, targetsOf);
   const resolved = calls.map((call, position): ResolvedEdge => {
     const { edge, index, target, primary, cache, settings, mode } = call;
-    const inferred = conditionAt(position);
+    const inferred = conditions(call, position);
     return {
       // Don't start this literal with a spread. In Node 20, each such object gets its own hidden class, which slows
       // property reads.
