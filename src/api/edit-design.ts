@@ -1,18 +1,17 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { offeredFixes } from "#src/core/advice/offered-fixes.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
+import { describeChangedGuesses } from "#src/core/assumptions/changed-guesses.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { removeJourney } from "#src/core/design/commands/journey-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { Design, Table } from "#src/core/design/document.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
 import { withoutProse } from "#src/io/text-syntax/detect-sketch.ts";
@@ -34,17 +33,11 @@ export function editDesign(original: Design, options: EditOptions): Edited {
   const fixed = applyFixes(original, options);
   const typed = applyText(applyRemovals(fixed.design, [remove].flat()), text);
   // Routes are repaired last, so that a journey can follow the connections that replace a removed one.
-  const design = typed.design === fixed.design ? fixed.design : inferChanges(fixed.design, typed.design);
-  return { design, notes: [...fixed.notes, ...typed.notes] };
-}
-
-/** Reruns inference, but keeps the stored guesses that the edit doesn't affect, even if they're outdated. */
-function inferChanges(before: Design, edited: Design): Design {
-  const [unedited, after] = [inferTraffic(before), finishEdit(before, edited)];
-  const merge = <Item extends { readonly id: string }>(stored: Table<Item>, fresh: Table<Item>, changed: Table<Item>) =>
-    new Map([...changed].map(([id, item]) => [id, sameJson(item, fresh.get(id)) ? (stored.get(id) ?? item) : item]));
-  const nodes = merge(before.nodes, unedited.nodes, after.nodes);
-  return { ...after, nodes, edges: merge(before.edges, unedited.edges, after.edges) };
+  const design = typed.design === fixed.design ? fixed.design : finishEdit(fixed.design, typed.design);
+  return {
+    design,
+    notes: [...fixed.notes, ...typed.notes, ...describeChangedGuesses(fixed.design, typed.design, design)],
+  };
 }
 
 function unwrapCommand(result: CommandResult): Design {
@@ -67,7 +60,7 @@ function applyFixes(original: Design, { fixes = [], ...circumstances }: EditOpti
     // One fix can resolve another's risk or change what it needs, so each is verified on the design so far.
     const current = design === original ? state : solvedStateOf(design, circumstances);
     const fix = (current === state ? offered : offeredFixes(current, refinedReport(current)))[id];
-    if (fix) design = inferChanges(design, unwrapCommand(applyFix(design, { fix, kinds: kindDirectory })));
+    if (fix) design = finishEdit(design, unwrapCommand(applyFix(design, { fix, kinds: kindDirectory })));
     else if (current.report.risks.some((risk) => findingKey(risk) === id))
       throwInvalidValue("fixes", `"${name}" no longer helps after the earlier fixes`, "the list without it");
     notes.push(fix ? `Applied fix: ${fix.title}.` : `Skipped "${name}", because an earlier fix resolved its risk.`);

@@ -14,7 +14,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { callsAt, sketchCaller } from "./component-connections.ts";
 import type { Alternative, Guess } from "./guess.ts";
 import type { TrafficRule } from "./guessed-traffic.ts";
-import { formatGuessedTraffic, type GuessedValue, guessedTraffic, inferredCache } from "./guessed-traffic.ts";
+import { cacheOf, formatGuessedTraffic, type GuessedValue, guessedTraffic } from "./guessed-traffic.ts";
 
 interface Facts {
   readonly source: string;
@@ -34,26 +34,25 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   "change-stream": ({ source, target }) => `a database such as ${source} sends only its changes to ${target}`,
   job: ({ source, target }) => `${source} starts background work in ${target} and doesn't wait for it`,
   schedule: ({ source, label }) => `“${label}” suggests that each instance of ${source} calls on a schedule`,
-  percentage: ({ source }) => `the traffic at ${source} has a single rate, so a percentage applies to all of it`,
+  percentage: ({ source }) => `a percentage is a share of all the requests at ${source}`,
   entry: ({ source, target, value }) =>
     value === "read"
       ? `${source} has another entry point, and ${target} usually serves static content`
       : value === "write"
         ? `${source} has another entry point for reads, so ${target} takes the uploads and writes`
-        : `${source} loads static content from a CDN and still needs ${target} for the rest`,
-  files: ({ source }) => `the CDN that ${source} calls serves only files, which API requests don't need`,
+        : `a CDN serves only the static content, and ${source} still needs ${target} for the rest`,
   purge: ({ source }) => `a service writes to ${source} only to purge it`,
-  upload: ({ source }) => `${source} reads the file that was uploaded before its job was queued`,
   lookup: ({ source }) => `${source} looks up data in a cache, and fetches it on a miss`,
   recomputed: ({ source, target }) => `${target} has a hit rate, so ${source} can respond without it`,
   uniform: ({ source }) => `${source} has no data that some requests write and others read`,
-  "client-name": ({ source }) => `a service behind ${source} is named for one of its clients`,
+  path: ({ source }) => `the lines that you typed give the clients of ${source} different paths`,
+  earlier: ({ source }) => `the earlier journeys at ${source} keep their services if you add another`,
+  check: ({ target }) => `checking a token or session in ${target} doesn't change it`,
+  remainder: ({ source }) => `the percentages at ${source} add up to less than 100%`,
   primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
   replica: ({ source, target }) => `${source} handles only writes, and ${target} accepts only reads`,
   "separate-cache": ({ source, target }) =>
     `the name or use of the cache that ${source} calls suggests it doesn't cache ${target}`,
-  uncached: ({ source, target }) =>
-    `the percentage for ${target} equals the miss ratio, or another call from ${source} takes the misses`,
   route: ({ source, target }) =>
     `you chose a service behind ${source} for a journey, which changes what is left for ${target}`,
   keyword: ({ source }) => `the journeys were matched to the names of the components that ${source} calls`,
@@ -84,8 +83,13 @@ export function connectionGuess(design: Design, edge: DesignEdge, report: EdgeRe
   const guesses = guessedTraffic(design, edge, report);
   if (guesses.length === 0) return null;
   const [source, target] = [nodeName(design, edge.source), nodeName(design, edge.target)];
-  const cache = inferredCache(edge, report);
-  const facts = { source, target, label: edge.name ?? "", cache: nodeName(design, cache ?? "") };
+  const cache = cacheOf(edge, report);
+  const facts = {
+    source,
+    target,
+    label: edge.name ?? "",
+    cache: nodeName(design, cache ?? callees(design, edge, "cache")[0]?.target ?? ""),
+  };
   const firstPerRule = guesses.filter(({ rule }, index) => guesses.findIndex((other) => other.rule === rule) === index);
   const clauses = firstPerRule.flatMap(({ rule, value }) =>
     isKnownRule(rule) ? reasons[rule]({ ...facts, value }) : [],
@@ -223,9 +227,8 @@ export function fractionValues(design: Design, edge: DesignEdge, fraction: numbe
   if (peers.length === 0 || fraction >= 1) return { calls: fraction };
   const weights = peers.map((peer) => userSettings(peer)["weight"]);
   const fixed = sumBy(weights, (weight) => Number(weight ?? 0));
-  // If a competing connection has no explicit weight, inference gives it the remaining traffic.
-  const isRestGuessed = peers.some((peer, index) => weights[index] === undefined && peer.guessed !== undefined);
-  if (isRestGuessed && fixed + fraction < 1) return { weight: fraction };
+  // Percentages are exact shares, and inference gives the rest to the connections that have none.
+  if (peers.every(({ guessed }) => guessed !== undefined) && fixed + fraction < 1 + 1e-9) return { weight: fraction };
   const others = sumBy(weights, (weight) => Number(weight ?? 1));
   return { weight: roundToDigits((others * fraction) / (1 - fraction), 12) };
 }

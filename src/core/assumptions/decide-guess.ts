@@ -6,8 +6,8 @@ import { setEdgeSetting, setSettings, setTraits } from "#src/core/design/command
 import type { Command, Design, DesignEdge, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
 import { clearBrokenLinks } from "#src/core/design/optional-links.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { withMixes } from "#src/core/inference/rules/read-write-split.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { type GuessKey, guessTableOf, isTraitGuess } from "./guess.ts";
@@ -42,7 +42,7 @@ export const acceptGuesses: Command<{ readonly guesses: readonly Decision[] }> =
         edges.set(call.id, confirmGuesses(call, ["targetGroup"]));
     } else if (node !== undefined) nodes.set(record, confirmGuesses(node, Object.keys(values)));
   }
-  let outcome: CommandResult = succeed(preserveTraffic({ ...design, nodes, edges, journeys }));
+  let outcome: CommandResult = succeed(preserveTraffic(design, { ...design, nodes, edges, journeys }));
   for (const guess of guesses) if (outcome.ok && isTraitGuess(guess.type)) outcome = replaceGuess(outcome.value, guess);
   return outcome;
 };
@@ -60,10 +60,10 @@ function confirmAll<Item extends Pick<DesignEdge, "guessed">>(record: Item): Ite
  * Keeps traffic unchanged by making a guess explicit if rerunning inference would drop or change it. Some guesses, such
  * as an even traffic split, are valid only together.
  */
-function preserveTraffic(design: Design): Design {
-  let current = design;
+function preserveTraffic(before: Design, accepted: Design): Design {
+  let current = accepted;
   for (let round = 0; round < maxRounds; round += 1) {
-    const inferred = inferTraffic(current);
+    const inferred = updateGuesses(before, current);
     const changed = [...current.edges.values()].filter((edge) => {
       const after = inferred.edges.get(edge.id);
       const isSame = sameJson(after?.settings, edge.settings) && after?.drawnOnly === edge.drawnOnly;
@@ -72,7 +72,7 @@ function preserveTraffic(design: Design): Design {
     if (changed.length === 0) return inferred;
     current = withEdges(current, changed.map(confirmAll));
   }
-  return inferTraffic(current);
+  return updateGuesses(before, current);
 }
 
 function withEdges(design: Design, edges: readonly DesignEdge[]): Design {
@@ -89,7 +89,7 @@ export const replaceGuess: Command<Decision> = (design, { type, record, values }
       : type === "targets"
         ? replaceTargetGroups(design, values)
         : replaceComponent(design, record, values);
-  return outcome.ok ? succeed(inferTraffic(outcome.value)) : outcome;
+  return outcome.ok ? succeed(updateGuesses(design, outcome.value)) : outcome;
 };
 
 function replaceTargetGroups(design: Design, groups: Settings): CommandResult {
@@ -124,7 +124,7 @@ const neutral: Settings = { condition: "always", calls: 1, batch: 1 };
 function replaceTraffic(design: Design, id: string, values: Settings): CommandResult {
   let outcome = storeValues(preservePeerSplit(design, id, values), id, values);
   for (let round = 0; outcome.ok && round < maxRounds; round += 1) {
-    const inferred = inferTraffic(outcome.value);
+    const inferred = updateGuesses(design, outcome.value);
     const { guessed = {}, settings = {} } = inferred.edges.get(id) ?? {};
     const reguessed = trafficKeys({ guessed }).flatMap((key) => {
       const value = neutral[key] ?? settings[key];
@@ -133,7 +133,7 @@ function replaceTraffic(design: Design, id: string, values: Settings): CommandRe
     if (reguessed.length === 0) return succeed(inferred);
     outcome = storeValues(inferred, id, Object.fromEntries(reguessed));
   }
-  return outcome.ok ? succeed(inferTraffic(outcome.value)) : outcome;
+  return outcome.ok ? succeed(updateGuesses(design, outcome.value)) : outcome;
 }
 
 /**

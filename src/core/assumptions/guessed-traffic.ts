@@ -1,4 +1,5 @@
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
+import { cacheMissRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
@@ -7,8 +8,7 @@ import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 
-/** The inference rule behind a guess. The engine applies "cache-miss" during analysis, so a design never stores it. */
-export type TrafficRule = Exclude<EdgeRule, "push" | "targets"> | "cache-miss";
+export type TrafficRule = Exclude<EdgeRule, "push" | "targets">;
 
 export interface GuessedValue {
   readonly key: string;
@@ -46,21 +46,17 @@ export function guessedTraffic(
   if (guessed === undefined) return [];
   return keys.flatMap((key): readonly GuessedValue[] => {
     if (drawnOnly === true && key !== "drawnOnly") return [];
-    if (key === "condition" && !isRouted && inferredCache(edge, report) !== null)
-      return [{ key, value: "miss", rule: "cache-miss" }];
+    // Earlier releases didn't store this guess.
+    if (key === "condition" && !isRouted && settings[key] === undefined && cacheOf(edge, report) !== null)
+      return [{ key, value: "miss", rule: cacheMissRule }];
     const [rule, value] = [guessed[key], key === "drawnOnly" ? drawnOnly : settings[key]];
     return rule === undefined || rule === "push" || value === undefined ? [] : [{ key, value, rule }];
   });
 }
 
-/**
- * Returns the cache's ID if the engine inferred that this connection is used only on a cache miss. Returns null if the
- * caller is the cache itself, which isn't a guess, or if the condition varies by journey, which can't be stored.
- */
-export function inferredCache({ source, settings }: DesignEdge, report: EdgeReport | undefined): string | null {
-  if (report?.followsRoutes) return null;
-  if (settings?.["condition"] !== undefined || report?.conditionByJourney !== undefined) return null;
-  const [condition, cache] = report?.condition.split(" of ") ?? [];
+/** Returns the ID of the cache whose misses make this call, unless the caller is that cache. */
+export function cacheOf({ source }: DesignEdge, report: EdgeReport | undefined): string | null {
+  const [condition, cache] = report?.followsRoutes ? [] : (report?.condition.split(" of ") ?? []);
   return condition === "miss" && cache !== undefined && cache !== source ? cache : null;
 }
 
@@ -99,7 +95,11 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
     case "condition":
       return conditionLabels[String(value)] ?? String(value);
     case "calls":
-      return rule === "schedule" ? "scheduled" : formatCalls(design, value);
+      return rule === "schedule"
+        ? "scheduled"
+        : rule === "remainder"
+          ? "the rest isn't routed"
+          : formatCalls(design, value);
     case "weight":
       return value === 1 && rule === "split" ? "even split" : formatPercent(Number(value));
     case "batch":
@@ -124,16 +124,16 @@ export function formatCalls(design: Design, calls: JsonValue): string {
     const count = Number(calls);
     return count < 1 ? `${formatPercent(count)} of requests` : `${formatNumber(count)} per request`;
   }
-  const journeys = Object.keys(calls);
+  const journeys = Object.keys(calls).filter((id) => calls[id] !== 0);
   const [only = ""] = journeys;
   if (journeys.length === 1 && calls[only] !== 1)
     return `${formatCalls(design, Number(calls[only]))}, ${journeyName(design, only)} only`;
-  if (Object.values(calls).some((count) => count !== 1)) return "varies by journey";
+  if (journeys.some((id) => calls[id] !== 1)) return "varies by journey";
   if (journeys.length === 0) return "no journey";
   const { source = "" } = design.journeys.get(only) ?? {};
   if (
     journeys.length > 1 &&
-    [...design.journeys.values()].every((each) => (each.source === source) === each.id in calls)
+    [...design.journeys.values()].every((each) => (each.source === source) === journeys.includes(each.id))
   )
     return `${nodeName(design, source)} only`;
   if (journeys.length > 2) return `${journeys.length} journeys only`;

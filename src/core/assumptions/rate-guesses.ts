@@ -19,7 +19,7 @@ const labels: Readonly<Record<Mix, string>> = {
 const reasons: Readonly<Record<Mix, string>> = {
   both: "has a single rate, and the design handles its reads and writes differently",
   reads: "only reads, or reaches no write-only or replicated component",
-  writes: "is a device or a producer, or has nothing to read",
+  writes: "reaches nothing that is built for reads, such as a cache or a replica",
 };
 
 export const mixes: readonly Mix[] = ["reads", "writes", "both"];

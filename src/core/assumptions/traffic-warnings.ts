@@ -2,7 +2,7 @@ import { kindDirectory as kinds } from "#library/catalog.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import { setProduct } from "#src/core/design/commands/node-commands.ts";
-import { reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
+import { reconnectEdge, reverseEdge } from "#src/core/design/commands/rewire-commands.ts";
 import { setEdgeSetting, setSetting } from "#src/core/design/commands/setting-commands.ts";
 import type { Design, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
@@ -12,6 +12,9 @@ import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { type Proposal, proposeConnections } from "#src/core/inference/propose-connections.ts";
 import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { formatPercent } from "#src/core/util/format.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { applyProposal } from "./apply-proposal.ts";
 
@@ -132,6 +135,26 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
         message: `${targets} each get the full rate of ${name}.`,
         fix: "Split the rate evenly",
         apply: setOn(edges, "calls", 1 / edges.length),
+      };
+    case "percentages": {
+      const total = sumBy(edges, ({ values }) => Number(values.get("weight")));
+      const effect =
+        total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : "each is scaled down";
+      return {
+        message: `The percentages at ${name} add up to ${formatPercent(total)}, so ${effect}.`,
+        fix: "Make them add up to 100%",
+        apply: inOrder(
+          edges.map((each) => setOn([each], "weight", roundToDigits(Number(each.values.get("weight")) / total, 6))),
+        ),
+      };
+    }
+    case "write-behind":
+      return {
+        message: `${name} is write-behind, but writes still wait for ${targets}, because ${nameOf(edge.source)} calls it directly.`,
+        fix: `Connect ${name} to ${targets} instead`,
+        ...(edges.length === 1 && {
+          apply: (current) => reconnectEdge(current, { id: edge.record.id, source: node.record.id, kinds }),
+        }),
       };
     case "unreached":
       return describeUnreached(edge);

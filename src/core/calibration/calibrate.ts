@@ -11,7 +11,7 @@ import {
 } from "#src/core/design/measurements.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { formatSetting } from "#src/core/metrics/format-setting.ts";
 import { definedFields, maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
@@ -100,7 +100,7 @@ export function calibrate(
   const changes = outcome.ok ? draft.changes() : [];
   const applied = applyCalibration(design, { target, measurements, changes, kinds });
   if (!applied.ok) return fail([applied.problem]);
-  const calibrated = inferTraffic(applied.value);
+  const calibrated = updateGuesses(design, applied.value);
   const before = compareMeasurements(design, catalog, target, measurements);
   const after = changes.length === 0 ? before : compareMeasurements(calibrated, catalog, target);
   const calibration = {

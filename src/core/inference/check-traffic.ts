@@ -3,16 +3,17 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
-import { type Flow, isOrdinaryCall, listedOn, type Operation, operationsOn } from "./rules/node-traffic.ts";
+import { carries, type Flow, isOrdinaryCall, listedOn, type Operation, operationsOn } from "./rules/node-traffic.ts";
 import { competingServices } from "./rules/node-types.ts";
 import { isEntry, replicaReadsOfWriter } from "./rules/routing.ts";
+import { percentTolerance, percentTotal, routedTargets } from "./rules/weighted-calls.ts";
 import {
   areInDifferentRegions,
   createSketch,
-  edgeRolesOf,
   isReplication,
   isService,
   isStore,
+  isSync,
   isTelemetrySink,
   type SketchEdge,
   type SketchNode,
@@ -21,6 +22,10 @@ import {
 export type TrafficCheck =
   /** A client sends its whole rate over each of `edges`. */
   | "client-rate"
+  /** The percentages on a router's `edges` don't add up to 100%. */
+  | "percentages"
+  /** A write-behind cache has no connection to a store, so its callers still write over `edges`. */
+  | "write-behind"
   /** Requests end at a client or router, and use none of its `edges`. */
   | "dead-end"
   /** A component gets no traffic, although the sources of `edges` do. Those behind it aren't listed. */
@@ -53,6 +58,17 @@ interface TracedFlow extends Flow {
 
 type Traffic = ReadonlyMap<SketchNode, readonly TracedFlow[]>;
 
+const checks = [
+  checkClientRate,
+  checkPercentages,
+  checkWriteBehind,
+  checkDeadEnd,
+  checkData,
+  checkReplicas,
+  checkBackground,
+  checkRegion,
+];
+
 /** Checks that a design's traffic is plausible as a whole, whether it's explicit or guessed. It needs no solve. */
 export function checkTraffic(design: Design): readonly TrafficProblem[] {
   const journeys = [...design.journeys.values()];
@@ -61,10 +77,15 @@ export function checkTraffic(design: Design): readonly TrafficProblem[] {
   return [...nodes.values()].flatMap((node) => {
     const flows = traffic.get(node);
     if (flows === undefined) return checkIdle(node, traffic);
-    return [checkClientRate, checkDeadEnd, checkData, checkReplicas, checkBackground, checkRegion].flatMap((check) =>
-      check(node, flows),
-    );
+    return checks.flatMap((check) => check(node, flows));
   });
+}
+
+/** Returns the journeys that reach each component, by its ID. */
+export function journeysByNode(design: Design): ReadonlyMap<string, readonly Journey[]> {
+  const journeys = [...design.journeys.values()];
+  const traffic = traceFlows(createSketch(design, journeys, { keepsGuesses: true }).nodes, journeys);
+  return new Map([...traffic].map(([{ record }, flows]) => [record.id, unique(flows.map(({ journey }) => journey))]));
 }
 
 function traceFlows(nodes: ReadonlyMap<string, SketchNode>, journeys: readonly Journey[]): Traffic {
@@ -83,17 +104,15 @@ function traceFlows(nodes: ReadonlyMap<string, SketchNode>, journeys: readonly J
       const flow = { journey, operation, isAwaited };
       getOrCreate(traffic, node, () => []).push(flow);
       for (const edge of node.outgoing)
-        for (const next of operationsOn(edge, flow)) pending.push([edge.target, next, isAwaited && isSync(edge)]);
+        for (const next of operationsOn(edge, flow))
+          pending.push([edge.target, next, isAwaited && isAwaitedCall(edge)]);
     }
   }
   return traffic;
 }
 
-function isSync(edge: SketchEdge): boolean {
-  const { source, target, values } = edge;
-  if (source.role === "broker" || isReplication(edge) || Number(values.get("batch")) > 1) return false;
-  const mode = values.get("mode") ?? edgeRolesOf(target.kind)?.incomingMode;
-  return mode === undefined ? target.role !== "broker" : mode === "synchronous";
+function isAwaitedCall(edge: SketchEdge): boolean {
+  return isSync(edge) && !(Number(edge.values.get("batch")) > 1);
 }
 
 const uses = (edge: SketchEdge, flow: Flow): boolean => operationsOn(edge, flow).length > 0;
@@ -123,6 +142,24 @@ function checkClientRate(node: SketchNode, flows: readonly Flow[]): TrafficProbl
     if (unique(used.map(({ target }) => target)).length > 1) return problem("client-rate", node, used, [flow]);
   }
   return [];
+}
+
+function checkPercentages(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  for (const flow of flows.filter(({ journey }) => !node.listed.has(journey.id))) {
+    const targets = routedTargets(node).filter((edge) => carries(edge, flow));
+    const total = percentTotal(targets);
+    if (total !== null && Math.abs(total - 1) > percentTolerance) return problem("percentages", node, targets, [flow]);
+  }
+  return [];
+}
+
+function checkWriteBehind(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  if (node.record.settings?.["strategy"] !== "write-behind" || node.outgoing.length > 0) return [];
+  const writes = node.incoming.flatMap(({ source }) =>
+    source.outgoing.filter((edge) => edge.target.role === "store" && isAwaitedCall(edge)),
+  );
+  const writers = flows.filter(({ operation }) => operation === "write");
+  return writes.length === 0 ? [] : problem("write-behind", node, writes, writers);
 }
 
 /** Other routers can respond on their own, as a DNS server or a rate limiter does. */
@@ -198,7 +235,7 @@ function checkBackground(node: SketchNode, flows: readonly TracedFlow[]): Traffi
   return node.outgoing.flatMap((edge) => {
     const isUserSet = edge.values.has("mode") && !isGuessed(edge.record, "mode");
     const isBackground = (isChangeStream(edge) && !isStore(edge.target)) || startsJob(edge);
-    if (isUserSet || !isBackground || !isSync(edge)) return [];
+    if (isUserSet || !isBackground || !isAwaitedCall(edge)) return [];
     return problem(
       "waits-for-background",
       edge.target,

@@ -3,6 +3,7 @@ import type { EdgeHints } from "#src/core/component-api/kind.ts";
 import type { Role } from "#src/core/component-api/visit-context.ts";
 import type { Design, DesignEdge, DesignNode, Journey, JsonValue } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { EdgeRule } from "./rule-ids.ts";
@@ -41,10 +42,12 @@ export interface SketchEdge {
   /** The user's settings and the guesses so far, including `drawnOnly`. */
   readonly values: Map<string, JsonValue>;
   readonly rules: Map<string, EdgeRule>;
+  /** IDs of the clients whose typed path doesn't include the edge. */
+  readonly skippedBy: Set<string>;
 }
 
 export function createSketch(
-  { nodes, edges }: Design,
+  { nodes, edges, journeys: stored }: Design,
   journeys: readonly Journey[],
   { keepsGuesses = false } = {},
 ): Sketch {
@@ -81,13 +84,20 @@ export function createSketch(
     if (record.drawnOnly !== undefined && (keepsGuesses || !isGuessed(record, "drawnOnly")))
       values.set("drawnOnly", record.drawnOnly);
     const label = tokenize(record.literalName === true ? "" : (record.name ?? ""));
-    const edge = { record, source, target, label, isListed: listedEdges.has(record.id), values, rules: new Map() };
+    const [isListed, skippedBy] = [listedEdges.has(record.id), new Set(clientsSkipping(record, stored))];
+    const edge = { record, source, target, label, isListed, values, rules: new Map(), skippedBy };
     sketchEdges.push(edge);
     if (!isCall(edge)) continue;
     source.outgoing.push(edge);
     target.incoming.push(edge);
   }
   return { nodes: sketchNodes, edges: sketchEdges };
+}
+
+function clientsSkipping({ guessed, settings }: DesignEdge, journeys: Design["journeys"]): readonly string[] {
+  const counts = settings?.["calls"];
+  if (guessed?.["calls"] !== "path" || !isPlainRecord(counts)) return [];
+  return Object.keys(counts).flatMap((id) => (counts[id] === 0 ? (journeys.get(id)?.source ?? []) : []));
 }
 
 function regionOf(nodes: Design["nodes"], record: DesignNode): string | null {
@@ -124,11 +134,23 @@ export function canGuess({ record, values }: SketchEdge, key: string): boolean {
   return record.guessed !== undefined && !values.has(key) && record.ranges?.[key] === undefined;
 }
 
+/** Whether the user gave the percentage of the caller's requests that make this call, as a setting or in its label. */
+export function hasStatedShare({ values, rules }: SketchEdge): boolean {
+  const calls = values.get("calls");
+  return typeof calls === "number" && calls > 0 && calls <= 1 && (rules.get("calls") ?? "label") === "label";
+}
+
+/** Whether a guess would multiply a stated percentage. A change stream is the exception, because reads change nothing. */
+function reducesStatedShare(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
+  if (!hasStatedShare(edge) || rule === "change-stream") return false;
+  return key === "batch" ? rule !== "label" : key === "condition" && (value === "read" || value === "write");
+}
+
 /**
  * Sets a guessed value unless the setting already has one, so the first rule wins. Returns true if it set the value.
  */
 export function guess(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
-  if (!canGuess(edge, key)) return false;
+  if (!canGuess(edge, key) || reducesStatedShare(edge, key, value, rule)) return false;
   if (edge.isListed && (key === "mode" ? value === "replication" : key === "condition" && value === "fallback"))
     return false;
   edge.values.set(key, value);
@@ -181,6 +203,13 @@ export function isReplication({ source, target, values }: SketchEdge): boolean {
   return mode === undefined ? isStore(source) && target.role === "replica" : mode === "replication";
 }
 
+export function isSync(edge: SketchEdge): boolean {
+  const { source, target, values } = edge;
+  if (source.role === "broker" || isReplication(edge)) return false;
+  const mode = values.get("mode") ?? edgeRolesOf(target.kind)?.incomingMode;
+  return mode === undefined ? target.role !== "broker" : mode === "synchronous";
+}
+
 export function isTelemetrySink({ kind }: SketchNode): boolean {
   return kind === "monitoring" || kind === "log-pipeline" || kind === "heartbeat-monitor";
 }
@@ -210,7 +239,7 @@ export function isService({ kind }: SketchNode): boolean {
 export const isConsumerKind = (kind: string): boolean => kind === "worker" || kind === "stream-processor";
 
 /** Returns true if the node only forwards requests, so every request needs an outgoing edge. */
-export function forwards({ role, kind }: SketchNode): boolean {
+export function forwards({ role, kind }: Pick<SketchNode, "role" | "kind">): boolean {
   return role === "source" || role === "router" || kind === "cdn" || kind === "reverse-proxy";
 }
 

@@ -1,10 +1,12 @@
 import type { StoreApi } from "zustand/vanilla";
+import { describeChangedGuesses } from "#src/core/assumptions/changed-guesses.ts";
 import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#src/core/design/change.ts";
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Command, Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
 import { changesTraits } from "#src/core/inference/traits/traits.ts";
 import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";
 import { createUndoHistory, type MergeKey, type Selection, type UndoStacks, type UndoStep } from "./undo-history.ts";
@@ -18,7 +20,7 @@ export interface EditControllerOptions {
   readonly isValidDesign: (design: Design) => boolean;
   /** Returns false and notifies the user if the design is read-only. */
   readonly checkEditable: () => boolean;
-  readonly notify: (tone: "info" | "problem", text: string) => void;
+  readonly notify: Session["notify"];
   /** Called after each change, once the store is updated. */
   readonly onChange: ChangeListener;
   /** Called when a change invalidates the analysis results or their text. */
@@ -137,8 +139,14 @@ export function createEditController(options: EditControllerOptions): EditContro
       else history.replaceNewest({ ...previousStep, change: mergedChange, mergeKey, atMs });
     }
     commitChange(design, difference, "user");
-    if (isJourneyRename(edit) && difference.edges !== undefined)
-      notify("info", "The new name changed which services the journeys are guessed to use. To choose, set Handled by.");
+    const [changed, ...others] = describeChangedGuesses(before, outcome.value, inferred);
+    if (changed !== undefined) {
+      const more =
+        others.length === 0 ? "" : ` ${formatQuantity(others.length, "other guess", "other guesses")} changed too.`;
+      // After a later edit, this button would undo that one.
+      const run = (): void => void (getState().design === design && undo());
+      notify("info", changed + more, { label: "Undo", run });
+    }
     return null;
   }
 
@@ -177,6 +185,12 @@ export function createEditController(options: EditControllerOptions): EditContro
     }
   }
 
+  function undo(): void {
+    if (!getState().canUndo || !checkEditable()) return;
+    const step = history.undo(selection());
+    if (step !== null) applyStep(step, invertChange, step.selectionBefore);
+  }
+
   function leaveField(field: string): void {
     if (fieldEdit?.field !== field) return;
     const { hasTextChanges } = fieldEdit;
@@ -198,11 +212,7 @@ export function createEditController(options: EditControllerOptions): EditContro
       runWithMergeKey(label, command, args, mergeKeyOf(label, gesture)),
     runAsSeparateStep: (label, command, args) => runWithMergeKey(label, command, args, null),
     runInOperation: (operationId, label, command, args) => runWithMergeKey(label, command, args, { operationId }),
-    undo() {
-      if (!getState().canUndo || !checkEditable()) return;
-      const step = history.undo(selection());
-      if (step !== null) applyStep(step, invertChange, step.selectionBefore);
-    },
+    undo,
     redo() {
       if (!getState().canRedo || !checkEditable()) return;
       const step = history.redo();
@@ -242,13 +252,6 @@ export function createEditController(options: EditControllerOptions): EditContro
       };
     },
   };
-}
-
-function isJourneyRename({ edges, journeys }: Change): boolean {
-  return (
-    edges === undefined &&
-    (journeys?.records ?? []).some(({ before, after }) => before && after && before.name !== after.name)
-  );
 }
 
 function affectsTraffic({ nodes, edges, journeys }: Change): boolean {

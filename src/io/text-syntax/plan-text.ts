@@ -97,7 +97,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   warnAboutRates(parsed, ids, draft, warn);
   const error = blocks.finish(hops);
   const journeys = parsed.addSequence?.(draft, ids, warn) ?? blocks.journeys;
-  routeChains(parsed, ids, draft, warn);
+  routeChains(parsed, ids, draft);
   planVolumes(draft, warn);
 
   const added = new Set(ids.filter((id) => !design.nodes.has(id)));

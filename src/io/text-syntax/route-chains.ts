@@ -1,82 +1,87 @@
-import { catalog } from "#library/catalog.ts";
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
-import type { Design, Journey } from "#src/core/design/document.ts";
+import type { DesignEdge } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { nodeName } from "#src/core/design/names.ts";
-import { withListedCalls } from "#src/core/design/route.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { defaultWriteFraction } from "#src/core/inference/rules/read-write-split.ts";
-import { forwardsRequests, leadToCopies, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
-import { appendTo, groupBy, indexById, unique } from "#src/core/util/collections.ts";
-import { formatPercent } from "#src/core/util/format.ts";
+import { edgesOffPath } from "#src/core/inference/rules/client-paths.ts";
+import { createSketch, depthsFrom, type SketchEdge } from "#src/core/inference/sketch.ts";
+import { appendTo, groupBy, unique } from "#src/core/util/collections.ts";
 import type { Draft } from "./design-draft.ts";
-import { sideEdges } from "./implied-calls.ts";
-import type { ParsedArrow, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { ParsedArrow, ParsedText } from "./parsed-text.ts";
 
-/** An arrow in a line that starts at `client`. */
+/** A connection in the text. `clients` has the clients that its line starts at. */
 interface Link {
-  readonly client: string;
+  readonly clients: readonly string[];
   readonly caller: string;
   readonly target: string;
-  readonly at: TextRange;
+  /** The offset in the text. */
+  readonly at: number;
 }
 
 /**
- * The lines `couriers -> gateway -> scans` and `shoppers -> gateway -> catalog` say which client uses which service,
- * which connections alone can't. Adds routes for the new clients that inference would send elsewhere.
+ * The line `couriers 90/s -> gateway -> scans` is the path of the couriers. Where it leaves the traffic of earlier lines,
+ * or of the design, the couriers skip the earlier connections, and the earlier clients skip the new ones.
  */
-export function routeChains(
-  parsed: ParsedText,
-  ids: readonly string[],
-  draft: Draft,
-  warn: (warning: ParseWarning) => void,
-): void {
+export function routeChains(parsed: ParsedText, ids: readonly string[], draft: Draft): void {
   const clients = new Set([...draft.journeys.values()].map(({ source }) => source));
-  const shared = [...groupBy(linksOf(parsed, ids, clients), ({ caller }) => caller).values()]
-    .filter(
-      (links) =>
-        links.some(({ client }) => client !== links[0]?.client) &&
-        links.some(({ target }) => target !== links[0]?.target),
-    )
-    .flat();
-  if (shared.length === 0) return;
-  const typed = { ...draft.design, journeys: new Map(draft.journeys) };
-  const inferred = inferTraffic(typed);
-  for (const [client, own] of groupBy(shared, ({ client }) => client)) {
-    const journeysIn = (design: Design): readonly Journey[] =>
-      [...design.journeys.values()].filter(({ source }) => source === client);
-    if (journeysIn(draft.before).length > 0 || journeysIn(typed).some(({ route }) => route !== undefined)) continue;
-    const foreign = new Set(
-      unique(own.map(({ caller }) => caller)).flatMap((caller) => foreignEdges(inferred, caller, own, shared)),
-    );
-    const misrouted = own.filter(({ caller }) =>
-      journeysIn(inferred).some(({ id }) =>
-        journeyCallsOf(inferred, catalog, id, caller).some(({ edge }) => foreign.has(edge)),
-      ),
-    );
-    if (misrouted[0] === undefined) continue;
-    const alone = inferTraffic({
-      ...typed,
-      edges: indexById([...typed.edges.values()].filter(({ id }) => !foreign.has(id))),
-    });
-    const journeys = journeysIn(alone);
-    for (let journey of journeys) {
-      for (const { caller } of misrouted)
-        journey = withListedCalls(journey, caller, journeyCallsOf(alone, catalog, journey.id, caller));
-      draft.journeys.set(journey.id, journey);
-    }
-    // A route fixes the mix, so it's no longer listed as a guess.
-    if (journeys.some((journey) => isGuessed(journey, "operation"))) {
-      const mix =
-        journeys.length > 1
-          ? `${formatPercent(defaultWriteFraction)} writes`
-          : `only ${journeys[0]?.operation ?? "read"}s`;
-      warn({
-        at: misrouted[0].at,
-        text: `Traffic from ${nodeName(typed, client)} is assumed to be ${mix}. Write “reads” or “writes” before its rate.`,
-        isNote: true,
+  const links = clients.size < 2 ? [] : linksOf(parsed, ids, clients);
+  if (links.every((link) => link.clients.length === 0)) return;
+  const inferred = inferTraffic(draft.design);
+  const { nodes } = createSketch(inferred, [...inferred.journeys.values()], { keepsGuesses: true });
+  const mentions = groupBy(links, ({ caller, target }) => `${caller} ${target}`);
+  const mentionsOf = ({ record }: SketchEdge): readonly Link[] =>
+    mentions.get(`${record.source} ${record.target}`) ?? [];
+  const addedAt = (edge: SketchEdge): number =>
+    draft.before.edges.has(edge.record.id) ? -1 : (mentionsOf(edge)[0]?.at ?? Number.POSITIVE_INFINITY);
+  const earlierClients = new Set([...draft.before.journeys.values()].map(({ source }) => source));
+  const byClient = new Map<string, Link[]>();
+  for (const link of links) for (const client of link.clients) appendTo(byClient, client, link);
+  for (const [client, own] of byClient) {
+    for (const [callerId, [first]] of groupBy(own, ({ caller }) => caller)) {
+      const caller = nodes.get(callerId);
+      if (caller === undefined || first === undefined) continue;
+      const isEarlier = (edge: SketchEdge): boolean => addedAt(edge) < first.at;
+      const names = (edge: SketchEdge, id: string): boolean =>
+        mentionsOf(edge).some((link) => link.clients.includes(id));
+      const path = caller.outgoing.filter((edge) => names(edge, client));
+      const { skipped, exclusive } = edgesOffPath(caller, path, caller.outgoing.filter(isEarlier));
+      if (skipped.length + exclusive.length === 0) continue;
+      const others = [...clients].filter((id) => {
+        const node = nodes.get(id);
+        return id !== client && node !== undefined && depthsFrom([node], isEarlier).has(caller);
       });
+      if (others.length === 0) continue;
+      if (!earlierClients.has(client)) for (const edge of skipped) skip(draft, edge.record.id, [client]);
+      for (const edge of exclusive)
+        skip(
+          draft,
+          edge.record.id,
+          others.filter((id) => !names(edge, id)),
+        );
     }
+  }
+}
+
+/** Takes the journeys of some clients off a connection, unless the user set its calls. */
+function skip(draft: Draft, id: string, clients: readonly string[]): void {
+  const edge = draft.edges.get(id);
+  if (edge === undefined || clients.length === 0) return;
+  const journeys = [...draft.journeys.values()];
+  const { calls = 1 } = edge.settings ?? {};
+  const countOf = (journey: string): number => Number(isPlainRecord(calls) ? (calls[journey] ?? 0) : calls);
+  const set = (counts: readonly (readonly [string, number])[], fields?: Pick<DesignEdge, "guessed">): void =>
+    void draft.edges.set(id, { ...edge, settings: { ...edge.settings, calls: Object.fromEntries(counts) }, ...fields });
+  const skipping = journeys.filter(({ source }) => clients.includes(source));
+  if (edge.guessed === undefined) {
+    // Without inference, the calls must name the journeys that stay.
+    if (!isPlainRecord(calls))
+      set(journeys.filter((each) => !skipping.includes(each)).map((each) => [each.id, countOf(each.id)]));
+  } else if (isGuessed(edge, "calls") || edge.settings?.["calls"] === undefined) {
+    const earlier = isPlainRecord(calls) ? Object.keys(calls) : journeys.map((each) => each.id);
+    const counts = [
+      ...earlier.map((each) => [each, countOf(each)] as const),
+      ...skipping.map((each) => [each.id, 0] as const),
+    ];
+    set(counts, { guessed: { ...edge.guessed, calls: "path" } });
   }
 }
 
@@ -92,22 +97,13 @@ function linksOf({ arrows }: ParsedText, ids: readonly string[], clients: Readon
     // A pasted diagram has no lines: all arrows share one mention of each component.
     for (const { nodeIndex } of to)
       if (incoming.get(nodeIndex)?.length === 1) clientsAt.set(nodeIndex, unique(origins));
-    const index = from.length === 1 ? (from[0]?.nodeIndex ?? -1) : -1;
-    return (clientsAt.get(index) ?? []).flatMap((client) =>
-      to.map(({ nodeIndex }) => ({ client, caller: ids[index] ?? "", target: ids[nodeIndex] ?? "", at })),
+    return from.flatMap(({ nodeIndex: index }) =>
+      to.map(({ nodeIndex }) => ({
+        clients: clientsAt.get(index) ?? [],
+        caller: ids[index] ?? "",
+        target: ids[nodeIndex] ?? "",
+        at: at.from,
+      })),
     );
   });
-}
-
-/** Returns the IDs of a router's connections to the services that only other clients' lines name. */
-function foreignEdges(design: Design, router: string, own: readonly Link[], all: readonly Link[]): readonly string[] {
-  const sides = sideEdges(design, router);
-  const targets = routableEdges(design, router).filter(
-    (edge) => forwardsRequests(design, edge.source) && !sides.includes(edge),
-  );
-  const [mine = [], named = []] = [own, all].map((links) =>
-    targets.filter(({ edge }) => links.some(({ caller, target }) => caller === router && target === edge.target)),
-  );
-  if (mine.length === 0) return [];
-  return named.filter((edge) => !mine.some((other) => leadToCopies(design, other, edge))).map(({ edge }) => edge.id);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { catalog, kindDirectory as kinds } from "#library/catalog.ts";
-import { addJourney, removeJourney, setRate } from "#src/core/design/commands/journey-commands.ts";
+import { addJourney, removeJourney, setRate, updateJourney } from "#src/core/design/commands/journey-commands.ts";
 import { moveNodes } from "#src/core/design/commands/move-nodes.ts";
 import { changeKind, renameNode } from "#src/core/design/commands/node-commands.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
@@ -98,13 +98,11 @@ describe("inference during edits", () => {
 
   it("routes a journey to the service that it's named after", () => {
     const { design, run } = open("users -> api gateway -> cart service, review service, profile service");
-    for (const [id, name] of [
-      ["a", "Add to cart"],
-      ["b", "Show reviews"],
-      ["c", "Log in"],
-    ] as const) {
-      run(addJourney, { journey: { id, name, source: "users", ratePerSecond: 1 } });
+    const names = Object.entries({ a: "Add to cart", b: "Show reviews", c: "Log in" });
+    for (const [id] of names) {
+      run(addJourney, { journey: { id, source: "users", ratePerSecond: 1 } });
     }
+    for (const [id, name] of names) run(updateJourney, { journey: { id, name, source: "users", ratePerSecond: 1 } });
     const calls = [...design().edges.values()].slice(1).map(({ settings }) => settings?.["calls"]);
     expect(calls).toEqual([{ a: 1 }, { b: 1 }, { c: 1 }]);
   });

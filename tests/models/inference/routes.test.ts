@@ -89,7 +89,7 @@ describe("renaming a journey", () => {
   ])("notifies the user only if traffic moves: %s", (name, moves) => {
     const { session, state } = openSession(sketchFrom(`${both} -> gateway -> menu, cart`));
     session.run("Rename", updateJourney, { journey: { ...journeyOf(state().design, "write"), name } });
-    expect(state().notice?.text.includes("Handled by") ?? false).toBe(moves);
+    expect(state().notice?.action?.label === "Undo").toBe(moves);
   });
 });
 

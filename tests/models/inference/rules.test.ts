@@ -69,7 +69,7 @@ describe("guesses on connections", () => {
       "read journeys for a database behind a cache",
       `${both} -> api -> redis, mysql: select rows`,
       "api > mysql",
-      { calls: [{ "users-reads": 1 }, "label"] },
+      { calls: [{ "users-reads": 1 }, "label"], condition: ["miss", "cache-miss"] },
     ],
     ["a batch size in a label", `${both} -> api -> mysql: bulk of 200 rows`, "api > mysql", { batch: [200, "label"] }],
     [
@@ -151,13 +151,13 @@ describe("guesses on connections", () => {
       "reads for a search service",
       `${both} -> api gateway -> search service, order service`,
       "api gateway > search service",
-      readsOnly("service-name"),
+      { ...readsOnly("service-name"), weight: [1, "split"] },
     ],
     [
-      "writes for a reader's only sibling",
-      `${both} -> api gateway -> search service, order service`,
+      "reads for a writer's only sibling",
+      `${both} -> api gateway -> checkout service, order service`,
       "api gateway > order service",
-      writesOnly("service-name"),
+      readsOnly("service-name"),
     ],
     [
       "equal weights behind a router",

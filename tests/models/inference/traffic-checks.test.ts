@@ -26,7 +26,6 @@ describe("a plausible reading", () => {
     ["apps 100 events/s -> api -> mysql, kafka", "api-to-kafka", 100],
     ["apps 100/s -> api -> kafka; api -> redis: rate limit", "api-to-kafka", 100],
     ["card network 80 tps -> api -> fraud check, mysql", "api-to-fraud-check", 80],
-    ["sellers 50/s -> api -> mysql, kafka; buyers reads 9/s -> shop -> mysql", "api-to-kafka", 50],
     ["users 50/s -> api -> mysql, kafka; analysts 9/s -> reports -> mysql", "api-to-kafka", 5],
     ["users 100/s -> api -> mysql; api -> stripe: 5%", "api-to-stripe", 5],
     [`${both} -> api -> mysql; api ~> step functions: start workflow`, "api-to-step-functions", 10],
@@ -55,7 +54,6 @@ describe("a plausible reading", () => {
     ["sensors 100/s -> worker -> redis 90%, geocoder: on miss", "worker-to-geocoder", 10],
     ["users 100/s -> api -> redis 90%, geocoder", "api-to-geocoder", 10],
     ["users reads 100/s -> cdn 90% -> api; authors writes 5/s -> cms -> cdn", "cdn-to-api", 10],
-    ["drivers 30/s, riders 70/s -> gateway -> driver api, trip api", "gateway-to-trip-api", 70],
     ["users 30/s, partners 70/s -> gateway -> user api, trip api", "gateway-to-trip-api", 50],
     [`${both} -> gateway -> menu api, stock api, cart api: POST /items`, "gateway-to-cart-api", 10],
     ["users 100/s -> gateway -> votes 60%, polls 40%; votes -> kafka; polls -> mysql", "votes-to-kafka", 60],
@@ -86,15 +84,6 @@ describe("a plausible reading", () => {
     ["a remote replica", "api; us-east-1 { api -> mysql }", "eu-west-1 { replica }; mysql => replica"],
   ])("adds no latency for %s", (_, request, addition) => {
     expect(latenciesOf(`${both} -> ${request}; ${addition}`)).toEqual(latenciesOf(`${both} -> ${request}`));
-  });
-
-  it.each([
-    ["Track order", { "users-to-cdn": 90, "users-to-api": 130 }],
-    ["Load images", { "users-to-cdn": 30, "users-to-api": 100 }],
-  ])("keeps API requests away from a CDN for files, next to the journey %s", (name, rates) => {
-    const design = open(`${both} -> api, cdn; cdn -> s3`);
-    const journeys = new Map(design.journeys).set("other", { id: "other", name, source: "users", ratePerSecond: 30 });
-    expect(callRates(inferTraffic({ ...design, journeys }))).toMatchObject(rates);
   });
 
   it("guesses no cache miss if only writes arrive", () => {

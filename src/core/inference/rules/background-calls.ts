@@ -4,7 +4,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { forwards, guess, isService, isStore, type SketchEdge, takesQueries } from "../sketch.ts";
 import { hasAny, type Tokens, tokenize } from "../tokens.ts";
 import { isLabeledBatch, labeledOperation } from "./guess-from-labels.ts";
-import { isOverhead, type Visit } from "./node-traffic.ts";
+import type { Visit } from "./node-traffic.ts";
 
 /** Takes change streams, jobs, and scheduled calls out of the user's request. */
 export function guessBackgroundCall(visit: Visit, edge: SketchEdge): void {
@@ -65,25 +65,4 @@ function guessSchedule({ node, flows, calls, hasReads, hasWrites }: Visit, edge:
   if (!(fraction < 1)) return;
   guess(edge, "calls", roundToDigits(fraction, 1), "schedule");
   guess(edge, "mode", "asynchronous", "schedule");
-}
-
-const fileWriters = tokenize(
-  "transcoder transcode transcoding encoder encoding ffmpeg thumbnail thumbnailer resize resizer render renderer converter compressor packager generator export exporter report archiver",
-);
-
-function storesUpload(edge: SketchEdge): boolean {
-  return edge.values.has("requestBytes") || edge.values.has("payloadBytes") || labeledOperation(edge) === "write";
-}
-
-/** In the claim check pattern, a service stores a file and queues a reference to it. The consumer reads the file. */
-export function guessUploadRead({ node, calls, hasReads }: Visit, edge: SketchEdge): void {
-  const { target } = edge;
-  if (target.kind !== "object-storage" || hasReads || !isService(node) || storesUpload(edge)) return;
-  const producers = node.incoming.flatMap(({ source }) => (source.role === "broker" ? source.incoming : []));
-  const uploaders = target.incoming.filter(storesUpload).map(({ source }) => source);
-  if (!producers.some(({ source }) => uploaders.includes(source))) return;
-  // The job's result must have somewhere else to go.
-  const isOutput = (other: SketchEdge): boolean =>
-    other !== edge && (hasAny(node.name, fileWriters) ? other.target.kind === target.kind : !isOverhead(other));
-  if (calls.some(isOutput)) guess(edge, "operation", "read", "upload");
 }

@@ -1,66 +1,87 @@
-import { userSettings } from "#src/core/design/guesses.ts";
-import { clientsOf, guess, isService, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
-import { hasAny, tokenize } from "../tokens.ts";
+import { catalog } from "#library/catalog.ts";
+import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
+import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
+import {
+  clientsOf,
+  guess,
+  hasStatedShare,
+  isService,
+  isSync,
+  type SketchEdge,
+  type SketchNode,
+  takesQueries,
+} from "../sketch.ts";
+import { hasAny } from "../tokens.ts";
+import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isPossibleCall } from "./imported-calls.ts";
-import { guessJourneys, isOverhead, isUndecided, type Visit } from "./node-traffic.ts";
+import { guessJourneys, isOverhead, isUndecided, operationsOn, type Visit } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
 
-/** Guesses what a component's caches hold, and which calls they save. */
-export function guessCacheCalls(visit: Visit): void {
+/** Guesses how a component uses its caches, before the other rules decide which requests make each call. */
+export function guessCacheUse(visit: Visit): void {
   if (visit.node.kind === "cdn") guessPurges(visit);
-  const caches = visit.calls.filter(({ target }) => target.role === "cache");
-  const [first] = caches;
-  if (visit.node.role !== "server" || first === undefined) return;
-  const isLookup = hasUserHitRate(first.target) || visit.calls.some(isOnMiss);
-  // Every request calls a cache by default, so "always" with no hit rate means that requests require it.
-  const isSeparate = (edge: SketchEdge): boolean =>
-    holdsSeparateData(edge) || (!isLookup && userSettings(edge.record)["condition"] === "always");
-  if ((visit.hasReads || !isLookup) && caches.every(isSeparate)) {
-    for (const edge of visit.calls)
-      if (takesQueries(edge.target) && !hasAny(edge.target.name, separateData) && isUndecided(edge))
-        guess(edge, "condition", "always", "separate-cache");
-  } else if (caches.length === 1 && first.target.kind === "cache") {
-    guessLookup(visit, first);
-    guessRecomputed(visit, first);
+  const [cache, other] = visit.calls.filter(({ target }) => target.role === "cache");
+  if (visit.node.role === "server" && cache?.target.kind === "cache" && other === undefined) guessLookup(visit, cache);
+}
+
+interface CalledNode extends Callee {
+  readonly node: SketchNode;
+}
+
+const callees = new WeakMap<SketchNode, CalledNode>();
+
+function calleeOf(node: SketchNode): CalledNode {
+  return getOrCreate(callees, node, () => {
+    const kind = catalog.get(node.kind);
+    const strategy = node.kind === "cache" ? node.record.settings?.["strategy"] : undefined;
+    const expectations = kind?.edges(strategy === undefined ? {} : { strategy }) ?? { incomingMode: "synchronous" };
+    return { node, kind: kind ?? { role: node.role, category: "compute" }, expectations };
+  });
+}
+
+const targetsOf = ({ node }: CalledNode): readonly CalledNode[] => node.outgoing.map(({ target }) => calleeOf(target));
+
+/** Decides which calls a cache hit saves. It runs last, because that depends on which calls the reads make. */
+export function guessMisses({ node, flows, calls }: Visit): void {
+  if (node.role === "router" || node.role === "broker") return;
+  if (node.role === "cache") {
+    // A stated hit rate says that the percentages divide the misses.
+    if (!hasUserHitRate(node))
+      for (const edge of calls.filter(hasStatedShare)) guess(edge, "condition", "always", "percentage");
+    return;
   }
-  guessUncachedCalls(visit, first.target);
+  const reads = calls.filter((edge) => isSync(edge) && flows.some((flow) => operationsOn(edge, flow).includes("read")));
+  const lookups = calls.filter((edge) => {
+    const cache = cacheBehind(calleeOf(edge.target), targetsOf);
+    return cache !== null && isSync(edge) && isCacheAside(cache, targetsOf);
+  });
+  const readLookups = lookups.filter((edge) => reads.includes(edge));
+  const hasStatedMiss = calls.some(isOnMiss);
+  const holdsCopies = (edge: SketchEdge): boolean => !holdsSeparateData(edge, hasStatedMiss);
+  if (lookups.length === 0 || (readLookups.length === 0 && lookups.some(holdsCopies))) return;
+  const saving = readLookups.filter(holdsCopies);
+  const findReadTargets = (): readonly CalledNode[] => reads.map(({ target }) => calleeOf(target));
+  for (const edge of reads.length > 0 ? reads : calls.filter(isSync)) {
+    if (!isBehindCache(calleeOf(edge.target), targetsOf, findReadTargets)) continue;
+    const cache = saving.findLast((other) => calls.indexOf(other) < calls.indexOf(edge)) ?? saving[0];
+    if (hasStatedShare(edge)) guess(edge, "condition", "always", "percentage");
+    else if (cache === undefined && !hasAny(edge.target.name, separateData))
+      guess(edge, "condition", "always", "separate-cache");
+    else if (readLookups.length > 0 && guess(edge, "condition", "miss", cacheMissRule)) {
+      const isAmbiguous = cache?.target.role === "cache" && saving.length < readLookups.length;
+      if (isAmbiguous) guess(edge, "of", cache.target.record.id, cacheMissRule);
+    }
+  }
+  // A hit rate implies that the caller survives a miss, even if no call depends on it. It then survives an outage too.
+  if (node.listed.size === 0 && !calls.some(isOnMiss) && calls.some(({ target }) => takesQueries(target)))
+    for (const edge of readLookups)
+      if (hasUserHitRate(edge.target) && edge.target.outgoing.length === 0) guess(edge, "optional", true, "recomputed");
 }
 
 function isOnMiss({ values }: SketchEdge): boolean {
   return values.get("condition") === "miss";
-}
-
-/** A hit rate implies that the caller survives a miss, even if no call depends on it. It then survives an outage too. */
-function guessRecomputed({ node, calls, hasReads }: Visit, lookup: SketchEdge): void {
-  const cache = lookup.target;
-  if (!hasUserHitRate(cache) || cache.outgoing.length > 0 || node.listed.size > 0 || calls.some(isOnMiss)) return;
-  const reads = ({ values }: SketchEdge): boolean => (values.get("operation") ?? (hasReads && "read")) === "read";
-  const queries = calls.filter(({ target }) => takesQueries(target));
-  if (reads(lookup) && queries.length > 0 && queries.every((edge) => edge.values.has("condition") || !reads(edge)))
-    guess(lookup, "optional", true, "recomputed");
-}
-
-/** If another call takes the cache's misses, or a percentage equals the miss ratio, it counts all requests. */
-function guessUncachedCalls({ calls }: Visit, cache: SketchNode): void {
-  const missRatio = 1 - Number(userSettings(cache.record)["hitRatio"]);
-  for (const edge of calls) {
-    const fraction = Number(edge.values.get("calls"));
-    if (!(takesQueries(edge.target) && isUndecided(edge) && fraction < 1)) continue;
-    if (calls.some(isOnMiss) || Math.abs(fraction - missRatio) < 1e-9) guess(edge, "condition", "always", "uncached");
-  }
-}
-
-const separateData = tokenize(
-  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
-);
-
-function holdsSeparateData({ target, label }: SketchEdge): boolean {
-  return hasAny(target.name, separateData) || hasAny(label, separateData);
-}
-
-export function hasUserHitRate({ record }: SketchNode): boolean {
-  return userSettings(record)["hitRatio"] !== undefined;
 }
 
 const sinkKinds: ReadonlySet<string> = new Set(["search-index", "data-warehouse", "time-series-database"]);

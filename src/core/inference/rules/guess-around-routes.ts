@@ -67,7 +67,7 @@ export function dropOverriddenGuesses({ node, flows, calls }: Visit): void {
   if (node.listed.size === 0) return;
   const open = flows.filter(({ journey }) => !node.listed.has(journey.id));
   for (const edge of calls) {
-    if (open.length === 0) retract(edge, "calls", "condition");
+    if (open.length === 0) retract(edge, "calls", "condition", "of");
     if (!open.some((flow) => carries(edge, flow))) {
       retract(edge, "operation");
       if (edge.values.get("weight") === 1) retract(edge, "weight");

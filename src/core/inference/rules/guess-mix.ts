@@ -1,35 +1,40 @@
-import type { Journey } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
-import { clientsOf, depthsFrom, forwards, isStore, type Sketch, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { clientsOf, depthsFrom, forwards, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { isChangeStream } from "./background-calls.ts";
-import { hasUserHitRate } from "./cache-calls.ts";
+import { hasUserHitRate, holdsSeparateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { isPossibleCall } from "./imported-calls.ts";
 import { isOverhead, type Operation } from "./node-traffic.ts";
 import { namedKind } from "./node-types.ts";
 import type { Mix } from "./read-write-split.ts";
-import { everyone, excludedClients, operationInName } from "./routing.ts";
+import { operationInName } from "./routing.ts";
 import { isSideEffect } from "./side-calls.ts";
 
 const devices = tokenize(
   "sensor device iot camera meter tracker beacon thermostat vehicle agent host producer publisher webhook uploader writer",
 );
-const personal = tokenize("mobile user customer support");
 const audiences = tokenize("reader viewer watcher listener searcher analyst dashboard");
 const machines = tokenize("sdk terminal pos atm truck car scanner machine system sender source event");
+/** These stand for all of a product's users, who both read and write. */
+const everyone = tokenize(
+  "user customer client browser app mobile web visitor member shopper buyer player tenant employee people internet traffic",
+);
+const personal = tokenize("mobile user customer support");
 
-/** Guesses whether a rate without an explicit mix is reads, writes, or both. */
-export function guessMix(sketch: Sketch, source: SketchNode, journeys: readonly Journey[]): Mix {
-  if (hasAny(source.name, devices) && !hasAny(source.name, personal)) return "writes";
-  const entry = entryOperation(source);
-  if (entry !== null) return `${entry}s`;
+/** Guesses whether a rate is reads, writes, or both. Labels and the graph's shape outrank the client's name. */
+export function guessMix(source: SketchNode): Mix {
   const calls = callsFrom(source, () => true);
+  const isBuiltForReads = calls.some(expectsReads);
+  const entry = entryOperation(source, isBuiltForReads);
+  if (entry !== null) return `${entry}s`;
   const isOptional = (edge: SketchEdge): boolean =>
     isPossibleCall(edge) && edge.target.role !== "broker" && hasAny(source.name, everyone);
   if (calls.some((edge) => isForWrites(edge) && !isOptional(edge)) && !hasDataToRead(source)) return "writes";
   if (hasAny(source.name, audiences)) return "reads";
-  if (hasAny(source.name, everyone) || calls.some(expectsReads)) return "both";
+  // A device's writes often look something up in a cache.
+  const servesReads = calls.some((edge) => edge.target.kind !== "cache" && expectsReads(edge));
+  if (hasAny(source.name, devices) && !hasAny(source.name, personal) && !servesReads) return "writes";
+  if (isBuiltForReads || hasAny(source.name, everyone)) return "both";
   // A machine sends one type of request, so the side effects in the diagram belong to all of them.
   const isMachine =
     hasAny(source.name, machines) ||
@@ -39,7 +44,7 @@ export function guessMix(sketch: Sketch, source: SketchNode, journeys: readonly 
   const hasSideEffects = calls.some(
     (edge) => isForWrites(edge) || edge.values.get("transaction") === true || edge.target.outgoing.some(feedsConsumer),
   );
-  return (isMachine && hasSideEffects) || suppliesReaders(sketch, source, journeys) ? "writes" : "both";
+  return isMachine && hasSideEffects ? "writes" : "both";
 }
 
 /** Returns the calls that are part of a source's requests, which end at brokers and data stores. */
@@ -53,7 +58,7 @@ function callsFrom(source: SketchNode, follows: (edge: SketchEdge) => boolean): 
 }
 
 function isMainCall(client: SketchNode, edge: SketchEdge): boolean {
-  return !isOverhead(edge) && excludedClients(edge.source).get(edge)?.includes(client.record.id) !== true;
+  return !isOverhead(edge) && !edge.skippedBy.has(client.record.id);
 }
 
 function explicitOperation(edge: SketchEdge): Operation | null {
@@ -62,29 +67,26 @@ function explicitOperation(edge: SketchEdge): Operation | null {
 }
 
 /** Returns the operation that all entry points take. Requests with the other one would end at a router. */
-function entryOperation(source: SketchNode): Operation | null {
+function entryOperation(source: SketchNode, isBuiltForReads: boolean): Operation | null {
   const operations = new Set<Operation | null>();
   const reached = new Set([source]);
   for (const node of reached) {
     for (const edge of forwards(node) ? node.outgoing : []) {
       if (!isMainCall(source, edge)) continue;
       const [explicit, { target }] = [explicitOperation(edge), edge];
+      const isWriter = changesData(edge) || (!isBuiltForReads && operationInName(target) === "write");
       if (explicit === null && forwards(target) && target.outgoing.length > 0) reached.add(target);
-      else operations.add(explicit ?? (changesData(edge) || operationInName(target) === "write" ? "write" : null));
+      else operations.add(explicit ?? (isWriter ? "write" : null));
     }
   }
   return operations.size === 1 ? ([...operations][0] ?? null) : null;
 }
 
-/** A service that only queries data that a consumer writes serves reads, whatever its name suggests. */
+/** A client's service that has its own data also serves reads, whatever its name suggests. */
 function changesData(call: SketchEdge): boolean {
   const { role, outgoing } = call.target;
-  const isConsumer = ({ source }: SketchEdge): boolean => source.incoming.some((edge) => edge.source.role === "broker");
-  const onlyQueries =
-    role === "server" &&
-    outgoing.length > 0 &&
-    outgoing.every(({ target }) => isStore(target) && target.incoming.some(isConsumer));
-  return isSideEffect(call) && !onlyQueries;
+  const hasData = role === "server" && outgoing.some(({ target }) => isStore(target) || target.role === "cache");
+  return isSideEffect(call) && !(hasData && forwards(call.source));
 }
 
 function isForWrites(edge: SketchEdge): boolean {
@@ -115,29 +117,11 @@ function hasDataToRead(source: SketchNode): boolean {
   );
 }
 
-function expectsReads({ source, target, values }: SketchEdge): boolean {
+function expectsReads(edge: SketchEdge): boolean {
+  const { source, target, values } = edge;
   if (target.kind === "cdn") return forwards(source);
-  return target.role === "replica" || hasUserHitRate(target) || (values.get("condition") ?? "fallback") !== "fallback";
-}
-
-/** Data that's read is written somewhere. Returns true if the other clients only read, and this one reaches their data. */
-function suppliesReaders({ nodes }: Sketch, source: SketchNode, journeys: readonly Journey[]): boolean {
-  const readers: SketchNode[] = [];
-  for (const journey of journeys) {
-    const other = nodes.get(journey.source);
-    if (other === undefined || other === source) continue;
-    if (isGuessed(journey, "operation") ? hasAny(other.name, audiences) : journey.operation !== "write")
-      readers.push(other);
-    else if (!isGuessed(journey, "operation")) return false;
-  }
-  const read = depthsFrom(
-    readers,
-    (edge) =>
-      edge.target.role !== "broker" && !isStore(edge.source) && readers.some((reader) => isMainCall(reader, edge)),
-  );
-  const own = callsFrom(source, () => true);
-  // A client that shares the readers' services, or has a cache in front of a database, reads too.
-  const hasCachedStore = own.some(({ target }) => target.kind === "cache") && own.some(({ target }) => isStore(target));
-  if (hasCachedStore || own.some(({ target }) => target.role === "server" && read.has(target))) return false;
-  return [...depthsFrom([source]).keys()].some((node) => (isStore(node) || node.kind === "cache") && read.has(node));
+  const isOrigin = (other: SketchEdge): boolean => isStore(other.target) || other.values.get("condition") === "miss";
+  if (target.kind === "cache")
+    return hasUserHitRate(target) || (!holdsSeparateData(edge) && source.outgoing.some(isOrigin));
+  return target.role === "replica" || values.get("condition") === "read" || values.get("condition") === "write";
 }

@@ -2,7 +2,9 @@ import type { Journey } from "#src/core/design/document.ts";
 import {
   forwards,
   guess,
+  hasStatedShare,
   isReplication,
+  isStore,
   isTelemetrySink,
   retract,
   type Sketch,
@@ -10,7 +12,9 @@ import {
   type SketchNode,
   takesQueries,
 } from "../sketch.ts";
-import { guessBackgroundCall, guessUploadRead } from "./background-calls.ts";
+import { guessBackgroundCall } from "./background-calls.ts";
+import { guessMisses } from "./cache-calls.ts";
+import { groupByPath, storePaths } from "./client-paths.ts";
 import { dropOverriddenGuesses, guessAroundRoutes, guessAroundUserCalls } from "./guess-around-routes.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
@@ -27,7 +31,7 @@ import {
   type Visit,
 } from "./node-traffic.ts";
 import { guessRouting, guessSplits } from "./routing.ts";
-import { guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
+import { guessCheck, guessEvent, guessSideCall, namesAlert } from "./side-calls.ts";
 import { guessTargetGroups } from "./target-groups.ts";
 import { isAdmissionCall } from "./weighted-calls.ts";
 
@@ -75,8 +79,12 @@ export function guessTraffic(
   for (const node of order) {
     const arrived = arrivals.get(node);
     if (arrived === undefined) continue;
-    const visit = createVisit(node, arrived);
-    guessCalls(visit);
+    const paths = groupByPath(node, [...arrived.flows]).map((flows) => createVisit(node, flows, arrived));
+    const visit = createVisit(node, [...arrived.flows], arrived);
+    for (const path of paths) guessCalls(path);
+    guessSplits(visit);
+    guessCallsPerRecord(visit);
+    guessMisses(visit);
     guessTargetGroups(sketch, visit);
     const isReplicated = Number(node.record.settings?.["replicasPerShard"]) > 0;
     if (isReplicated || node.outgoing.some((edge) => edge.values.get("condition") === "write" || isReplication(edge))) {
@@ -92,6 +100,7 @@ export function guessTraffic(
     }
     dropOverriddenGuesses(visit);
   }
+  for (const node of order) storePaths(node, [...(arrivals.get(node)?.flows ?? [])], journeys);
   return needWrites;
 }
 
@@ -104,9 +113,9 @@ function isWrite({ operation }: Flow): boolean {
   return operation === "write";
 }
 
-function createVisit(node: SketchNode, { flows: arrived, isBatched, isAlert, isSampled }: Arrivals): Visit {
-  const flows = [...arrived];
-  const calls = node.outgoing.filter(isOrdinaryCall);
+function createVisit(node: SketchNode, flows: readonly Flow[], { isBatched, isAlert, isSampled }: History): Visit {
+  const isOnPath = ({ skippedBy }: SketchEdge): boolean => flows.some(({ journey }) => !skippedBy.has(journey.source));
+  const calls = node.outgoing.filter((edge) => isOrdinaryCall(edge) && isOnPath(edge));
   return {
     isBatched,
     isAlert,
@@ -145,19 +154,30 @@ function guessCalls(visit: Visit): void {
   guessAroundRoutes(visit);
   guessAroundUserCalls(visit);
   for (const edge of visit.calls) {
-    guessUploadRead(visit, edge);
+    guessCheck(visit, edge);
     guessEvent(visit, edge);
     guessBatch(visit, edge);
   }
   guessOccasionalCalls(visit);
-  guessSplits(visit);
-  guessCallsPerRecord(visit);
+  if (!isByKeywords) reopenStranded(visit);
+}
+
+/** Discards a guess that leaves a component without traffic. A change stream stays idle until something writes. */
+function reopenStranded({ node, flows, calls }: Visit): void {
+  for (const edge of node.listed.size > 0 || isStore(node) ? [] : calls)
+    if (edge.target.incoming.length === 1 && !flows.some((flow) => carries(edge, flow)))
+      retract(edge, "condition", "calls");
 }
 
 function guessLabeledOperation(visit: Visit, edge: SketchEdge): void {
-  const operation = labeledOperation(edge);
+  const operation = edge.target.role === "replica" && hasStatedShare(edge) ? "read" : labeledOperation(edge);
   if (operation === null || (edge.target.role === "cache" && edge.target.kind !== "cdn")) return;
   const isOnlyOther = operation === "read" ? !visit.hasReads : !visit.hasWrites;
+  if (hasStatedShare(edge) && !edge.values.has("condition")) {
+    // The percentage already picks the requests, so the label says only what the call does.
+    if (visit.flows.some((flow) => flow.operation !== operation)) guess(edge, "operation", operation, "percentage");
+    return;
+  }
   // An interview lists only some journeys, so a write beside the reads can belong to another.
   if (isOnlyOther && operation === "write" && hasKeywords(visit) && visit.calls.length > 1 && takesQueries(edge.target))
     guess(edge, "condition", "write", "label");

@@ -74,7 +74,8 @@ export function operationsOn(edge: SketchEdge, flow: Flow): readonly Operation[]
 /** Ignores routes, so that listing a caller for one journey doesn't change what the rules guess for the others. */
 export function carries(edge: SketchEdge, { journey, operation }: Flow): boolean {
   const [calls, condition] = [edge.values.get("calls"), edge.values.get("condition")];
-  if (calls === 0 || (isPlainRecord(calls) && !Object.hasOwn(calls, journey.id))) return false;
+  if (calls === 0 || edge.skippedBy.has(journey.source)) return false;
+  if (isPlainRecord(calls) && !(Object.hasOwn(calls, journey.id) && calls[journey.id])) return false;
   if (isReplication(edge)) return operation === "write";
   if (condition === "read" || condition === "write") return condition === operation;
   return edge.target.role !== "replica" || (edge.values.get("operation") ?? operation) === "read";

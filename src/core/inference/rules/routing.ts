@@ -1,11 +1,11 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { appendTo, descending, sum, unique } from "#src/core/util/collections.ts";
+import { appendTo, descending, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import type { EdgeRule } from "../rule-ids.ts";
 import {
   behindPooler,
-  clientsOf,
   depthsFrom,
   forwards,
   guess,
@@ -15,9 +15,9 @@ import {
   type SketchEdge,
   type SketchNode,
 } from "../sketch.ts";
-import { baseName, hasAny, stem, stemsOf, type Tokens, tokenize } from "../tokens.ts";
-import { hasTrait } from "../traits/traits.ts";
-import { guessCacheCalls } from "./cache-calls.ts";
+import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
+import { guessCacheUse } from "./cache-calls.ts";
+import { hasUserHitRate } from "./cache-contents.ts";
 import { isFanOut } from "./guess-from-labels.ts";
 import { isFacadeCall, isPossibleCall, isRequestType } from "./imported-calls.ts";
 import {
@@ -30,7 +30,7 @@ import {
   type Visit,
 } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
-import { hasUserShare, isAdmissionCall, weightedCalls } from "./weighted-calls.ts";
+import { hasUserShare, percentTolerance, percentTotal, routedTargets } from "./weighted-calls.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit, hasKeywords: boolean): void {
@@ -39,51 +39,11 @@ export function guessRouting(visit: Visit, hasKeywords: boolean): void {
     guessPrimaries(visit);
   }
   for (const edge of replicaReadsOfWriter(visit.node, visit.flows)) guess(edge, "operation", "read", "replica");
-  guessCacheCalls(visit);
+  guessCacheUse(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
   if (hasKeywords || services.length < 2 || services.some(hasUserShare)) return;
   guessByJourneyName(visit, services);
   guessByServiceName(visit, services);
-  if (!services.some(({ rules }) => rules.has("calls"))) guessByClientName(visit, services);
-}
-
-function guessByClientName({ node, flows }: Visit, services: readonly SketchEdge[]): void {
-  const excluded = excludedClients(node);
-  const fits = (edge: SketchEdge, flow: Flow): boolean =>
-    carries(edge, flow) && excluded.get(edge)?.includes(flow.journey.source) !== true;
-  const stranded = flows.filter((flow) => !services.some((edge) => fits(edge, flow)));
-  for (const edge of excluded.keys()) {
-    const users = flows.filter((flow) => fits(edge, flow) || stranded.includes(flow));
-    if (users.length > 0 && users.length < flows.length) guessJourneys(edge, users, "client-name");
-  }
-}
-
-/** These stand for all of a product's users, who both read and write. */
-export const everyone: Tokens = tokenize(
-  "user customer client browser app mobile web visitor member shopper buyer player tenant employee people internet traffic",
-);
-
-/**
- * If clients share a router and a service is named for one of them, as "driver API" is, the others use the rest. Returns
- * the IDs of the clients that skip each service.
- */
-export function excludedClients(router: SketchNode): ReadonlyMap<SketchEdge, readonly string[]> {
-  const clients = forwards(router) && router.outgoing.length > 1 ? clientsOf(router) : [];
-  if (clients.length < 2) return new Map();
-  const services = router.outgoing.filter((edge) => isService(edge.target) && isOrdinaryCall(edge));
-  const owned = clients.map(({ name }) =>
-    servicesNamedBy({ name: [...name].filter((token) => !everyone.has(token)).join(" ") }, services),
-  );
-  const rest = services.filter((edge) => !owned.flat().includes(edge));
-  if (rest.length === services.length || services.some(hasUserShare)) return new Map();
-  const shared = owned.every((own) => own.length > 0) ? rest : [];
-  const used = owned.map((own) => (own.length > 0 ? [...own, ...shared] : rest.length > 0 ? rest : services));
-  return new Map(
-    services.map((edge) => [
-      edge,
-      clients.flatMap(({ record }, index) => (used[index]?.includes(edge) ? [] : record.id)),
-    ]),
-  );
 }
 
 /** Returns true if the node is an entry point, such as a load balancer or a proxy in front of services. */
@@ -103,11 +63,13 @@ function guessEntries(visit: Visit): void {
   if (node.role !== "source") {
     // Object storage behind a CDN or a proxy serves static files, so it gets only reads.
     for (const edge of buckets ?? []) restrict(visit, edge, "read", "entry");
+    // A CDN's default hit rate is for those files, and not for the responses of services.
+    if (node.kind === "cdn" && buckets?.length && !hasUserHitRate(node))
+      for (const edge of backends) guess(edge, "condition", "always", "entry");
     return;
   }
   for (const edge of buckets ?? []) restrict(visit, edge, "write", "entry");
   for (const cdn of cdns ?? []) {
-    if (isUndecided(cdn) && !hasUserShare(cdn)) guessFileJourneys(visit, cdn, backends);
     // Limit the CDN to reads even if there are none, so that an upload isn't stored once per entry point.
     if (hasWrites && isUndecided(cdn) && !hasUserShare(cdn)) guess(cdn, "condition", "read", "entry");
     for (const edge of backends) {
@@ -115,26 +77,6 @@ function guessEntries(visit: Visit): void {
       else if (backends.length === 1 && isUndecided(edge)) guess(edge, "condition", "always", "entry");
     }
   }
-}
-
-/**
- * A CDN without a service behind it can't serve API requests. It gets the journeys that load files, or else the busiest
- * read, which stands for page loads.
- */
-function guessFileJourneys({ flows }: Visit, cdn: SketchEdge, backends: readonly SketchEdge[]): void {
-  const reads = flows.filter(({ operation }) => operation === "read");
-  if (reads.length < 2 || [...depthsFrom([cdn.target], ({ source }) => forwards(source)).keys()].some(isService))
-    return;
-  const files = reads.filter(({ journey }) => hasTrait(journey, "staticContent"));
-  const busiest = reads.toSorted(descending(({ journey }) => journey.ratePerSecond ?? 0)).slice(0, 1);
-  guessJourneys(cdn, files.length > 0 ? files : busiest, "files");
-  const needsBackend = ({ journey: { id, name = "" } }: Flow): boolean =>
-    [...depthsFrom(backends.map(({ target }) => target)).keys()].some(
-      (node) => node.listed.has(id) || (isService(node) && hasAny(stemsOf(node.record.name ?? ""), stemsOf(name))),
-    );
-  const rest = flows.filter((flow) => !files.includes(flow) || needsBackend(flow));
-  if (rest.length > 0 && rest.length < flows.length)
-    for (const edge of backends.filter(isUndecided)) guessJourneys(edge, rest, "files");
 }
 
 /** Returns a test for the primaries of the replicas that `calls` reach, or null if they reach none. */
@@ -262,13 +204,15 @@ function guessByServiceName(visit: Visit, services: readonly SketchEdge[]): void
     for (const edge of services)
       if (writing.every(({ target }) => baseName(target.name) !== baseName(edge.target.name)))
         restrict(visit, edge, "read", "service-name");
-  const [undecided, ...otherUndecided] = services.filter(isUndecided);
-  if (undecided === undefined || otherUndecided.length > 0 || services.length > 2) return;
-  const sibling = services.find((edge) => edge !== undecided)?.values.get("condition");
-  // A service usually combines its calls, so only a router or a web tier picks between two.
-  if (sibling === "read" && (forwards(visit.node) || visit.node.kind === "web-server"))
-    restrict(visit, undecided, "write", "service-name");
-  else if (sibling === "write" && forwards(visit.node)) restrict(visit, undecided, "read", "service-name");
+  // A reader's sibling may serve other reads, so a name settles only where the writes go.
+  const [first, second] = services.toSorted(descending((edge) => Number(isUndecided(edge))));
+  if (
+    forwards(visit.node) &&
+    services.length === 2 &&
+    first !== undefined &&
+    second?.values.get("condition") === "write"
+  )
+    restrict(visit, first, "read", "service-name");
 }
 
 /**
@@ -330,30 +274,35 @@ function groupKey(edge: SketchEdge): string | null {
 
 /** Divides the remaining traffic evenly among the edges that have no explicit percentage. */
 function guessFractions({ flows }: Visit, group: readonly SketchEdge[]): void {
-  const isFree = ({ record, values, rules }: SketchEdge): boolean =>
-    record.guessed !== undefined &&
-    (!values.has("calls") || (isPlainRecord(values.get("calls")) && rules.has("calls")));
-  const free = group.filter(isFree);
+  const free = group.filter(canSplit);
   const fractionOf = (flow: Flow): number => {
     const carriers = group.filter((edge) => carries(edge, flow));
     const taken = carriers
-      .filter((edge) => !isFree(edge))
+      .filter((edge) => !canSplit(edge))
       .map((edge) => callsOf(edge, flow))
       .filter((calls) => calls < 1);
     const rest = Math.max(0, 1 - sum(taken));
-    return roundToDigits(rest / Math.max(1, carriers.filter(isFree).length), 12);
+    return roundToDigits(rest / Math.max(1, carriers.filter(canSplit).length), 12);
   };
   const fractions = new Map(flows.map((flow) => [flow, fractionOf(flow)]));
-  const guesses = free.map((edge) =>
-    flows.filter((flow) => carries(edge, flow)).map((flow) => [flow.journey.id, fractions.get(flow) ?? 1] as const),
+  const counts = free.map((edge) => [...fractions].filter(([flow]) => carries(edge, flow)));
+  for (const [index, edge] of free.entries()) guessCounts(edge, counts[index] ?? [], "split");
+}
+
+/** Sets the calls per request of each flow. An earlier guess of the journeys that use the edge keeps its rule. */
+function guessCounts(edge: SketchEdge, counts: readonly (readonly [Flow, number])[], rule: EdgeRule): void {
+  const { record, values, rules } = edge;
+  const [count = 1, other] = new Set(counts.map(([, each]) => each));
+  if (!canSplit(edge) || (count === 1 && other === undefined) || record.ranges?.["calls"] !== undefined) return;
+  const isUniform = !values.has("calls") && other === undefined;
+  values.set("calls", isUniform ? count : Object.fromEntries(counts.map(([{ journey }, each]) => [journey.id, each])));
+  if (!rules.has("calls")) rules.set("calls", rule);
+}
+
+function canSplit({ record, values, rules }: SketchEdge): boolean {
+  return (
+    record.guessed !== undefined && (!values.has("calls") || (isPlainRecord(values.get("calls")) && rules.has("calls")))
   );
-  for (const [index, edge] of free.entries()) {
-    const edgeFractions = guesses[index] ?? [];
-    if (edgeFractions.every(([, fraction]) => fraction === 1) || edge.record.ranges?.["calls"] !== undefined) continue;
-    const isUniform = !edge.values.has("calls") && new Set(edgeFractions.map(([, fraction]) => fraction)).size === 1;
-    edge.values.set("calls", isUniform ? (edgeFractions[0]?.[1] ?? 1) : Object.fromEntries(edgeFractions));
-    if (!edge.rules.has("calls")) edge.rules.set("calls", "split");
-  }
 }
 
 function callsOf({ values }: SketchEdge, { journey }: Flow): number {
@@ -362,18 +311,19 @@ function callsOf({ values }: SketchEdge, { journey }: Flow): number {
 }
 
 function guessWeights({ node, flows }: Visit): void {
-  const targets = weightedCalls(node).filter((edge) => !isAdmissionCall(edge));
-  const weights = targets.flatMap(({ values }) =>
-    typeof values.get("weight") === "number" ? [Number(values.get("weight"))] : [],
-  );
-  const total = sum(weights);
-  if (weights.length > 0) {
-    const rest = roundToDigits((1 - total) / (targets.length - weights.length), 12);
-    // Imported weights that add up to 100% divide only one of the routes.
-    for (const edge of targets) {
+  const targets = routedTargets(node);
+  const weighted = targets.filter(({ values }) => typeof values.get("weight") === "number");
+  if (weighted.length > 0) {
+    const total = sumBy(weighted, ({ values }) => Number(values.get("weight")));
+    const competes = (edge: SketchEdge): boolean =>
+      flows.some((flow) => carries(edge, flow) && weighted.some((other) => carries(other, flow)));
+    const unmarked = targets.filter((edge) => !weighted.includes(edge) && competes(edge));
+    for (const edge of unmarked) {
+      // Imported weights that add up to 100% divide only one of the routes.
       if (edge.record.from !== undefined && total > 0.999) guess(edge, "weight", 1, "split");
-      else if (total < 1) guess(edge, "weight", rest, "split");
+      else if (total < 1) guess(edge, "weight", roundToDigits((1 - total) / unmarked.length, 12), "split");
     }
+    guessUnroutedShare(targets, flows);
     return;
   }
   const backends = targets.filter(({ target }) => isService(target) || isEntry(target) || target.role === "external");
@@ -382,5 +332,20 @@ function guessWeights({ node, flows }: Visit): void {
   for (const flow of flows) {
     const carriers = backends.filter((edge) => carries(edge, flow));
     if (carriers.length > 1) for (const edge of carriers) guess(edge, "weight", 1, "split");
+  }
+}
+
+/** Weights are relative, so percentages that total less than 100% keep their values only if the rest makes no call. */
+function guessUnroutedShare(targets: readonly SketchEdge[], flows: readonly Flow[]): void {
+  const totals = flows.map((flow) => [flow, percentTotal(targets.filter((edge) => carries(edge, flow))) ?? 1] as const);
+  const short = new Map(totals.filter(([, total]) => total < 1 - percentTolerance));
+  for (const edge of targets) {
+    const carried = flows.filter((flow) => carries(edge, flow));
+    if (carried.some((flow) => short.has(flow)))
+      guessCounts(
+        edge,
+        carried.map((flow) => [flow, roundToDigits(short.get(flow) ?? 1, 12)]),
+        "remainder",
+      );
   }
 }

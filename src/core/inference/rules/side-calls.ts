@@ -4,6 +4,7 @@ import {
   depthsFrom,
   forwards,
   guess,
+  hasStatedShare,
   isCoordinator,
   isService,
   isStore,
@@ -14,6 +15,7 @@ import {
 } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { startsJob } from "./background-calls.ts";
+import { holdsSeparateData } from "./cache-contents.ts";
 import { everyRequest, labeledOperation } from "./guess-from-labels.ts";
 import { callsTokenIssuer, isPossibleCall } from "./imported-calls.ts";
 import { completeNode } from "./node-settings.ts";
@@ -47,10 +49,29 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
 const isMixGuessed = ({ flows }: Visit): boolean => flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
 
 function guessSideEffect(visit: Visit, edge: SketchEdge): void {
-  // If the user gave one rate, a percentage refers to that rate, and not to the writes that were guessed from it.
-  if (isMixGuessed(visit) && Number(edge.values.get("calls")) < 1) guess(edge, "condition", "always", "percentage");
-  else if (hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
+  if (hasStatedShare(edge)) {
+    // The percentage picks the requests that have the side effect.
+    if (visit.hasReads && !forwards(visit.node)) guess(edge, "operation", "write", "percentage");
+  } else if (hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
   else restrict(visit, edge, "write", "side-effect");
+}
+
+/** A write's token or session check only reads. */
+export function guessCheck({ node, flows, hasReads }: Visit, edge: SketchEdge): void {
+  const { target } = edge;
+  const isCheck =
+    target.kind === "authentication-service"
+      ? isService(node) || (isAdmissionCall(edge) && node.outgoing.length > 1)
+      : hasReads && target.role === "cache" && target.name.has("session") && node.kind !== "authentication-service";
+  const isWritten = flows.some((flow) => flow.operation === "write" && carries(edge, flow));
+  if (
+    isCheck &&
+    isWritten &&
+    !edge.rules.has("calls") &&
+    edge.values.get("condition") !== "write" &&
+    labeledOperation(edge) !== "write"
+  )
+    guess(edge, "operation", "read", "check");
 }
 
 /** Returns true if a service has no data that some requests write and others read. */
@@ -62,7 +83,9 @@ function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
     (call) => labeledOperation(call) !== "write" && !isSideEffect(call) && !isOverhead(call),
   );
   if (edge.target.role !== "broker" && !isStore(edge.target)) return others.length === 0;
-  if (others.some(({ target, values }) => target.role === "cache" || values.get("condition") === "read")) return false;
+  const servesReads = (call: SketchEdge): boolean =>
+    (call.target.role === "cache" && !holdsSeparateData(call)) || call.values.get("condition") === "read";
+  if (others.some(servesReads)) return false;
   const written = depthsFrom([edge.target]);
   return ![...depthsFrom(others.map(({ target }) => target)).keys()].some(
     (read) => written.has(read) || (isStore(read) && read.kind !== "search-index"),

@@ -1,4 +1,4 @@
-import { sumBy } from "#src/core/util/collections.ts";
+import { sum, sumBy } from "#src/core/util/collections.ts";
 import { edgeRolesOf, forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
@@ -11,6 +11,23 @@ export function weightedCalls({ role, kind, record, outgoing }: SketchNode): rea
     return !isTelemetrySink(target) && (target.role === "broker" || values.get("mode") !== "asynchronous");
   });
   return calls.length > 1 ? calls : [];
+}
+
+/** Returns the targets among which a router or queue picks one. */
+export function routedTargets(node: SketchNode): readonly SketchEdge[] {
+  return weightedCalls(node).filter((edge) => !isAdmissionCall(edge));
+}
+
+/** Allows for rounded thirds, as in 33%, 33%, and 33%. */
+export const percentTolerance = 0.011;
+
+/** Returns the sum of a request's targets' weights if they're typed percentages, or null if they're only relative. */
+export function percentTotal(targets: readonly SketchEdge[]): number | null {
+  const isTyped = ({ record, values }: SketchEdge): boolean =>
+    record.guessed !== undefined && record.from === undefined && values.has("weight");
+  const weights = targets.filter(isTyped).map(({ values }) => Number(values.get("weight")));
+  const total = sum(weights);
+  return weights.length === targets.length && total > 0 && weights.every((weight) => weight < 1) ? total : null;
 }
 
 /** Whether a gateway makes this call before it routes a request, to authenticate it or to count it for a rate limit. */
@@ -46,7 +63,7 @@ export function hasUserShare(edge: SketchEdge): boolean {
   if (shareOf(edge, "calls") > 0) return true;
   const total = sumBy(edge.source.outgoing, (other) => shareOf(other));
   if (total === 0) return false;
-  const targets = weightedCalls(edge.source).filter((other) => !isAdmissionCall(other));
+  const targets = routedTargets(edge.source);
   // Percentages that add up to 100% without some target divide only one service's requests, as a canary's do.
   return targets.includes(edge) && (total < 0.999 || targets.every(({ values }) => values.has("weight")));
 }

@@ -3,25 +3,26 @@ import { resolveWithoutRoutes } from "#src/core/compile/journey-calls.ts";
 import { omit, put } from "#src/core/design/commands/command-result.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { mapListedCalls } from "#src/core/design/route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
+import { withEarlierRoutes } from "./earlier-routes.ts";
 import { routableEdges } from "./pass-through-path.ts";
 import { withoutDeadEnds, withReconnectedPaths } from "./route-paths.ts";
 
-/** Reruns inference after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
+/** Updates the guesses after an edit. If connections changed, also repairs the conditions and calls that relied on them. */
 export function finishEdit(before: Design, edited: Design): Design {
   const isKept = ({ id, source, target, drawnOnly }: DesignEdge): boolean => {
     const edge = edited.edges.get(id);
     return edge?.source === source && edge.target === target && edge.drawnOnly === drawnOnly;
   };
   const isCut = ![...before.edges.values()].every(isKept);
-  const inferred = inferTraffic(edited);
+  const inferred = withEarlierRoutes(before, edited, updateGuesses(before, edited));
   if (!isCut && edited.edges.size === before.edges.size) return inferred;
   let design = isCut ? withoutLostConditions(before, inferred) : inferred;
   for (const id of design.journeys.keys()) {
     design = withReconnectedPaths(before, design, id);
     if (isCut) design = withoutDeadEnds(before, design, id);
   }
-  return design === inferred ? design : inferTraffic(design);
+  return design === inferred ? design : updateGuesses(inferred, design);
 }
 
 /** Clears the hit and miss conditions whose cache is gone, so that they neither fail nor move to an unrelated cache. */

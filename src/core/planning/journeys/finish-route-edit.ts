@@ -5,7 +5,7 @@ import { type CommandResult, recordPath, reject } from "#src/core/design/command
 import { setRouteCalls } from "#src/core/design/commands/route-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
@@ -41,8 +41,8 @@ export function finishRouteEdit(before: Design, journeyId: string, edited: Comma
  * change, because listing it would present it as a fact.
  */
 function keepOtherJourneys(before: Design, editedId: string, edited: Design): Design {
-  const inferred = inferTraffic(edited);
-  if (inferred.edges === edited.edges) return inferred;
+  const inferred = updateGuesses(before, edited);
+  if ([...inferred.edges.values()].every((edge) => edge === edited.edges.get(edge.id))) return inferred;
   // If the only writes now bypass a router, its reads must not take over their targets.
   const visited = reachedBy(inferred, editedId);
   const bypassed = [...before.edges.values()]

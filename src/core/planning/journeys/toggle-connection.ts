@@ -7,7 +7,7 @@ import type { Command, Design, DesignEdge } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { joinsPrevious, listedCalls, type RouteCall } from "#src/core/design/route.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { updateGuesses } from "#src/core/inference/update-guesses.ts";
 import { type EdgeUse, edgeUsesOf, reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
@@ -135,7 +135,7 @@ export function joiningJourney<Args>(command: Command<Args>, journeyId: string, 
   return (design, args) => {
     const drawn = command(design, args);
     if (!drawn.ok) return drawn;
-    let current = inferTraffic(drawn.value);
+    let current = updateGuesses(design, drawn.value);
     for (const { id: edgeId, source, settings = {} } of drawn.value.edges.values()) {
       if (design.edges.has(edgeId) || !reachedBy(current, journeyId).has(source)) continue;
       const journey = current.journeys.get(journeyId);

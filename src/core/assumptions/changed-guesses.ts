@@ -1,0 +1,59 @@
+import type { Design, DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import { guessedValues } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import { journeysByNode } from "#src/core/inference/check-traffic.ts";
+import { once } from "#src/core/util/once.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { componentGuesses } from "./component-guesses.ts";
+import { formatGuessedTraffic, guessedTraffic } from "./guessed-traffic.ts";
+import { rateGuesses } from "./rate-guesses.ts";
+
+/**
+ * Returns a sentence for each guess that an edit changed on an item that it didn't touch and that already had traffic.
+ * @param edited the design after the edit, with its earlier guesses
+ * @param after the design with its updated guesses
+ */
+export function describeChangedGuesses(before: Design, edited: Design, after: Design): readonly string[] {
+  if (after === edited) return [];
+  const traffic = once(() => journeysByNode(before));
+  const isUntouched = (table: "nodes" | "edges" | "journeys", id: string): boolean =>
+    before[table].has(id) && sameJson(before[table].get(id), edited[table].get(id));
+  const oldRates = rateGuesses(edited);
+  const rates = rateGuesses(after).filter(
+    ({ record, label }) =>
+      isUntouched("journeys", record) && oldRates.some((old) => old.record === record && old.label !== label),
+  );
+  const components = [...after.nodes.values()].flatMap((node) => {
+    const old = edited.nodes.get(node.id);
+    if (old === undefined || old === node || !isUntouched("nodes", node.id) || !traffic().has(node.id)) return [];
+    const labels = componentGuesses(edited, old).map(({ label }) => label);
+    return componentGuesses(after, node).filter(({ label }) => !labels.includes(label));
+  });
+  const connections = [...after.edges.values()].flatMap((edge) => {
+    const old = edited.edges.get(edge.id);
+    if (old === undefined || old === edge || !isUntouched("edges", edge.id)) return [];
+    const journeys = traffic().get(edge.source) ?? [];
+    if (journeys.every((journey) => sameJson(effectOn(old, journey), effectOn(edge, journey)))) return [];
+    const label = formatGuessedTraffic(after, guessedTraffic(after, edge, undefined)) || "every request";
+    return { subject: `${nodeName(after, edge.source)} → ${nodeName(after, edge.target)}`, label };
+  });
+  return [...rates, ...connections, ...components].map(
+    ({ subject, label }) => `The guess for ${subject} is now “${label}”.`,
+  );
+}
+
+/** Returns the guessed values that decide how many of a journey's requests use a connection. */
+function effectOn(edge: DesignEdge, { id, operation = "read" }: Journey): JsonValue {
+  const {
+    calls = 1,
+    condition = "always",
+    weight = 1,
+    batch = 1,
+    mode = null,
+    drawnOnly = false,
+  } = guessedValues(edge);
+  const count = isPlainRecord(calls) ? Number(calls[id] ?? 0) : calls;
+  if (count === 0 || condition === (operation === "read" ? "write" : "read")) return null;
+  return [count, condition === "miss" && operation === "read", weight, batch, mode, drawnOnly];
+}

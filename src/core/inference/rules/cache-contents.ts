@@ -1,0 +1,19 @@
+import { userSettings } from "#src/core/design/guesses.ts";
+import type { SketchEdge, SketchNode } from "../sketch.ts";
+import { hasAny, type Tokens, tokenize } from "../tokens.ts";
+
+export const separateData: Tokens = tokenize(
+  "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
+);
+
+/** Whether a cache has its own data, and not copies of a database's. A stated hit rate outranks its name. */
+export function holdsSeparateData({ target, label, record }: SketchEdge, hasStatedMiss = false): boolean {
+  if (hasUserHitRate(target)) return false;
+  // Every request calls a cache by default, so "always" means that requests require it.
+  const isRequired = !hasStatedMiss && userSettings(record)["condition"] === "always";
+  return isRequired || hasAny(target.name, separateData) || hasAny(label, separateData);
+}
+
+export function hasUserHitRate({ record }: SketchNode): boolean {
+  return userSettings(record)["hitRatio"] !== undefined;
+}

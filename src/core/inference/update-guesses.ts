@@ -1,0 +1,67 @@
+import type { Design, DesignEdge, DesignNode, JsonValue, Table } from "#src/core/design/document.ts";
+import { type Guessable, guessedValues, userSettings } from "#src/core/design/guesses.ts";
+import { indexById } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { inferTraffic } from "./infer-traffic.ts";
+import { forwards, roleOf } from "./sketch.ts";
+
+/**
+ * Reruns inference after an edit, but changes a stored guess only if the edit changes what the rules would guess. Other
+ * guesses stay, even if an earlier release made them.
+ */
+export function updateGuesses(before: Design, edited: Design): Design {
+  const inferred = inferTraffic(edited);
+  if (inferred === edited) return edited;
+  const unedited = inferTraffic(before);
+  const added = [...edited.journeys.values()].filter(({ id }) => !before.journeys.has(id));
+  const settled = new Set(
+    [...before.journeys.values()].flatMap(({ source }) => {
+      const mix = mixOf(inferred, source);
+      const isKept = mix === mixOf(unedited, source) && !added.some((journey) => journey.source === source);
+      return isKept && mix !== mixOf(before, source) ? source : [];
+    }),
+  );
+  const [old, after] =
+    settled.size === 0 ? [unedited, inferred] : [inferTraffic(before, settled), inferTraffic(edited, settled)];
+  if (old === before) return after;
+
+  const isAffected = (table: "nodes" | "edges", { id }: DesignNode | DesignEdge): boolean => {
+    const [first, second] = [old[table].get(id), after[table].get(id)];
+    return first === undefined || second === undefined || !sameJson(readingOf(first), readingOf(second));
+  };
+  const affected = [...after.edges.values()].filter((edge) => isAffected("edges", edge));
+  // The shares of a router's or client's targets are only valid together.
+  const routers = new Set(affected.flatMap(({ source }) => (isForwarder(after, source) ? source : [])));
+  return {
+    ...after,
+    nodes: keep(after.nodes, edited.nodes, (node) => !isAffected("nodes", node)),
+    edges: keep(after.edges, edited.edges, (edge) => !routers.has(edge.source) && !isAffected("edges", edge)),
+  };
+}
+
+function mixOf({ journeys }: Design, client: string): string {
+  return [...journeys.values()]
+    .flatMap(({ source, operation = "read" }) => (source === client ? operation : []))
+    .join();
+}
+
+/** Stated values that an outdated guess would multiply or contradict. */
+const shareKeys = ["calls", "weight", "condition", "hitRatio"];
+
+function readingOf(record: Guessable): JsonValue {
+  const stated = userSettings(record);
+  return [guessedValues(record), shareKeys.map((key) => stated[key] ?? null)];
+}
+
+function isForwarder({ nodes }: Design, id: string): boolean {
+  const kind = nodes.get(id)?.kind ?? "";
+  return forwards({ kind, role: roleOf(kind) });
+}
+
+function keep<Item extends { readonly id: string }>(
+  inferred: Table<Item>,
+  stored: Table<Item>,
+  isKept: (item: Item) => boolean,
+): Table<Item> {
+  return indexById([...inferred.values()].map((item) => (isKept(item) && stored.get(item.id)) || item));
+}

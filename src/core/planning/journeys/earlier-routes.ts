@@ -1,0 +1,69 @@
+import { catalog } from "#library/catalog.ts";
+import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
+import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
+import { isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { isPlainRecord } from "#src/core/design/json-value.ts";
+import { journeysByNode } from "#src/core/inference/check-traffic.ts";
+import { unique } from "#src/core/util/collections.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
+import { forwardsRequests, routableEdges } from "./pass-through-path.ts";
+
+/**
+ * A new journey doesn't reroute the others. Wherever the updated guesses of a client or router would, the earlier
+ * journeys keep their targets, as a guess.
+ */
+export function withEarlierRoutes(before: Design, edited: Design, after: Design): Design {
+  if ([...edited.journeys.keys()].every((id) => before.journeys.has(id))) return after;
+  const changed = [...after.edges.values()].filter((edge) => !sameJson(edge, before.edges.get(edge.id) ?? edge));
+  if (changed.length === 0) return after;
+  const [earlier, later] = [journeysByNode(before), journeysByNode(after)];
+  const edges = new Map(after.edges);
+  for (const caller of unique(changed.map(({ source }) => source))) {
+    const targets = routableEdges(after, caller).filter(
+      ({ source, mode, isAdmissionCheck }) =>
+        (source.kind.role === "source" || forwardsRequests(after, source)) &&
+        mode === "synchronous" &&
+        !isAdmissionCheck,
+    );
+    const isRestated = ({ id, ...edge }: DesignEdge): boolean =>
+      !sameJson(userSettings(edge), userSettings(before.edges.get(id) ?? edge));
+    if (targets.some(({ edge }) => isRestated(edge) || !canList(edge))) continue;
+    const countIn = (design: Design, journeyId: string, edgeId: string): number => {
+      const call = routableEdges(design, caller).find(({ edge }) => edge.id === edgeId);
+      const isUsed = journeyCallsOf(design, catalog, journeyId, caller).some(({ edge }) => edge === edgeId);
+      return call !== undefined && isUsed ? meanCalls(call, journeyId) : 0;
+    };
+    const stayed = (earlier.get(caller) ?? []).map(({ id }) => id).filter((id) => after.journeys.has(id));
+    const old = targets.map(({ edge }) => edge.id).filter((id) => before.edges.has(id));
+    if (stayed.every((id) => old.every((edge) => countIn(before, id, edge) === countIn(after, id, edge)))) continue;
+    for (const { edge } of targets) {
+      const counts = (later.get(caller) ?? []).map(
+        ({ id }) => [id, countIn(stayed.includes(id) ? before : after, id, edge.id)] as const,
+      );
+      edges.set(edge.id, withCounts(after.edges.get(edge.id) ?? edge, counts));
+    }
+  }
+  return { ...after, edges };
+}
+
+function canList(edge: DesignEdge): boolean {
+  return edge.guessed !== undefined && !("calls" in userSettings(edge));
+}
+
+/** Replaces a connection's guessed filter with calls by journey. The zeros of a typed path stay. */
+function withCounts(edge: DesignEdge, counts: readonly (readonly [string, number])[]): DesignEdge {
+  const [settings, guessed] = [{ ...edge.settings }, { ...edge.guessed }];
+  if (isGuessed(edge, "condition") && settings["condition"] !== "always") {
+    delete settings["condition"];
+    delete guessed["condition"];
+  }
+  const { calls } = settings;
+  const isPath = guessed["calls"] === "path" && isPlainRecord(calls);
+  const skipped = isPath ? Object.keys(calls).flatMap((id) => (calls[id] === 0 ? [[id, 0] as const] : [])) : [];
+  return {
+    ...edge,
+    settings: { ...settings, calls: Object.fromEntries([...skipped, ...counts.filter(([, count]) => count > 0)]) },
+    guessed: { ...guessed, calls: isPath ? "path" : "earlier" },
+  };
+}
