@@ -7,6 +7,7 @@ import { intervalReport } from "#src/core/uncertainty/intervals/interval-report.
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { askQuestions } from "./ask-questions.ts";
 import { measurementsField } from "./prepare.ts";
 import { allWarnings } from "./read-warnings.ts";
 import type { Analysis } from "./types.ts";
@@ -22,13 +23,15 @@ const maxVerifiedSize = 2000;
 export function analysisJson(state: SolvedState, shown: AnalysisReport, source: object): Analysis {
   const { design } = state;
   const intervals = intervalReport(state);
+  const likely = runToEnd(likelyRanges(state, { shown }));
   return {
     ...withHandledBy(design, shown),
     warnings: allWarnings(source, shown),
     guesses: analyzeGuesses(state, shown),
+    questions: askQuestions(state, likely),
     trafficWarnings: reportTrafficWarnings(design),
     ...measurementsField(design),
-    likely: runToEnd(likelyRanges(state, { shown })),
+    likely,
     ...(intervals !== null && { intervals }),
     risks: withOfferedFixes(shown, offeredFixes(state, shown, maxVerifiedSize)).risks,
   };

@@ -1,4 +1,4 @@
-// The public API's likely ranges. This file ships in the type declarations with result-types.ts.
+// The public API's likely ranges and questions. This file ships in the type declarations with result-types.ts.
 
 export interface LikelyRanges {
   /** Max throughput in req/s. */
@@ -41,3 +41,31 @@ export interface LikelyRanges {
 
 /** The 10th and 90th percentiles, widened to include the central value. Null if there is no range. */
 export type LikelyRange = readonly [low: number, high: number] | null;
+
+export interface Question {
+  /** The same for as long as the decision is open. */
+  readonly id: string;
+  readonly type: "mix" | "journey" | "split" | "share" | "batch" | "hit-ratio" | "type" | "behavior" | "capacity";
+  /** `question` and each `label` are display text, which can change between versions. */
+  readonly question: string;
+  /** IDs of the components and connections that it's about. */
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+  /** Two to four answers. The assumed one comes first. */
+  readonly answers: readonly {
+    readonly label: string;
+    readonly isAssumed: boolean;
+    /** Text syntax that states the answer. Pass it to `edit`. */
+    readonly text: string;
+    /** From the formulas, without refinement by simulation. */
+    readonly result: {
+      readonly passed: boolean;
+      readonly maxThroughputPerSecond: number | null;
+      readonly monthlyCost: number | null;
+      /** Up to three connections whose traffic differs most between the answers. */
+      readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+    };
+  }[];
+  /** Text syntax for another value, with placeholders such as `<percent>`. */
+  readonly template: string;
+}

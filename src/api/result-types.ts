@@ -1,6 +1,6 @@
 // The results of the package's public API. This file ships in the type declarations with likely-types.ts.
 
-import type { LikelyRanges } from "./likely-types.ts";
+import type { LikelyRanges, Question } from "./likely-types.ts";
 
 export interface Analysis {
   readonly format: "plimsoll-analysis";
@@ -36,6 +36,8 @@ export interface Analysis {
   /** In US dollars. Null if no component has a price. */
   readonly cost: { readonly monthlyTotal: number | null; readonly isLowerBound: boolean };
   readonly likely: LikelyRanges;
+  /** Up to three open decisions that could change the results, most important first. */
+  readonly questions: readonly Question[];
   readonly journeys: readonly AnalysedJourney[];
   readonly nodes: readonly AnalysedPart[];
   readonly edges: readonly { readonly id: string; readonly callsPerSecond: number; readonly bytesPerSecond: number }[];

@@ -1,3 +1,4 @@
+import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { measurementsField } from "#src/api/prepare.ts";
 import { solvedStateOf } from "#src/api/solved-state.ts";
 import { formatTextTable } from "#src/api/text-layout.ts";
@@ -33,7 +34,8 @@ import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
 import { describeGuessedRoutes, withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
-import { descending } from "#src/core/util/collections.ts";
+import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
+import { descending, runToEnd } from "#src/core/util/collections.ts";
 import { formatCount, formatMultiple, inSentence } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { exitCodes, InvalidInputError } from "./cli-errors.ts";
@@ -148,11 +150,12 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
       `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
   );
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
+  const likely = runToEnd(likelyRanges(state, { shown: report }));
   const budget = formatBudgetStatus(design, report);
   lines.push(
     `${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`,
     ...formatBill(state, report, showAll),
-    ...formatUncertaintyLines(state, report, showAll),
+    ...formatUncertaintyLines(state, report, likely, showAll),
     "",
   );
   lines.push(
@@ -212,6 +215,8 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
     lines.push("", shards.caption, ...formatTextTable(...formatShardTable(shards)));
   const warnings = formatTrafficWarnings(design);
   if (warnings.length > 0) lines.push("", ...warnings);
+  const questions = formatQuestions(design, askQuestions(state, likely), "To answer one, add its text to the design.");
+  if (questions.length > 0) lines.push("", ...questions);
   const guesses = formatGuesses(
     analyzeGuesses(state, report),
     showAll ? Number.POSITIVE_INFINITY : maxGuessRows,

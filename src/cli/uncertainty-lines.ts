@@ -1,14 +1,17 @@
 import { formatSlo } from "#src/core/metrics/format-verdict.ts";
 import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metrics/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 
 /** Lists the likely ranges, the input to measure next, and the SLOs that could go either way. */
-export function formatUncertaintyLines(state: SolvedState, shown: AnalysisReport, showAll: boolean): readonly string[] {
-  const likely = runToEnd(likelyRanges(state, { shown }));
+export function formatUncertaintyLines(
+  state: SolvedState,
+  shown: AnalysisReport,
+  likely: LikelyRanges,
+  showAll: boolean,
+): readonly string[] {
   return [
     ...formatLikelyLines(state.design, shown, likely, { calibrator: "plimsoll calibrate", withAllInputs: showAll }),
     ...shown.verdict.slos.flatMap((slo) => {

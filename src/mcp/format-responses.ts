@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { askQuestions, formatQuestions } from "#src/api/ask-questions.ts";
 import { throwInvalidValue, unwrapOrThrow } from "#src/api/design-error.ts";
 import { findByName } from "#src/api/find-by-name.ts";
 import { prepareWithScenario } from "#src/api/prepare.ts";
@@ -127,9 +128,11 @@ export function formatAnalysisResponse(
   const guesses = analyzeGuesses(state, report);
   const howToList = `Pass ${isDetailed ? '"allRisks" too' : '"detail": "parts"'} to list them.`;
   const machines = describeAssumedMachines(design, report);
-  // The assumptions get the remaining space, in whole entries.
+  const questions = askQuestions(state, likely);
+  const asked = formatQuestions(design, questions, 'To answer one, pass its "text" to edit_design.');
+  // The questions and assumptions get the remaining space, in whole entries.
   const lines = [isDetailed ? Number.POSITIVE_INFINITY : 10, 5, 3, 2, 1]
-    .map((rows) => [...results, ...formatGuesses(guesses, rows, howToList), ...machines])
+    .map((rows) => [...results, ...asked, ...formatGuesses(guesses, rows, howToList), ...machines])
     .find((all) => all.join("\n").length <= maxChars) ?? [...results, `Assumptions are omitted. ${howToList}`];
   const data = {
     passed: report.verdict.passed,
@@ -143,6 +146,7 @@ export function formatAnalysisResponse(
       fix: fix?.title ?? null,
     })),
     warnings: allWarnings(design, report),
+    questions,
     monthlyCost: report.cost.monthlyTotal,
     isCostLowerBound: report.cost.isLowerBound,
     likely: isDetailed ? likely : { ...likely, journeys: undefined, inputs: likely.inputs.slice(0, 1) },

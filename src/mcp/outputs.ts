@@ -54,6 +54,10 @@ export const analysisOutputs = {
     title: field("string", "The problem"),
     fix: field(["string", "null"], "Title of the verified fix"),
   }),
+  questions: {
+    type: "array",
+    description: 'Open decisions that could change the results. Pass an answer\'s "text" to edit_design.',
+  },
   warnings: strings("Ignored input and limits of the model"),
 };
 

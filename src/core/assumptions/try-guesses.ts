@@ -3,7 +3,7 @@ import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import type { Design, ScenarioEffect, Settings } from "#src/core/design/document.ts";
 import { type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
-import { descending, indexById, maxBy } from "#src/core/util/collections.ts";
+import { descending, getOrCreate, indexById, maxBy } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant, type VariantBase, VariantBudget } from "#src/core/what-if/variant.ts";
@@ -78,16 +78,46 @@ function evaluateDecision(base: VariantBase, decision: Decision | null, load: nu
 const workBudget = 1200;
 const maxTrials = 40;
 
+/** @param scale multiplies the work that a large design gets */
+export function trialBudget({ design, analysis, report }: SolvedState, max: number, scale = 1): VariantBudget {
+  const size = Math.max(design.nodes.size + design.edges.size, analysis.compiled.model.calls.length);
+  return new VariantBudget(report.isUnsolved === true ? 0 : Math.min(max, (scale * workBudget) / size));
+}
+
+export interface GuessTrials {
+  readonly guess: Guess;
+  /** The alternatives that the budget covered. */
+  readonly variants: Variant[];
+}
+
+interface Trials {
+  readonly changes: VerdictChanges;
+  /** Only for the guesses about a client's mix or a component's type or behavior, which questions reuse. */
+  readonly trials: readonly GuessTrials[];
+}
+
+const trialsByState = new WeakMap<SolvedState, Trials>();
+
+export function tryGuesses(state: SolvedState): Trials {
+  return getOrCreate(trialsByState, state, () => runTrials(state));
+}
+
 /** Finds the guesses whose alternatives change whether the design is overloaded or meets its SLOs. */
 export function findVerdictChanges(state: SolvedState): VerdictChanges {
-  const { design, analysis, report } = state;
+  return tryGuesses(state).changes;
+}
+
+function runTrials(state: SolvedState): Trials {
+  const { design, report } = state;
   // Traits change no metric.
   const guesses = sortByRisk(
     listGuesses(design, report).filter(({ type }) => !isTraitGuess(type)),
     state,
   );
-  const size = Math.max(design.nodes.size + design.edges.size, analysis.compiled.model.calls.length);
-  const budget = new VariantBudget(report.isUnsolved === true ? 0 : Math.min(maxTrials, workBudget / size));
+  const budget = trialBudget(state, maxTrials);
+  const trials = guesses
+    .filter(({ type }) => !["connection", "targets", "product"].includes(type))
+    .map((guess): GuessTrials => ({ guess, variants: [] }));
   const changes: Record<string, boolean> = {};
   // The first alternative is the most likely to add load, so try it for every guess before trying any second
   // alternative.
@@ -95,14 +125,15 @@ export function findVerdictChanges(state: SolvedState): VerdictChanges {
     for (const guess of guesses.filter((pending) => !(guessId(pending) in changes))) {
       const alternative = guess.alternatives[index];
       if (alternative !== undefined) {
-        if (!budget.take()) return changes;
+        if (!budget.take()) return { changes, trials };
         const trial = evaluateDecision(state, { ...guess, values: alternative.values }, report.load);
+        if (trial !== null) trials.find((each) => each.guess === guess)?.variants.push(trial);
         if (trial !== null && hasDifferentVerdict(state, trial)) changes[guessId(guess)] = true;
       }
       if (index + 1 >= guess.alternatives.length) changes[guessId(guess)] ??= false;
     }
   }
-  return changes;
+  return { changes, trials };
 }
 
 /**

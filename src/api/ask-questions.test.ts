@@ -1,0 +1,126 @@
+import { describe, expect, it } from "vitest";
+import type { Design } from "#src/core/design/document.ts";
+import { callRates } from "#tests/support/call-rates.ts";
+import { answer, expectAnswersHold, questionsOf } from "#tests/support/questions.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { analyze, readDesign } from "./api.ts";
+import { formatQuestions } from "./ask-questions.ts";
+
+const asked = (text: string): readonly string[] => questionsOf(sketchFrom(text)).map(({ question }) => question);
+
+describe("answers", () => {
+  it.each([
+    [
+      "mix",
+      "users 1000/s -> api -> postgres: always\napi -> stripe: on write",
+      "How many requests from Users are writes?",
+    ],
+    ["share", "users reads 1000/s -> api -> postgres, elasticsearch", "How often does API call Elasticsearch?"],
+    [
+      "share",
+      "users reads 3000/s -> api -> redis, postgres",
+      "Does a hit in Redis save the call from API to PostgreSQL?",
+    ],
+    ["hit-ratio", "users reads 3000/s -> cloudfront -> s3", "What is the hit ratio of CloudFront?"],
+    [
+      "batch",
+      "sensors writes 900/s -> kafka -> worker -> clickhouse",
+      "How many records does Worker send to ClickHouse per call?",
+    ],
+    [
+      "split",
+      "users reads 900/s -> api gateway -> menu service, cart service, tax service",
+      "How does API gateway split its requests?",
+    ],
+    [
+      "journey",
+      "app -> api gateway -> menu service, cart service\njourney Lunch: reads 900/s\njourney Dinner: reads 500/s",
+      "Which service handles Lunch?",
+    ],
+    ["type", "users reads 900/s -> api -> frobnicator: always", "What type of component is Frobnicator?"],
+  ])("settle a %s question with the predicted result: %s", (type, text, question) => {
+    const [sketch = "", ...journeys] = text.split("\njourney ");
+    const design = sketchFrom(sketch);
+    const named = journeys.map((line) => {
+      const [name = "", rate = ""] = line.split(": reads ");
+      return [name, { id: name, name, source: "app", ratePerSecond: Number.parseInt(rate, 10), guessed: {} }] as const;
+    });
+    const questions = expectAnswersHold(named.length === 0 ? design : { ...design, journeys: new Map(named) });
+    expect(questions).toContainEqual(expect.objectContaining({ type, question }));
+  });
+
+  it("settle a question about the bottleneck's default capacity", () => {
+    const [first] = expectAnswersHold(sketchFrom("users reads 5000/s -> api x4 -> postgres: always"), true);
+    expect(first).toMatchObject({ type: "capacity", nodes: ["api"] });
+    expect(new Set(first?.answers.map(({ result }) => result.passed)).size).toBe(2);
+  }, 60_000);
+
+  it.each([
+    ['Say "hi"', "a -> b: 10%"],
+    ["Twin", "twin"],
+    ["api", "users"],
+    ["{ # ; }", "!?"],
+    ["Two\nlines", "It is a long sentence that ends with a period."],
+  ])("apply to components named %j and %j", (caller, callee) => {
+    const design = sketchFrom("users reads 1000/s -> api (service) -> postgres: always\napi -> index (search index)");
+    const names: Readonly<Record<string, string>> = { api: caller, index: callee };
+    const nodes = new Map([...design.nodes].map(([id, node]) => [id, { ...node, name: names[id] ?? node.id }]));
+    expect(expectAnswersHold({ ...design, nodes }).map(({ nodes: ids }) => ids)).toContainEqual(["api", "index"]);
+  });
+
+  it("keep every other route if the mix is answered", () => {
+    const design = sketchFrom(`shoppers 1000/s -> api gateway -> shop service -> postgres
+      shop service -> stripe: on write
+      couriers writes 200/s -> nginx -> scan service -> dynamodb`);
+    const mix = questionsOf(design).find(({ type }) => type === "mix");
+    const routed = (each: Design) => Object.entries(callRates(each)).filter(([id]) => !id.includes("stripe"));
+    expect(mix?.answers).toHaveLength(3);
+    for (const { text } of mix?.answers ?? []) expect(routed(answer(design, text))).toEqual(routed(design));
+  });
+
+  it("include a template for another value", () => {
+    const design = sketchFrom("users reads 1000/s -> api -> postgres, elasticsearch");
+    const [{ template = "" } = {}] = questionsOf(design);
+    expect(callRates(answer(design, template.replace("<percent>", "37")))["api-to-elasticsearch"]).toBe(370);
+  });
+});
+
+describe("ranking", () => {
+  const sketch = (adminRate: number): string => `users reads 1000/s -> api -> postgres, elasticsearch
+    admins reads ${adminRate}/s -> report service x2 -> mysql, s3`;
+
+  it("puts the main flow before a smaller one", () => {
+    expect(asked(sketch(150)).slice(0, 2)).toEqual([
+      "How often does API call Elasticsearch?",
+      "How often does Report service call Amazon S3?",
+    ]);
+  });
+
+  it("omits a decision that moves less than 20%", () => {
+    expect(asked(sketch(1)).join()).not.toContain("Report service");
+  });
+
+  it("puts guessed traffic before a default capacity", () => {
+    const design = sketchFrom("users reads 5000/s -> api x4 -> postgres: always\napi -> elasticsearch x40");
+    expect(questionsOf(design, true).map(({ type }) => type)).toEqual(["share", "capacity"]);
+  }, 60_000);
+
+  it("asks nothing about a fully stated design", () => {
+    const stated = `users reads 900/s writes 100/s -> api (service) x4 500 rps each
+      api -> redis 90% hit rate, postgres 5000 rps each: on miss
+      api -> stripe: on write 10%`;
+    expect(questionsOf(sketchFrom(stated), true)).toEqual([]);
+  }, 60_000);
+});
+
+it("is part of the library's analysis, and prints one line per answer", () => {
+  const text = "users reads 1000/s -> api -> postgres: always\napi -> elasticsearch";
+  const { questions } = analyze(readDesign(text));
+  expect(formatQuestions(sketchFrom(text), questions, "Answer them.").slice(1, 4)).toEqual([
+    '  How often does API call Elasticsearch? Answer: "API" -> "Elasticsearch": <percent>%',
+    expect.stringMatching(
+      /^ {4}Every request \(assumed\): passes, max [\d,]+\sreq\/s, \$[\d,]+\/month, .* 1,000\sreq\/s$/,
+    ),
+    expect.stringMatching(/^ {4}10% of requests: .* 100\sreq\/s$/),
+  ]);
+}, 60_000);

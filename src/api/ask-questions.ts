@@ -1,0 +1,42 @@
+import { findQuestions } from "#src/core/assumptions/questions/find-questions.ts";
+import type { Design } from "#src/core/design/document.ts";
+import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
+import { formatMoney, formatRateOf } from "#src/core/util/format.ts";
+import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { edgeName } from "#src/core/what-if/format-effect.ts";
+import { writeStatement } from "#src/io/write-statement.ts";
+import { DesignError } from "./design-error.ts";
+import { editDesign } from "./edit-design.ts";
+import type { Question } from "./types.ts";
+
+export function askQuestions(state: SolvedState, { inputs }: Pick<LikelyRanges, "inputs">): readonly Question[] {
+  return findQuestions(state, inputs, {
+    write: (statement, isTemplate) => writeStatement(state.design, statement, isTemplate),
+    apply(text) {
+      try {
+        return editDesign(state.design, { text }).design;
+      } catch (error) {
+        if (error instanceof DesignError) return null;
+        throw error;
+      }
+    },
+  });
+}
+
+/** Formats questions as plain text for the CLI and the MCP server. */
+export function formatQuestions(design: Design, questions: readonly Question[], howToAnswer: string): string[] {
+  const lines = questions.flatMap(({ question, answers, template }) => [
+    `  ${question} Answer: ${template}`,
+    ...answers.map(({ label, isAssumed, result: { passed, maxThroughputPerSecond, monthlyCost, traffic } }) => {
+      const metrics = [
+        passed ? "passes" : "fails",
+        maxThroughputPerSecond !== null && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
+        monthlyCost !== null && `${formatMoney(monthlyCost, { digits: 2 })}/month`,
+        traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,
+      ];
+      return `    ${label}${isAssumed ? " (assumed)" : ""}: ${metrics.filter(Boolean).join(", ")}`;
+    }),
+  ]);
+  return lines.length === 0 ? [] : [`Questions that could change these results. ${howToAnswer}`, ...lines];
+}

@@ -1,0 +1,121 @@
+import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
+import type { Settings } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
+import { nodeName } from "#src/core/design/names.ts";
+import type { RankedInput } from "#src/core/results/likely-ranges.ts";
+import { withReplicaLoads } from "#src/core/results/loads-report.ts";
+import { maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { capitalize, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { findSingleRate } from "../rate-guesses.ts";
+import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
+import type { ImpactEstimator } from "./impact.ts";
+import type { Candidate, Option } from "./question.ts";
+
+/** Lists the open decisions about each client's mix and each component's type and settings. */
+export function componentCandidates(
+  state: SolvedState,
+  estimator: ImpactEstimator,
+  inputs: readonly RankedInput[],
+): readonly Candidate[] {
+  return [
+    ...tryGuesses(state).trials.flatMap((trials) => guessCandidate(state, estimator, trials) ?? []),
+    ...state.analysis.compiled.resolved.nodes.flatMap((node) => hitRatioCandidate(state, estimator, node) ?? []),
+    ...inputs.flatMap((input) => capacityCandidate(state, input) ?? []),
+  ];
+}
+
+function aboutNode(type: Candidate["type"], node: string): Pick<Candidate, "id" | "type" | "nodes" | "edges"> {
+  return { id: `${type}:${node}`, type, nodes: [node], edges: [] };
+}
+
+function settingsOption(node: string, label: string, values: Settings): Option {
+  return { label: capitalize(label), statement: { type: "settings", node, values } };
+}
+
+function guessCandidate(
+  { design }: SolvedState,
+  estimator: ImpactEstimator,
+  { guess, variants }: GuessTrials,
+): Candidate | null {
+  const { type, record, question, values, alternatives } = guess;
+  if ("hitRatio" in values) return null;
+  const impact = Math.max(0, ...variants.map((variant) => estimator.ofVariant(variant)));
+  const rate = type === "rate" ? findSingleRate(design, record) : undefined;
+  if (rate === undefined) {
+    const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));
+    const about = aboutNode(type === "type" ? type : "behavior", record);
+    return { ...about, ...(type !== "type" && { id: `${type}:${record}` }), question, options, doubt: 0.1, impact };
+  }
+  const { journey, writeJourney, total } = rate;
+  const assumed = writeJourney ? (writeJourney.ratePerSecond ?? 0) / total : Number(journey.operation === "write");
+  const shares = writeJourney ? [assumed, 0.01, 0.5] : [assumed, 0.1, 0.5];
+  const options = shares.map((share): Option => {
+    const writes = roundToDigits(total * share, 12);
+    return {
+      label: share === 0 ? "None" : share === 1 ? "All" : formatPercent(share),
+      statement: { type: "rates", node: journey.source, reads: roundToDigits(total - writes, 12), writes },
+    };
+  });
+  // The trials are all reads and all writes, which move about twice as much as these answers.
+  return {
+    ...aboutNode("mix", journey.source),
+    question,
+    options,
+    doubt: writeJourney ? 0.7 : 0.2,
+    impact: impact * 0.6,
+  };
+}
+
+function hitRatioCandidate(
+  { design, report }: SolvedState,
+  estimator: ImpactEstimator,
+  { node: { id }, kind, settings, cache }: ResolvedNode,
+): Candidate | null {
+  const [node, assumed] = [design.nodes.get(id), settings["hitRatio"]];
+  const isOpen = node?.guessed !== undefined && !("hitRatio" in userSettings(node)) && cache?.computed == null;
+  if (!isOpen || kind.role !== "cache" || typeof assumed !== "number") return null;
+  const misses = report.edges.filter(
+    (edge) => edge.condition === `miss of ${id}` || design.edges.get(edge.id)?.source === id,
+  );
+  const missed = sumBy(misses, ({ callsPerSecond }) => callsPerSecond);
+  const requests = itemById(report.nodes, id)?.arrivalsPerSecond ?? 0;
+  const isCdn = kind.id === "cdn";
+  // A proxy caches only if the user says so.
+  if (missed === 0 || (assumed === 0 && !isCdn)) return null;
+  const ratios = unique([assumed, ...(isCdn ? [0] : []), 0.5, 0.95, 0.8]).slice(0, 3);
+  const impactAt = (ratio: number): number =>
+    estimator.ofRates(
+      misses.map((edge) => [edge.id, edge.callsPerSecond * Math.max(0, 1 + (requests * (assumed - ratio)) / missed)]),
+    );
+  return {
+    ...aboutNode("hit-ratio", id),
+    edges: misses.map((edge) => edge.id),
+    question: `What is the hit ratio of ${nodeName(design, id)}?`,
+    options: ratios.map((hitRatio) => settingsOption(id, formatPercent(hitRatio), { hitRatio })),
+    doubt: isCdn ? 0.6 : 0.4,
+    impact: Math.max(...ratios.map(impactAt)),
+  };
+}
+
+/** Asks only about the busiest component that isn't auto-sized. The likely ranges list the others. */
+function capacityCandidate({ design, report }: SolvedState, input: RankedInput): Candidate | null {
+  const { id, setting, basis, value, range } = input;
+  const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed !== undefined;
+  const node = maxBy(withReplicaLoads(report.nodes), (each) => (each.autoSized ? -1 : each.demandUtilization));
+  if (!isOpen || node?.id !== id || node.autoSized) return null;
+  const [low, high] = range;
+  const isClose = node.demandUtilization * value > low && node.demandUtilization * value < high;
+  return {
+    ...aboutNode("capacity", id),
+    question: `How many requests can one instance of ${nodeName(design, id)} handle?`,
+    options: [value, roundToDigits(low, 2), roundToDigits(high, 2)].map((capacityPerSecond) =>
+      settingsOption(id, formatRateOf(capacityPerSecond), { capacityPerSecond }),
+    ),
+    // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
+    doubt: isClose ? 0.4 : 0.15,
+    impact: isClose ? 1 : 1 - low / value,
+  };
+}

@@ -1,0 +1,103 @@
+import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import type { RankedInput } from "#src/core/results/likely-ranges.ts";
+import { descending } from "#src/core/util/collections.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
+import { trialBudget } from "../try-guesses.ts";
+import { callCandidates } from "./call-candidates.ts";
+import { componentCandidates } from "./component-candidates.ts";
+import { ImpactEstimator, impactOf, type Outlook, trafficMoves } from "./impact.ts";
+import type { AnswerSyntax, Candidate, Question } from "./question.ts";
+
+const maxQuestions = 3;
+const minImpact = 0.2;
+/** Allows for the rounded values in an assumed answer. */
+const maxAssumedImpact = 0.02;
+/** Enough for three questions with four answers each, and two that turn out not to matter. */
+const maxVariants = 20;
+const maxTrafficRows = 3;
+
+/**
+ * Finds the open decisions that matter most, with the result of each answer. Candidates are ranked by estimates, and
+ * only the best are solved. Each answer is solved from its text, so applying the text gives that result.
+ * @param inputs the most uncertain inputs, from the likely ranges
+ */
+export function findQuestions(
+  state: SolvedState,
+  inputs: readonly RankedInput[],
+  syntax: AnswerSyntax,
+): readonly Question[] {
+  const budget = trialBudget(state, maxVariants, 2);
+  if (budget.remaining < 2 || state.report.journeys.every(({ offeredPerSecond }) => offeredPerSecond === 0)) return [];
+  const estimator = new ImpactEstimator(state);
+  const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
+    .filter(({ impact, options }) => impact >= minImpact && options.length > 1)
+    .sort(descending(priorityOf));
+  const found: (Candidate & { readonly solved: Question })[] = [];
+  for (const candidate of candidates) {
+    if (found.length === maxQuestions || !budget.take(candidate.options.length)) break;
+    const result = solveCandidate(state, estimator, syntax, candidate);
+    if (result !== null && result.impact >= minImpact) found.push({ ...candidate, ...result });
+  }
+  return found.sort(descending(priorityOf)).map(({ solved }) => solved);
+}
+
+function priorityOf({ doubt, impact }: Candidate): number {
+  return doubt * impact;
+}
+
+function outlookOf(report: AnalysisReport): Outlook {
+  const rates = new Map(report.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
+  return { passed: report.verdict.passed, limit: maxThroughputOf(report), cost: report.cost.monthlyTotal, rates };
+}
+
+/** Returns null if text can't state the assumed answer without changing the results. */
+function solveCandidate(
+  state: SolvedState,
+  estimator: ImpactEstimator,
+  syntax: AnswerSyntax,
+  { options, doubt: _doubt, impact: _impact, ...about }: Candidate,
+): { readonly solved: Question; readonly impact: number } | null {
+  const base = outlookOf(state.report);
+  const answers: { label: string; text: string; outlook: Outlook }[] = [];
+  let template = "";
+  for (const { label, statement } of options) {
+    const text = syntax.write(statement, false);
+    const design = syntax.apply(text);
+    const variant = design && evaluateVariant(state, { design }, state.report.load);
+    const isAssumed = answers.length === 0;
+    if (isAssumed && (variant === null || estimator.ofVariant(variant) > maxAssumedImpact)) return null;
+    if (variant !== null) answers.push({ label, text, outlook: isAssumed ? base : solveInFull(variant) });
+    template = syntax.write(statement, true);
+  }
+  const edges = answers
+    .flatMap(({ outlook }) => [...trafficMoves(state, base.rates, outlook.rates)])
+    .filter(([, move]) => move > maxAssumedImpact)
+    .sort(descending(([id, move]) => move + Number(about.edges.includes(id))));
+  const shown = [...new Map(edges).keys()].slice(0, maxTrafficRows);
+  return {
+    impact: Math.max(...answers.map(({ outlook }) => impactOf(state, base, outlook))),
+    solved: {
+      ...about,
+      answers: answers.map(({ label, text, outlook: { passed, limit, cost, rates } }, index) => ({
+        label,
+        isAssumed: index === 0,
+        text,
+        result: {
+          passed,
+          maxThroughputPerSecond: limit,
+          monthlyCost: cost,
+          traffic: shown.map((edge) => ({ edge, callsPerSecond: rates.get(edge) ?? 0 })),
+        },
+      })),
+      template,
+    },
+  };
+}
+
+function solveInFull({ analysis, report }: Variant): Outlook {
+  // A variant's report has the max throughput only if the search for it has finished.
+  analysis.loadLimit();
+  return outlookOf(report());
+}

@@ -1,0 +1,62 @@
+import type { Design, Settings } from "#src/core/design/document.ts";
+
+export interface StatedCall {
+  readonly target: string;
+  readonly condition?: string;
+  readonly share?: number;
+  readonly batch?: number;
+}
+
+/** The fact that an answer states. Components, journeys, and targets are IDs. */
+export type Statement =
+  | { readonly type: "rates"; readonly node: string; readonly reads: number; readonly writes: number }
+  | { readonly type: "settings"; readonly node: string; readonly values: Settings }
+  /** With `journey`, the calls are that journey's route. */
+  | { readonly type: "calls"; readonly node: string; readonly calls: readonly StatedCall[]; readonly journey?: string };
+
+/** The text syntax, which the core can't import. */
+export interface AnswerSyntax {
+  /** A template has placeholders such as `<percent>` in place of the values. */
+  write(statement: Statement, isTemplate: boolean): string;
+  /** Returns the design after the edit, or null if the text doesn't apply. */
+  apply(text: string): Design | null;
+}
+
+export interface AnswerResult {
+  readonly passed: boolean;
+  readonly maxThroughputPerSecond: number | null;
+  readonly monthlyCost: number | null;
+  /** The connections that the question moves most. They're the same for all of its answers. */
+  readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+}
+
+export interface Question {
+  readonly id: string;
+  readonly type: "mix" | "journey" | "split" | "share" | "batch" | "hit-ratio" | "type" | "behavior" | "capacity";
+  readonly question: string;
+  /** `nodes` and `edges` are the IDs to highlight. */
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+  readonly answers: readonly {
+    readonly label: string;
+    readonly isAssumed: boolean;
+    readonly text: string;
+    readonly result: AnswerResult;
+  }[];
+  readonly template: string;
+}
+
+export interface Option {
+  readonly label: string;
+  readonly statement: Statement;
+}
+
+/** A decision that the design leaves open, before any answer is solved. */
+export interface Candidate extends Omit<Question, "answers" | "template"> {
+  /** The assumed answer comes first. The last one is the pattern for the template. */
+  readonly options: readonly Option[];
+  /** A rough chance that the assumed answer is wrong. It only orders the questions. */
+  readonly doubt: number;
+  /** An estimate of the largest `impactOf` an answer. */
+  readonly impact: number;
+}

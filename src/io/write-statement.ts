@@ -1,0 +1,48 @@
+import type { StatedCall, Statement } from "#src/core/assumptions/questions/question.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { quoteText } from "./text-syntax/quoted-text.ts";
+import { formatDecimal, formatPercent } from "./text-syntax/write-amounts.ts";
+
+/** Writes an answer to a question as an edit of the design. A template has placeholders in place of the values. */
+export function writeStatement(design: Design, statement: Statement, isTemplate: boolean): string {
+  const blank = (placeholder: string, text: string): string => (isTemplate ? `<${placeholder}>` : text);
+  const subject = mention(design, statement.node);
+  if (statement.type === "rates") {
+    const rates = (["reads", "writes"] as const).flatMap((key) =>
+      statement[key] === 0 ? [] : `${key} ${blank(key, formatDecimal(statement[key]))}/s`,
+    );
+    return [subject, ...rates].join(" ");
+  }
+  if (statement.type === "settings") {
+    const facts = Object.entries(statement.values).map(([key, value]) => {
+      if (key === "kind") return blank("type", String(value));
+      if (key === "hitRatio") return `${blank("percent", formatPercent(Number(value)).slice(0, -1))}% hit rate`;
+      return `${key}: ${blank("value", String(value))}`;
+    });
+    return `${subject} (${facts.join(", ")})`;
+  }
+  const { journey, calls } = statement;
+  const writeCall = ({ target, condition, share, batch }: StatedCall): string => {
+    const options = [
+      condition && (condition === "always" ? condition : `on ${condition}`),
+      share !== undefined && `${blank("percent", formatPercent(share).slice(0, -1))}%`,
+      batch && `batch ${blank("size", String(batch))}`,
+    ].filter(Boolean);
+    const callee = mention(design, target);
+    return options.length === 0 ? blank("service", callee) : `${callee}: ${options.join(" ")}`;
+  };
+  const chain = `${subject} -> ${calls.map(writeCall).join(", ")}`;
+  return journey === undefined ? chain : `journey ${quoteText(journeyName(design, journey))} { ${chain} }`;
+}
+
+/** Quotes a component's name, or its ID if the name wouldn't identify it. In an edit, an ID takes precedence. */
+function mention(design: Design, id: string): string {
+  const name = nodeName(design, id);
+  const key = normalizeForSearch(name);
+  const isAmbiguous = [...design.nodes.keys()].some(
+    (other) => other !== id && (other === name || normalizeForSearch(nodeName(design, other)) === key),
+  );
+  return quoteText(isAmbiguous || key === "" ? id : name);
+}
