@@ -2,6 +2,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { snoozeMs } from "#src/editor/session/backup-reminder.ts";
+import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type { DesignStorage } from "#src/editor/session/ports.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { createStorageHealth } from "#src/editor/session/storage-health.ts";
@@ -104,7 +105,8 @@ export async function saveOpenDesigns(): Promise<boolean> {
   await openDesigns.closing;
   const sessions = liveSessions();
   await Promise.all(sessions.map((session) => session.flush()));
-  return sessions.every(({ store }) => !["failed", "unsaved", "saving"].includes(store.getState().saveState.state));
+  const states = sessions.map(({ store }) => store.getState().saveState);
+  return !states.some((each) => hasEditsAtRisk(each) || ["unsaved", "saving"].includes(each.state));
 }
 
 function liveSessions(): readonly Session[] {
@@ -133,8 +135,7 @@ export function flushWhenHidden(): void {
   window.addEventListener("pagehide", leave);
   window.addEventListener("beforeunload", (event) => {
     leave();
-    const hasFailedSave = liveSessions().some((session) => session.store.getState().saveState.state === "failed");
     // Prompt only if edits would be lost, because unnecessary prompts train users to ignore them.
-    if (hasFailedSave) event.preventDefault();
+    if (liveSessions().some(({ store }) => hasEditsAtRisk(store.getState().saveState))) event.preventDefault();
   });
 }

@@ -4,6 +4,7 @@ import { startSimulationWorker } from "#src/app/workers/start-simulation-worker.
 import type { Design } from "#src/core/design/document.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { createSession } from "#src/editor/session/create-session.ts";
+import { hasEditsAtRisk } from "#src/editor/session/has-edits-at-risk.ts";
 import type { AnalysisEngine, StorageError } from "#src/editor/session/ports.ts";
 import { selectFeaturedJourney } from "#src/editor/shared/journeys/journey-actions.ts";
 import { loadMetricsVisibility, saveMetricsVisibility } from "#src/editor/storage/metrics-visibility-storage.ts";
@@ -123,7 +124,7 @@ async function endSession(opened: OpenDesign, engine: AnalysisEngine): Promise<v
   const { session } = opened;
   await session.flush();
   const { designId, saveState } = session.store.getState();
-  if (saveState.state === "failed" || saveState.state === "unsaved") {
+  if (hasEditsAtRisk(saveState) || saveState.state === "unsaved") {
     openDesigns.parked.set(designId, opened);
     return;
   }

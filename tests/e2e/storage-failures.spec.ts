@@ -158,8 +158,8 @@ test("if a newer app version upgrades the database, the last edit is saved and t
 
   await page.goto("about:blank");
   await page.goto(url);
-  await expect(designName(page)).toHaveValue("Written just before");
-  await renameDesign(page, "Not from this version");
+  // The edit that couldn't be saved reopens from its recovery note, and stays out of the newer database.
+  await expect(designName(page)).toHaveValue("Too late");
   await expect(page.getByRole("status").filter({ hasText: "Read-only" })).toBeVisible();
   expect((await storedDesigns(newer)).map((design) => design.text)).toEqual([text]);
 });

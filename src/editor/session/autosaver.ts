@@ -40,7 +40,9 @@ export interface SaverOptions {
   readonly onStateChange: (state: SaveState) => void;
   /** Called if the design was saved as a new record, because the original had a conflict or no longer existed. */
   readonly onMoved: (designId: string, reason: "conflict" | "vanished", name: string) => void;
-  /** Called with the stored design if another tab might have changed it while this session was read-only. */
+  /** Called if this tab is read-only and its last edits had a conflict, so they were saved as a separate design. */
+  readonly onCopied: (name: string) => void;
+  /** Called with the stored design if another tab changed it. */
   readonly onReloaded: (design: Design) => void;
 }
 
@@ -53,8 +55,6 @@ export interface Saver {
   /** Marks the design as unsaved and saves it again. Call this if the browser might have lost its storage. */
   forceSave(): void;
   isReadOnly(): boolean;
-  /** Reloads the design that another tab saved. Does nothing if this tab is the writer or has unsaved edits. */
-  refresh(): Promise<void>;
   takeOver(): Promise<void>;
   close(): Promise<void>;
 }
@@ -64,7 +64,8 @@ const lockLostMessage = "Another tab took over editing this design. Take over to
 
 /**
  * Autosaves the open design. The state is "saved" only after the transaction with the current revision commits. If a
- * save fails, the edits stay in memory and the save is retried.
+ * save fails, the edits stay in memory and the save is retried. A tab that loses the lock accepts no more edits, but
+ * still saves the ones that it accepted.
  */
 export function createSaver(options: SaverOptions): Saver {
   const { storage, clock } = options;
@@ -73,8 +74,13 @@ export function createSaver(options: SaverOptions): Saver {
   const openedRevision = options.current().revision;
   let savedRevision = options.isStored && options.unsaved === undefined ? openedRevision : Number.NaN;
   let lockHandle: LockHandle | null = null;
-  let readOnlyReason: string | null = null;
-  let dueAtMs: number | null = null;
+  let readOnly: { readonly message: string; readonly canTakeOver: boolean } | null = null;
+  /** The error message of the last save, if it failed. */
+  let failure = options.unsaved?.message ?? null;
+  let savedAtMs = clock.nowMs();
+  let commitCount = 0;
+  /** Set from becoming read-only until this tab takes over and saves an edit. Another tab can save until then. */
+  let stopWatching: (() => void) | null = null;
   let firstChangeMs: number | null = null;
   let timer: ReturnType<typeof setTimeout> | null = null;
   let runningSave: Promise<void> | null = null;
@@ -91,6 +97,20 @@ export function createSaver(options: SaverOptions): Saver {
 
   const isDirty = () => options.current().revision !== savedRevision;
 
+  /** Derives the state instead of tracking it, so a save that ends late can't hide a takeover. */
+  function currentState(): SaveState {
+    if (readOnly !== null) {
+      const hasUnsavedEdits = readOnly.canTakeOver && isDirty();
+      const warning = hasUnsavedEdits && failure !== null ? ` Your latest edits aren't saved. ${failure}` : "";
+      return { ...readOnly, state: "read-only", message: readOnly.message + warning, hasUnsavedEdits };
+    }
+    if (!isDirty()) return { state: "saved", atMs: savedAtMs };
+    if (failure !== null) return { state: "failed", message: failure };
+    return { state: runningSave === null ? "unsaved" : "saving" };
+  }
+
+  const reportState = () => options.onStateChange(currentState());
+
   function schedule(delayMs: number): void {
     if (timer !== null) clearTimeout(timer);
     timer = setTimeout(() => {
@@ -102,30 +122,34 @@ export function createSaver(options: SaverOptions): Saver {
   function cancelTimer(): void {
     if (timer !== null) clearTimeout(timer);
     timer = null;
-    dueAtMs = null;
     firstChangeMs = null;
   }
 
   function becomeReadOnly(message: string, canTakeOver = true): void {
-    readOnlyReason = message;
-    cancelTimer();
-    options.onStateChange({ state: "read-only", message, canTakeOver });
+    readOnly = { message, canTakeOver };
+    if (!closed) stopWatching ??= storage.watch(() => void refresh());
+    reportState();
   }
 
   function adoptLock(newHandle: LockHandle): void {
     lockHandle = newHandle;
-    readOnlyReason = null;
+    readOnly = null;
     void newHandle.lost.then(() => {
       if (lockHandle !== newHandle || closed) return;
       lockHandle = null;
       becomeReadOnly(lockLostMessage);
+      void saveUntilClean();
     });
   }
 
   async function saveAsNewRecord(reason: "conflict" | "vanished", design: Design): Promise<StorageError | null> {
     const name = reason === "conflict" ? `${design.name} (conflicted copy)` : design.name;
-    const created = await storage.create({ ...design, name }, isStored ? undefined : designId);
+    const created = await storage.create({ ...design, name }, isStored && readOnly === null ? undefined : designId);
     if (!created.ok) return created.problem;
+    if (reason === "conflict" && readOnly !== null) {
+      options.onCopied(name);
+      return null;
+    }
     lockHandle?.release();
     lockHandle = null;
     designId = created.value.id;
@@ -140,11 +164,11 @@ export function createSaver(options: SaverOptions): Saver {
 
   async function saveOnce(): Promise<void> {
     const { design, revision } = options.current();
-    options.onStateChange({ state: "saving" });
+    reportState();
     startedRevision = Math.max(startedRevision, storedRevision + 1);
     const lossCountBefore = storageLossCount;
     const fieldEdit = options.getFieldEdit();
-    const goesOn = fieldEdit !== null && fieldEdit === savedFieldEdit;
+    const goesOn = readOnly === null && fieldEdit !== null && fieldEdit === savedFieldEdit;
     const extras = { ...options.extras(), ...(goesOn && { replacesPreviousVersion: goesOn }) };
     const saved = await storage.save(designId, design, storedRevision, extras);
     let error = saved.ok ? null : saved.problem;
@@ -152,14 +176,26 @@ export function createSaver(options: SaverOptions): Saver {
     else if (error?.code === "not-found") error = await saveAsNewRecord("vanished", design);
     if (saved.ok) storedRevision = Math.max(storedRevision, saved.value.revision);
     savedFieldEdit = saved.ok ? fieldEdit : null;
-    if (error !== null) {
-      handleSaveError(error);
-      return;
-    }
-    retryMs = firstRetryMs;
+    if (error === null) markSaved(revision, lossCountBefore);
+    else handleSaveError(error);
+  }
+
+  function markSaved(revision: number, lossCountBefore: number): void {
+    // Another tab might have saved the same inherited edits, and then its later edits can follow them.
+    if (readOnly === null && !Number.isNaN(savedRevision)) unwatch();
     // If the browser lost its storage during the save, treat this revision as unsaved.
     savedRevision = storageLossCount === lossCountBefore ? revision : Number.NaN;
-    options.onStateChange(isDirty() ? { state: "unsaved" } : { state: "saved", atMs: clock.nowMs() });
+    savedAtMs = clock.nowMs();
+    failure = null;
+    retryMs = firstRetryMs;
+    commitCount += 1;
+    reportState();
+    if (stopWatching !== null) void refresh();
+  }
+
+  function unwatch(): void {
+    stopWatching?.();
+    stopWatching = null;
   }
 
   function handleSaveError(error: StorageError): void {
@@ -167,7 +203,8 @@ export function createSaver(options: SaverOptions): Saver {
       becomeReadOnly(error.message, false);
       return;
     }
-    options.onStateChange({ state: "failed", message: error.message });
+    failure = error.message;
+    reportState();
     if (!closed) schedule(retryMs);
     retryMs = Math.min(retryMs * 2, maxRetryMs);
   }
@@ -177,7 +214,7 @@ export function createSaver(options: SaverOptions): Saver {
     cancelTimer();
     runningSave ??= (async () => {
       await ready;
-      while (isDirty() && readOnlyReason === null) {
+      while (isDirty()) {
         const before = savedRevision;
         if (unloadSave !== null) {
           await unloadSave;
@@ -196,15 +233,18 @@ export function createSaver(options: SaverOptions): Saver {
 
   function saveBeforeUnload(): void {
     const { design, revision } = options.current();
-    if (!isDirty() || readOnlyReason !== null || closed || revision === unloadSaveRevision) return;
+    if (!isDirty() || closed || revision === unloadSaveRevision) return;
     const extras = { ...options.extras(), baseRevision: storedRevision };
-    if (lockHandle === null || !isStored) {
-      const noteRevision = isStored ? Math.max(startedRevision, storedRevision) + 1 : 1;
-      storage.writeRecoveryNote(designId, design, noteRevision, extras);
+    const nextRevision = isStored ? Math.max(startedRevision, storedRevision) + 1 : 1;
+    const canWrite = lockHandle !== null && isStored;
+    // The unload write detects a conflict only at its own revision. If it would skip one, it could overwrite another
+    // tab's save, so prefer a recovery note.
+    const needsNote = !canWrite || startedRevision > storedRevision;
+    if ((needsNote && storage.writeRecoveryNote(designId, design, nextRevision, extras)) || !canWrite) {
       void saveUntilClean();
       return;
     }
-    startedRevision = Math.max(startedRevision, storedRevision) + 1;
+    startedRevision = nextRevision;
     unloadSaveRevision = revision;
     const lossCountBefore = storageLossCount;
     savedFieldEdit = null;
@@ -212,10 +252,9 @@ export function createSaver(options: SaverOptions): Saver {
       .saveBeforeUnload(designId, design, startedRevision, extras)
       .then((saved) => {
         // If this save fails and the page stays open, the next regular save retries it.
-        if (!saved.ok || storageLossCount !== lossCountBefore) return;
+        if (!saved.ok) return;
         storedRevision = Math.max(storedRevision, saved.value.revision);
-        savedRevision = revision;
-        options.onStateChange(isDirty() ? { state: "unsaved" } : { state: "saved", atMs: clock.nowMs() });
+        markSaved(revision, lossCountBefore);
       })
       .catch(() => {})
       .finally(() => {
@@ -234,6 +273,7 @@ export function createSaver(options: SaverOptions): Saver {
       else {
         // The tab that holds the lock will save the pending edits, so treat them as saved and become read-only.
         if (options.unsaved !== undefined) savedRevision = openedRevision;
+        failure = null;
         becomeReadOnly(lockedMessage);
       }
     })
@@ -243,78 +283,83 @@ export function createSaver(options: SaverOptions): Saver {
   options.unsaved?.claim();
   if (isDirty()) schedule(0);
 
-  function applyLoaded({ design, summary }: LoadedDesign): void {
-    storedRevision = summary.revision;
-    startedRevision = storedRevision;
-    options.onReloaded(design);
-    savedRevision = options.current().revision;
+  /** Loads again if this tab saved during the load, because the result might be older than that save. */
+  async function loadLatest(): ReturnType<DesignStorage["load"]> {
+    const before = commitCount;
+    const loaded = await storage.load(designId);
+    return commitCount === before ? loaded : loadLatest();
+  }
+
+  /** Shows another tab's edits. If this tab has unsaved edits too, its next save detects the conflict instead. */
+  function applyLoaded({ design, summary, unsaved }: LoadedDesign): void {
+    const inheritsEdits =
+      unsaved !== undefined &&
+      readOnly === null &&
+      (!isDirty() || isEmpty(diffDesigns(design, options.current().design)));
+    if (inheritsEdits || (!isDirty() && summary.revision !== storedRevision)) {
+      storedRevision = summary.revision;
+      startedRevision = storedRevision;
+      options.onReloaded(design);
+      cancelTimer();
+      savedRevision = options.current().revision;
+    }
+    savedAtMs = summary.savedAtMs;
+    if (inheritsEdits) {
+      unsaved.claim();
+      savedRevision = Number.NaN;
+      handleSaveError({ code: "unavailable", message: unsaved.message });
+    }
+    reportState();
+  }
+
+  async function refresh(): Promise<void> {
+    if (isDirty() || closed) return;
+    const loaded = await loadLatest();
+    if (loaded.ok && !closed) applyLoaded(loaded.value);
   }
 
   return {
     scheduleSave() {
-      if (readOnlyReason !== null || closed) return;
+      if (readOnly !== null || closed) return;
       const nowMs = clock.nowMs();
-      if (runningSave === null) options.onStateChange({ state: "unsaved" });
+      reportState();
       firstChangeMs ??= nowMs;
-      const latestMs = firstChangeMs + maxWaitMs;
-      dueAtMs = Math.min(nowMs + debounceMs, latestMs);
       // Clamp the delay, so that setting the clock back can't postpone the save.
-      schedule(clamp(dueAtMs - nowMs, 0, debounceMs));
+      schedule(clamp(firstChangeMs + maxWaitMs - nowMs, 0, debounceMs));
     },
     async flush() {
       // Save up to twice, because a save that was already running might not include the newest edits.
       await saveUntilClean();
-      if (isDirty() && readOnlyReason === null && !closed && timer === null) await saveUntilClean();
+      if (isDirty() && !closed && timer === null) await saveUntilClean();
     },
     saveBeforeUnload,
     forceSave() {
       storageLossCount += 1;
-      if (readOnlyReason !== null || closed) return;
+      if ((readOnly !== null && !isDirty()) || closed) return;
       savedRevision = Number.NaN;
-      options.onStateChange({ state: "unsaved" });
+      reportState();
       schedule(0);
     },
-    isReadOnly: () => readOnlyReason !== null,
-    async refresh() {
-      if (readOnlyReason === null || isDirty() || closed) return;
-      const loaded = await storage.load(designId);
-      if (!loaded.ok || readOnlyReason === null || isDirty() || closed) return;
-      if (loaded.value.summary.revision !== storedRevision) applyLoaded(loaded.value);
-    },
+    isReadOnly: () => readOnly !== null,
     async takeOver() {
-      await ready;
+      await saveUntilClean();
       if (lockHandle !== null) return;
       const acquired = await options.lock.acquire(designId, true);
       if (acquired === null) return;
-      const loaded = await storage.load(designId);
+      const loaded = await loadLatest();
       if (!loaded.ok) {
         acquired.release();
         // Don't offer another takeover, because loading would fail the same way. The user must reload the page.
         becomeReadOnly(loaded.problem.message, false);
         return;
       }
-      const unsavedEdits = isDirty();
       adoptLock(acquired);
-      const { design, unsaved } = loaded.value;
-      if (unsaved !== undefined && (!unsavedEdits || isEmpty(diffDesigns(design, options.current().design)))) {
-        unsaved.claim();
-        applyLoaded(loaded.value);
-        savedRevision = Number.NaN;
-        handleSaveError({ code: "unavailable", message: unsaved.message });
-      } else if (loaded.value.summary.revision === storedRevision) {
-        options.onStateChange(unsavedEdits ? { state: "unsaved" } : { state: "saved", atMs: clock.nowMs() });
-        if (unsavedEdits) schedule(0);
-      } else if (unsavedEdits) {
-        // Both tabs changed the design. The scheduled save detects the conflict and keeps both versions.
-        schedule(0);
-      } else {
-        applyLoaded(loaded.value);
-        options.onStateChange({ state: "saved", atMs: loaded.value.summary.savedAtMs });
-      }
+      applyLoaded(loaded.value);
     },
     async close() {
       await saveUntilClean();
       closed = true;
+      unwatch();
       cancelTimer();
       lockHandle?.release();
       lockHandle = null;

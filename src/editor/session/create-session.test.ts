@@ -5,6 +5,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, node, openSession, type TestLock } from "#tests/support/editor/session.ts";
+import { hasEditsAtRisk } from "./has-edits-at-risk.ts";
 
 beforeEach(() => {
   vi.useFakeTimers({ now: 1_700_000_000_000 });
@@ -287,6 +288,34 @@ describe("saving", () => {
     lock.lose();
     await vi.advanceTimersByTimeAsync(0);
     expect(state().saveState.state).toBe("read-only");
+  });
+
+  test("a tab that loses the lock warns while its save fails, and then saves a conflicted copy", async () => {
+    const lock: TestLock = { held: false, lose: () => {} };
+    const { session, storage, state } = openSession(designWith(), lock);
+    await vi.advanceTimersByTimeAsync(0);
+    storage.writeError = { code: "quota", message: "Storage is full." };
+    rename(session, "mine");
+    lock.lose();
+    await vi.advanceTimersByTimeAsync(0);
+    const message = expect.stringMatching(/took over.*edits aren't saved\. Storage is full\.$/);
+    expect(state().saveState).toMatchObject({ state: "read-only", message });
+    expect(hasEditsAtRisk(state().saveState)).toBe(true);
+    storage.writeError = null;
+    storage.stored = { design: emptyDesign("theirs"), revision: 2 };
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(storage.created.map((design) => design.name)).toEqual(["mine (conflicted copy)"]);
+    expect(state().notice?.text).toContain('saved as "mine (conflicted copy)"');
+    expect(state()).toMatchObject({ designId: "d", saveState: { state: "read-only" } });
+    expect(hasEditsAtRisk(state().saveState)).toBe(false);
+  });
+
+  test("a field draft in a read-only tab isn't saved", async () => {
+    const { session, storage } = openSession(designWith(), { held: true, lose: () => {} });
+    await vi.advanceTimersByTimeAsync(0);
+    session.setDraft("name", { text: "x", over: "", reason: "" });
+    await session.flush();
+    expect(storage.saves).toEqual([]);
   });
 });
 

@@ -28,7 +28,6 @@ export function createSession(options: SessionOptions): Session {
   const listeners = new Set<ChangeListener>();
   const restoredEditing = parseEditingState(options.follows === undefined ? options.editing : null);
   let noticeCount = 0;
-  let closed = false;
 
   const store = createStore<SessionState>(() => ({
     designId: options.designId,
@@ -85,33 +84,24 @@ export function createSession(options: SessionOptions): Session {
             const by = edits.steps().done.at(-1)?.mergeKey ?? null;
             return by !== null && "fieldEdit" in by ? by.fieldEdit : null;
           },
-          onStateChange(saveState) {
-            setState({ saveState });
-            syncStorageWatcher();
-          },
+          onStateChange: (saveState) => setState({ saveState }),
           onMoved(designId, reason, name) {
             setState({ designId });
             if (reason === "conflict") {
               change({ ...getState().design, name }, "load");
-              notify("problem", `Another tab saved a different version. Your edits were saved as "${name}".`);
+              notifyOfCopy(name);
             } else if (options.savedAtMs === null) {
               notify("info", "This design is now saved in this browser.");
             } else {
               notify("info", "This design was missing from browser storage and has been saved again.");
             }
           },
+          onCopied: notifyOfCopy,
           onReloaded: (design) => change(withCurrentProducts(design), "load"),
         });
 
-  /** Set while this tab is read-only and reloads whatever another tab saves. */
-  let stopWatchingStorage: (() => void) | null = null;
-
-  function syncStorageWatcher(): void {
-    if (options.follows !== undefined) return;
-    const isReadOnly = getState().saveState.state === "read-only" && !closed;
-    if (isReadOnly === (stopWatchingStorage !== null)) return;
-    stopWatchingStorage?.();
-    stopWatchingStorage = isReadOnly ? options.storage.watch(() => void saver.refresh()) : null;
+  function notifyOfCopy(name: string): void {
+    notify("problem", `Another tab saved a different version. Your edits were saved as "${name}".`);
   }
 
   const analysis = createAnalysisController(store, engine);
@@ -223,7 +213,8 @@ export function createSession(options: SessionOptions): Session {
       const drafts = new Map(getState().drafts);
       drafts.delete(key);
       if (draft !== null) drafts.set(key, draft);
-      setState(({ revision }) => ({ drafts, revision: revision + 1 }));
+      // A new revision would make a read-only tab save.
+      setState(({ revision }) => ({ drafts, revision: saver.isReadOnly() ? revision : revision + 1 }));
       saver.scheduleSave();
     },
     applyRemoteChange(incoming, message) {
@@ -289,8 +280,6 @@ export function createSession(options: SessionOptions): Session {
     async close() {
       stopLayout();
       await saver.close();
-      closed = true;
-      syncStorageWatcher();
       analysis.close();
       backgroundAnalyses.stopAll();
       simulations.stop();

@@ -135,10 +135,10 @@ export interface DesignStorage {
     extras?: SaveExtras,
   ): Promise<Result<DesignSummary, StorageError>>;
   /**
-   * Synchronously records the edits of a page that unloads before it gets the writer lock, or of a design that has no
-   * record yet (revision 1). The next load recovers them.
+   * Synchronously records the edits of a page that unloads without saving, or of a design that has no record yet
+   * (revision 1). The next load recovers them. Returns false if they couldn't be recorded.
    */
-  writeRecoveryNote(id: string, design: Design, revision: number, extras?: SaveExtras): void;
+  writeRecoveryNote(id: string, design: Design, revision: number, extras?: SaveExtras): boolean;
   /** Returns the editing state that was saved with the current revision, or null if there is none. */
   loadEditingState(id: string): Promise<Result<string | null, StorageError>>;
   /**

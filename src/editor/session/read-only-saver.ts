@@ -8,7 +8,6 @@ export const readOnlySaver: Saver = {
   saveBeforeUnload: () => {},
   forceSave: () => {},
   isReadOnly: () => true,
-  refresh: async () => {},
   takeOver: async () => {},
   close: async () => {},
 };

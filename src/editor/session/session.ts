@@ -58,6 +58,8 @@ export type SaveState =
       readonly message: string;
       readonly canTakeOver?: boolean;
       readonly isFollowing?: true;
+      /** True while a tab that lost the lock is still saving its last edits. */
+      readonly hasUnsavedEdits?: boolean;
     };
 
 /**

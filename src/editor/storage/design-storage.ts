@@ -293,7 +293,7 @@ export function createDesignStorage(options: DesignStorageOptions): DesignDataba
     load,
     save,
     saveBeforeUnload: saveLeaving,
-    writeRecoveryNote: () => {},
+    writeRecoveryNote: () => false,
     rename(id, name, since) {
       const renamed = (record: DesignRecord): StorageResult<DesignRecord> => {
         const design = parseDesignRecord(record, kinds);

@@ -49,7 +49,7 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
   const pendingSaves = new Set<{ readonly id: string; readonly design: Design }>();
   const pendingLoads = new Map<string, Loaded>();
 
-  function writeNote(id: string, design: Design, revision: number, extras: SaveExtras = {}): void {
+  function writeNote(id: string, design: Design, revision: number, extras: SaveExtras = {}): boolean {
     const { editing, baseRevision = revision - 1 } = extras;
     const text = serializeForStorage(design);
     const pending = [...pendingSaves]
@@ -69,11 +69,12 @@ export function withRecoveryNotes(storage: DesignStorage, options: RecoveryNotes
         : [{ ...noteWith(storedImages.filterUnstored(id, collectImages(design, extras))), editing }, plain];
     const slots = slotsOf(id);
     const previous = slots.latest();
-    if (previous !== null && !isSameNote(previous, claimed.get(id)) && !slots.markDiverged(previous)) return;
+    if (previous !== null && !isSameNote(previous, claimed.get(id)) && !slots.markDiverged(previous)) return false;
     const written = candidates.find((note) => JSON.stringify(note).length <= maxNoteLength && slots.setLatest(note));
-    if (written === undefined) return;
+    if (written === undefined) return false;
     claimed.set(id, written);
     if (baseRevision === 0) neverSaved.add({ id, name: design.name });
+    return true;
   }
 
   /**

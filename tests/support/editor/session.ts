@@ -87,6 +87,7 @@ class MemoryStorage {
           : succeed({ design: this.stored.design, summary: this.summary(id) }),
       writeRecoveryNote: (_, design) => {
         this.notes.push(design.name);
+        return true;
       },
       saveBeforeUnload: async (id, design, revision, extras) => {
         this.stored = { design, revision };
@@ -176,13 +177,13 @@ export interface TestLock {
   lose: () => void;
 }
 
-const createFakeEngines = () => ({
+export const createFakeEngines = () => ({
   engine: new RecordingEngine(),
   backgroundAnalysisEngine: new RecordingBackgroundEngine(),
   simulator: new RecordingSimulator(),
 });
 
-const baseOptions = {
+export const baseOptions = {
   designId: "d",
   revision: 1,
   kinds: testKinds,
