@@ -91,7 +91,7 @@ describe("a typed chain with a rate", () => {
     test.each([
       ["router", atRouter],
       ["service", atService],
-    ])("is its client's path from a shared %s, and doesn't reroute the others", (_place, cases) => {
+    ])("is its client's path from a shared %s, and doesn't reroute the others", (_shared, cases) => {
       forAll(
         cases,
         ({ sketch, client, path }) => {

@@ -91,7 +91,7 @@ export const sketches: fc.Arbitrary<Sketch> = fc.record({
   queue: optional(queues),
 });
 
-/** Sketches whose clients all state their reads and writes. */
+/** Sketches whose clients all have typed reads and writes. */
 export const sketchesWithMix: fc.Arbitrary<Sketch> = sketches.map((sketch) => ({
   ...sketch,
   clients: sketch.clients.map((client) => ({ ...client, writes: client.writes ?? client.total / 4 })),
@@ -115,7 +115,7 @@ export function without(sketch: Sketch, target: string): Sketch {
   return { ...sketch, calls: sketch.calls.filter((call) => call.target !== target) };
 }
 
-/** Returns the stated rates. `writes` counts only clients that state their mix. */
+/** Returns the typed rates. `writes` counts only clients with a typed mix. */
 export function ratesOf({ clients }: Pick<Sketch, "clients">): Readonly<Record<"total" | "reads" | "writes", number>> {
   const total = clients.reduce((sum, client) => sum + client.total, 0);
   const writes = clients.reduce((sum, client) => sum + (client.writes ?? 0), 0);

@@ -68,7 +68,7 @@ describe("a percentage on a call", () => {
     });
   });
 
-  test("is a share of the matching requests if a condition is stated", () => {
+  test("is a share of the matching requests if a condition is set", () => {
     const conditions = fc.constantFrom(["always", "total"], ["on read", "reads"], ["on write", "writes"]);
     const cases = fc.tuple(sketchesWithMix, generate.calls, conditions, generate.percentages);
     forAll(cases, ([sketch, call, [condition, matching], percent]) => {
@@ -163,7 +163,7 @@ describe("a named product or framework", () => {
   });
 });
 
-describe("a stated latency", () => {
+describe("a typed latency", () => {
   const latencies = fc.constantFrom(150, 5, 40, 299, 300, 900);
 
   test("doesn't change a machine's size", () => {
@@ -191,7 +191,7 @@ describe("a stated latency", () => {
   });
 });
 
-test("a stated value that can't take effect gets a warning on its line", () => {
+test("a typed value that can't take effect gets a warning on its line", () => {
   const amounts = oneOf("90% hit rate", "(12 partitions)", "(500 RCU)", "50 GB max WAL");
   forAll(fc.tuple(sketches, amounts), ([sketch, amount]) => {
     const lines = [...linesOf(sketch), `${sketch.service} ${amount}`];
@@ -203,7 +203,7 @@ test("a stated value that can't take effect gets a warning on its line", () => {
 describe("stronger evidence wins:", () => {
   const writerNames = ["devices", "sensors", "producers", "iot devices", "uploaders", "trackers", "publishers"];
 
-  test("a stated type over a name", () => {
+  test("a typed type over a name", () => {
     const types = oneOf("service", "worker", "cache", "queue", "object-storage");
     const names = oneOf("orders db", "edge proxy", "session cache", "email worker", "customers", "event stream");
     forAll(fc.tuple(sketches, names, types), ([sketch, name, type]) => {
@@ -212,7 +212,7 @@ describe("stronger evidence wins:", () => {
     });
   });
 
-  test("a stated mix over a client's name", () => {
+  test("a typed mix over a client's name", () => {
     const clients = generate.clientsNamed("viewers", "readers", ...writerNames).filter(({ writes }) => writes !== null);
     forAll(fc.tuple(sketches, clients), ([sketch, client]) => {
       const text = linesOf({ ...sketch, clients: [client] }).join("\n");
@@ -296,7 +296,7 @@ describe("a guess removes traffic only with evidence:", () => {
     });
   });
 
-  test("a CDN with a stated hit rate serves that share of the reads", () => {
+  test("a CDN with a typed hit rate serves that share of the reads", () => {
     forAll(fc.tuple(sketchesWithMix, generate.cdns, generate.hitRates), ([sketch, cdn, hitRate]) => {
       const lines = [...linesOf({ ...sketch, front: [cdn, ...sketch.front] }), `${cdn} ${hitRate}% hit rate`];
       const { total, reads } = ratesOf(sketch);
