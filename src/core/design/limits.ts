@@ -1,3 +1,5 @@
+import { formatCount } from "#src/core/util/format.ts";
+
 /** Limits that apply to every design, regardless of how it was created or imported. */
 export const limits = {
   /** Maximum file length, in UTF-16 code units. */
@@ -49,3 +51,8 @@ export const limits = {
   /** Maximum errors reported for one file. */
   problems: 50,
 } as const;
+
+/** Returns the error for an input that a limit would cut short. */
+export function overLimit(limit: number, pluralNoun: string): { code: "too-large"; message: string; expected: string } {
+  return { code: "too-large", message: `There are too many ${pluralNoun}.`, expected: `at most ${formatCount(limit)}` };
+}

@@ -6,7 +6,7 @@ import { collapseLargeDesign } from "#src/core/design/collapse/set-collapsed.ts"
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { limits } from "#src/core/design/limits.ts";
+import { limits, overLimit } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -30,7 +30,6 @@ import { matchComponents } from "./match-components.ts";
 import { realRequestsOf } from "./merge-journeys.ts";
 import { baseName } from "./paths.ts";
 import { reviewGuesses } from "./review-guesses.ts";
-import { overLimit } from "./size-limits.ts";
 
 export interface BuiltImport {
   /** The new design, or the updated one. It's laid out. */

@@ -24,9 +24,3 @@ export const isIgnoredFolder = (name: string, parentName: string): boolean =>
 /** A configuration file that a Compose service can mount. */
 export const configFile =
   /(?:\.(?:co?nf|cfg|config|ya?ml|toml|properties|ini|vcl|template|alloy)|Caddyfile|gunicorn[\w.-]{0,20}\.py|(?:puma|unicorn)\.rb|server\.xml|ecosystem\.config\.c?js)$/;
-
-/** Returns the error for an input that a limit would cut short. */
-export function overLimit(limit: number, pluralNoun: string): Pick<Problem, "code" | "message" | "expected"> {
-  const message = `There are too many ${pluralNoun}.`;
-  return { code: "too-large", message, expected: `at most ${formatCount(limit)}` };
-}
