@@ -222,7 +222,8 @@ describe("stronger evidence wins:", () => {
   });
 
   test("a declared image over a name", () => {
-    const images = oneOf("postgres", "redis", "rabbitmq", "mongo", "elasticsearch");
+    // Each has one role. A name can choose among the roles of a product such as Redis.
+    const images = oneOf("postgres", "memcached", "rabbitmq", "mongo", "elasticsearch");
     forAll(fc.tuple(images, oneOf("cache", "queue", "worker", "proxy", "frontend", "db")), ([image, name]) => {
       const kindOf = (key: string) => readDesign(`services:\n  ${key}:\n    image: ${image}`).nodes?.[0]?.kind;
       expect(kindOf(name)).toBeDefined();
