@@ -57,7 +57,7 @@ function createWriter({ title, needs = "", write }: Format): Writer {
 
 const writers: Readonly<Record<string, Writer>> = {
   ".json": (design) => printDesignFile(withStoredProducts(design)),
-  ".txt": (design) => writeTextSyntax(design, { isExplicit: true }),
+  ".txt": (design) => writeTextSyntax(design),
   ...Object.fromEntries(formats.map((format) => [`.${format.extension.split(".").at(-1)}`, createWriter(format)])),
   ".svg": (design, options, { renderImage }) => renderImage(design, ".svg", options),
   ".png": (design, options, { renderImage }) => renderImage(design, ".png", options),

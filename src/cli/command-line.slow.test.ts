@@ -259,9 +259,9 @@ describe("output files", () => {
     writeFileSync(inFolder("board.line.txt"), `\ufeff${lines.replace("\n", "\r\n")}`);
     expect(plimsoll("convert", "board.line.txt", "board.json").status).toBe(0);
     expect(JSON.parse(readFileSync(inFolder("board.json"), "utf8"))).toMatchObject({ name: "board" });
-    expect(plimsoll("convert", "board.json", "-", "--to", "txt").stdout).toBe(
-      "Fans (client) reads 1k/s -> API (service) x4 -> PostgreSQL (relational database)\n",
-    );
+    expect(plimsoll("convert", "board.json", "-", "--to", "txt").stdout).toContain("API (x4) [guess name: service]");
+    writeFileSync(inFolder("chat.json"), plimsoll("templates", "chat").stdout);
+    expect(plimsoll("convert", "chat.json", "chat.line.txt").stderr).toContain("leaves out 1 what-if scenario");
     expect(plimsoll("convert", "board.json", "-", "--to", "mmd").stdout).toContain("n0 --> n1");
     writeFileSync(inFolder("slip.line.txt"), "api ->\npg");
     expect(plimsoll("convert", "slip.line.txt", "-").stderr).toMatch(

@@ -1,12 +1,13 @@
 import { exportDesign, exportExtensions, sequenceExtensions } from "#src/api/export-design.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import type { TableName } from "#src/io/formats/formats.ts";
+import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
 import { InvalidInputError } from "./cli-errors.ts";
 import type { ImportFlags } from "./import-options.ts";
 import { withDesign } from "./read-design.ts";
 import { writePdf } from "./render/pdf.ts";
 import { renderImage } from "./render-command.ts";
-import { STDIO_PATH } from "./standard-streams.ts";
+import { printToStderr, STDIO_PATH } from "./standard-streams.ts";
 import { requireExtension, writeOutput } from "./write-output.ts";
 
 interface ConvertOptions extends ImportFlags {
@@ -33,9 +34,11 @@ export async function convert(
     ]);
   writeOutput(
     output,
-    await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, (design) =>
-      exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf }),
-    ),
+    await withDesign(input, { ...flags, all: true, asStored: extension === ".json" }, (design) => {
+      const omissions = extension === ".txt" ? describeOmissions(design) : null;
+      if (omissions !== null) printToStderr(`${input}: ${omissions}`);
+      return exportDesign(design, extension, definedFields({ table, journey }), { renderImage, writePdf });
+    }),
     force,
   );
 }

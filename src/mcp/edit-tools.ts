@@ -18,7 +18,7 @@ export function describeDesign(design: Design): ToolResponse {
     const items = namedItems(table, noun).map(({ id, name }) => `${name} = ${id}`);
     return items.length === 0 ? [] : `${noun} IDs: ${items.join("; ")}`;
   });
-  return { lines: [`Design: ${design.name}`, "", writeTextSyntax(design, { isExplicit: true }), ...ids], data: {} };
+  return { lines: [`Design: ${design.name}`, "", writeTextSyntax(design, { isBrief: true }), ...ids], data: {} };
 }
 
 /** Never awaits, so that concurrent calls can't interleave between reading the file and writing it. */

@@ -4,6 +4,7 @@ import { exportDesign, sequenceExtensions } from "#src/api/export-design.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { packDesign } from "#src/io/share-link/link.ts";
 import { sharedHash } from "#src/io/share-link/shared-hash.ts";
+import { describeOmissions } from "#src/io/text-syntax/write-text-syntax.ts";
 import { checkExportable, pathWithin, writeWithBackup } from "./file-access.ts";
 import { maxResponseChars, type ToolArguments, type ToolContext, type ToolResponse } from "./tool.ts";
 
@@ -17,13 +18,14 @@ export async function exportOrView(design: Design, args: ToolArguments, context:
     throwInvalidValue("format", `doesn't match the extension of "out"`, "only one of them");
   if (args.journey !== undefined && !sequenceExtensions.includes(extension))
     throwInvalidValue("journey", `doesn't apply to ${extension}`, sequenceExtensions.join(", "));
+  const omissions = (extension === ".txt" && describeOmissions(design)) || [];
   if (target !== undefined) {
     if (file !== undefined && target.path === pathWithin(context.folder, "file", file).path)
       throwInvalidValue("out", "is the file to export", "another path");
     checkExportable(target, overwrite);
     const content = await exportDesign(design, extension, args, context);
     const { lines, ...data } = writeWithBackup(target, content, () => checkExportable(target, overwrite), context);
-    return { lines: [`Saved ${out}.`, ...lines], data: { ...data, out } };
+    return { lines: [`Saved ${out}.`, ...lines].concat(omissions), data: { ...data, out } };
   }
   if (format === "pdf") throwInvalidValue("out", "is required for a PDF", 'a path, or the format "md"');
   const isLink = format === "link";
@@ -36,5 +38,5 @@ export async function exportOrView(design: Design, args: ToolArguments, context:
   if (typeof content !== "string") return { lines, data: {}, png: content };
   if (content.length > maxResponseChars.complete)
     throwInvalidValue("format", "gives an export that's too long to return", 'a path in "out" instead');
-  return { lines, data: { content }, attachment: content };
+  return { lines: lines.concat(omissions), data: { content }, attachment: content };
 }

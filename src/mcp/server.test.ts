@@ -318,6 +318,12 @@ test("edit_design accepts the fix IDs that analyze_design lists", async () => {
   expect(JSON.stringify(await client.readResource({ uri: "plimsoll://syntax" }))).toContain("with a standby");
 });
 
+test("export_design names what a text export leaves out", async () => {
+  const withScenario = JSON.stringify({ format: "plimsoll", version: 1, scenarios: [{ id: "spike" }] });
+  const response = await callTool("export_design", { design: withScenario, out: "partial.txt" });
+  expect(response).toContain("leaves out 1 what-if scenario");
+});
+
 test("export_design overwrites only on request, and exports and backups stay in the folder", async () => {
   const exportTo = (out: string, overwrite = true) => callTool("export_design", { design, out, overwrite });
   mkdirSync(join(folder, "linked"));

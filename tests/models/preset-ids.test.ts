@@ -3,7 +3,6 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { searchComponents } from "#src/core/component-api/component-search.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { applyTextSyntax } from "#tests/support/io/text-syntax.ts";
 import released from "./released-presets.json" with { type: "json" };
 
@@ -49,11 +48,4 @@ test.each([
   ["zork (cache/memcache)", { warnings: ["Unknown preset “cache/memcache”."] }],
 ])("reads %j", (text, expected) => {
   expect(readNode(text)).toMatchObject(expected);
-});
-
-test.each([
-  ["zork (Sliding log of a second)", "Zork (rate-limiter/sliding-log)"],
-  ["orders (dynamodb)", "Orders (key-value-store/dynamodb-on-demand)"],
-])("a text export of %j names the preset by its ID", (typed, written) => {
-  expect(writeTextSyntax(applyTextSyntax(typed).design, { isExplicit: true })).toBe(`${written}\n`);
 });

@@ -13,7 +13,7 @@ import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/rea
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
-const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design, { isExplicit: true }));
+const reopen = (design: Design): Design => sketchFrom(writeTextSyntax(design));
 const latenciesOf = (design: Design) =>
   lowLoadReport(design).journeys.map(({ latencyMs }) =>
     Object.values(latencyMs).map((ms) => Number(ms).toPrecision(4)),

@@ -1,10 +1,9 @@
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
-import { contentOf } from "#tests/support/io/text-syntax.ts";
+import { modelOf } from "#tests/support/io/text-syntax.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 
 function open(text: string): Design {
@@ -13,33 +12,8 @@ function open(text: string): Design {
   return read.value;
 }
 
-const exportText = (design: Design): string => writeTextSyntax(design, { isExplicit: true });
-
-describe("a text export", () => {
-  test.each([
-    ["users 300/s -> api", "Users (client) reads 300/s -> API (service)"],
-    ["sensors 5/s -> kafka", "Sensors (client) writes 5/s -> Kafka (stream)"],
-    ["users 1M/day -> foo: on write", "Users (client) writes 1M/day -> Foo (service): on write"],
-    [
-      "users 1M/day -> api -> foo: on write",
-      "Users (client) reads 900k/day writes 100k/day -> API (service) -> Foo (service): on write",
-    ],
-    ['eu-west { "a, b" x2 }; api x2 5/s', 'eu-west (region) { "a, b" (service) x2 }\nAPI (service) x2 reads 5/s'],
-  ])("of %j has every type and operation", (typed, written) => {
-    expect(exportText(open(typed))).toBe(`${written}\n`);
-  });
-
-  const sketches = realisticDesigns.filter(({ fileName }) => fileName.endsWith(".txt"));
-
-  test.each(sketches)("of $id has the same traffic, with no guessed type or operation", ({ text }) => {
-    const design = open(text);
-    const again = open(exportText(design));
-    const settingsOf = ({ nodes, edges }: Design) =>
-      Object.fromEntries([...nodes, ...edges].map(([id, { settings }]) => [id, settings]));
-    expect([contentOf(again), settingsOf(again)]).toEqual([contentOf(design), settingsOf(design)]);
-    expect([...again.nodes.values()].filter((node) => isGuessed(node, "kind"))).toEqual([]);
-    expect([...again.journeys.values()].filter((journey) => isGuessed(journey, "operation"))).toEqual([]);
-  });
+test.each(realisticDesigns)("a text export of $id keeps its values and guesses", ({ open: original }) => {
+  expect(modelOf(open(writeTextSyntax(original())))).toEqual(modelOf(original()));
 });
 
 test.each([

@@ -3,9 +3,13 @@ import { expect } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import type { Annotation, Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
-import { normalizeForSearch } from "#src/core/util/search-match.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { openText } from "#src/io/text-syntax/open-text.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
-import { applyTextSyntax, contentOf } from "#tests/support/io/text-syntax.ts";
+import { applyTextSyntax, modelOf } from "#tests/support/io/text-syntax.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { withAdvancedSettings } from "./random-advanced-settings.ts";
+import { randomDesign } from "./random-designs.ts";
 import { randomQuickAddInput, randomSketchText } from "./random-text-syntax.ts";
 
 /** Realistic names, names that resemble syntax, and random strings. */
@@ -64,12 +68,8 @@ const choices = fc.record({
 
 type Choices = typeof choices extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** Designs that the text syntax can fully express. */
-const expressibleDesign: fc.Arbitrary<Design> = fc
-  .tuple(
-    fc.uniqueArray(name, { selector: normalizeForSearch, minLength: 1, maxLength: 12 }),
-    fc.array(choices, { minLength: 12, maxLength: 12 }),
-  )
+const oddlyNamedDesign: fc.Arbitrary<Design> = fc
+  .tuple(fc.array(name, { minLength: 1, maxLength: 12 }), fc.array(choices, { minLength: 12, maxLength: 12 }))
   .map(([names, generated]) => {
     const nodes = new Map<string, DesignNode>();
     const edges = new Map<string, DesignEdge>();
@@ -128,44 +128,54 @@ function edgeOf(
   };
 }
 
-/** Checks that exporting, parsing, and exporting again gives the same text for any input. */
-export function checkTypedLines(options: fc.Parameters<[string]>): void {
+/** Checks that a design and its text both survive an export and import. */
+function expectRoundTrip(design: Design): void {
+  const text = writeTextSyntax(design);
+  const again = sketchFrom(text);
+  expect(modelOf(again), text).toEqual(modelOf(design));
+  expect(writeTextSyntax(again)).toBe(text);
+}
+
+type Options = Pick<fc.Parameters, "seed" | "numRuns">;
+
+export function checkTypedLines(options: Options): void {
   fc.assert(
-    fc.property(randomQuickAddInput, (typed) => {
-      const once = writeTextSyntax(applyTextSyntax(typed).design);
-      expect(writeTextSyntax(applyTextSyntax(once).design)).toBe(once);
-    }),
+    fc.property(randomQuickAddInput, (typed) => expectRoundTrip(applyTextSyntax(typed).design)),
     options,
   );
 }
 
-/** Checks that an expressible design and its text both survive an export and import. */
-export function checkWrittenDesigns(options: fc.Parameters<[Design]>): void {
+export function checkWrittenDesigns(options: Options): void {
+  fc.assert(fc.property(oddlyNamedDesign, expectRoundTrip), options);
+}
+
+export function checkTypedSketches(options: Options): void {
   fc.assert(
-    fc.property(expressibleDesign, (design) => {
-      const text = writeTextSyntax(design);
-      const again = applyTextSyntax(text).design;
-      expect(contentOf(again)).toEqual(contentOf(design));
-      expect(writeTextSyntax(again)).toBe(text);
-    }),
+    fc.property(randomSketchText, (typed) => expectRoundTrip(applyTextSyntax(typed).design)),
     options,
   );
 }
 
-/**
- * Checks that export and import preserve explicit values, and that types and labels are inferred the same way again.
- */
-export function checkTypedSketches(options: fc.Parameters<[string]>): void {
-  const labeled = ({ edges }: Design): readonly string[] =>
-    [...edges.values()]
-      .map(({ source, target, name, literalName }) => `${source} ${target} ${name} ${literalName}`)
-      .sort();
-  fc.assert(
-    fc.property(randomSketchText, (typed) => {
-      const { design } = applyTextSyntax(typed);
-      const again = applyTextSyntax(writeTextSyntax(design)).design;
-      expect([contentOf(again), labeled(again)]).toEqual([contentOf(design), labeled(design)]);
-    }),
-    options,
-  );
+export function checkAdvancedDesigns(options: Options): void {
+  const property = fc.property(withAdvancedSettings(randomDesign), ({ file }) => {
+    const read = readDesignFile(file, kindDirectory);
+    if (!read.ok) throw new Error(read.problem[0]?.message);
+    expectRoundTrip(read.value);
+  });
+  fc.assert(property, options);
+}
+
+/** Checks that an export with random damage either opens or gives an error with a position. */
+export function checkDamagedExports(options: Options): void {
+  const edit = fc.tuple(fc.nat(), fc.nat(40), fc.constantFrom("", "\n", ...'"{}[],:#@\\'.split(""), " -> ", "- ", "9"));
+  const property = fc.property(randomSketchText, fc.array(edit, { maxLength: 3 }), (typed, edits) => {
+    const text = edits.reduce(
+      (each, [at, length, added]) => each.slice(0, at % each.length) + added + each.slice((at % each.length) + length),
+      writeTextSyntax(applyTextSyntax(typed).design),
+    );
+    const read = openText("a", text);
+    if (read.ok) expectRoundTrip(read.value);
+    else expect(read.problem, text).toMatchObject([{ line: expect.any(Number) }]);
+  });
+  fc.assert(property, options);
 }

@@ -5,7 +5,7 @@ import { type NodeSuggestion, suggestNextNodes } from "#src/editor/shared/compon
 import { quotedIfNeeded } from "#src/io/text-syntax/parse-text-syntax.ts";
 import type { TextRange } from "#src/io/text-syntax/parsed-text.ts";
 import type { TextPlan } from "#src/io/text-syntax/plan-text.ts";
-import { writeJourneyHeader } from "#src/io/text-syntax/write-journey-blocks.ts";
+import { writeJourneyHeader } from "#src/io/text-syntax/write-amounts.ts";
 
 export interface Suggestions {
   readonly at: TextRange;

@@ -171,7 +171,9 @@ export function createClipboard(options: ClipboardOptions): Clipboard {
     addFromText(parsedText, area) {
       const { design, selectedNodes: selected } = current();
       const maxNodes = limits.nodes;
-      const isWholeDesign = design.nodes.size + design.annotations.size === 0 && parsedText.nodes.length > 1;
+      const isWholeDesign =
+        design.nodes.size + design.annotations.size === 0 &&
+        (parsedText.nodes.length > 1 || parsedText.declarations !== undefined);
       const plan = planText(parsedText, { ...area, design, selected, maxNodes, isWholeDesign });
       if (plan.error !== null) notify("problem", `Can't paste as components: ${formatTextError(plan.error)}`);
       if (plan.isEmpty || plan.error !== null) return null;

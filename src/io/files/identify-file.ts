@@ -14,6 +14,7 @@ import type { SourceFile } from "../import/graph-reader.ts";
 import { baseName, isTerraformPath } from "../import/paths.ts";
 import { checkFileSize } from "../import/size-limits.ts";
 import { isGatlingBinary, isLoadTest } from "../load-tests/detect-load-test.ts";
+import { designHeader } from "../text-syntax/declarations/parse-declarations.ts";
 import { hasJourneyBlock, hasRate, isSketch } from "../text-syntax/detect-sketch.ts";
 import { openDetectedText, openText } from "../text-syntax/open-text.ts";
 import { designDescription } from "../text-syntax/parse-pasted-text.ts";
@@ -186,5 +187,6 @@ export function detectFormat(text: string, fileName = ""): ReadableFormat | null
 
 /** A design's notes can quote any other format. An Excalidraw export isn't a design file, although it embeds one. */
 function isDesignText(text: string): boolean {
+  if (designHeader.exec(text)?.index === 0) return true;
   return /^\s*\{/.test(text) && /"format"\s*:\s*"plimsoll"/.test(text) && !/"type"\s*:\s*"excalidraw/.test(text);
 }

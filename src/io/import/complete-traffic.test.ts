@@ -157,7 +157,7 @@ test("a text export keeps the traffic that was guessed for an import", () => {
   const { design } = chart(
     "Users --> Gateway --> API & A[Admin API]; API --> Menu & Reviews & Hours & Venues; Menu --> MySQL & Elasticsearch",
   );
-  expect(edgeRatesOf(sketchFrom(writeTextSyntax(design, { isExplicit: true })))).toEqual(edgeRatesOf(design));
+  expect(edgeRatesOf(sketchFrom(writeTextSyntax(design)))).toEqual(edgeRatesOf(design));
 });
 
 test("scheduled jobs and network gateways don't make the coverage partial", () => {

@@ -41,10 +41,11 @@ export class Draft {
   }
 
   /** Returns the records that were added or changed. */
-  changes(): RecordBatch {
-    const { nodes, edges, journeys, annotations, before } = this;
+  changes(before = this.before): RecordBatch {
+    const { nodes, edges, journeys, annotations, requirements, prices } = this.design;
     return {
-      ...this.fields,
+      ...(requirements !== before.requirements && { requirements }),
+      ...(prices !== before.prices && prices && { prices }),
       nodes: changed(nodes, before.nodes),
       edges: changed(edges, before.edges),
       journeys: changed(journeys, before.journeys),

@@ -1,4 +1,5 @@
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
+import { designHeader, parseDeclarations } from "./declarations/parse-declarations.ts";
 import { typeInParentheses } from "./name-qualifiers.ts";
 import { arrow, fence, isSentence, maxWordsInName } from "./parse-pasted-text.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
@@ -18,6 +19,7 @@ const code = /[=$\\]|\w\(|::/;
  */
 export function isSketch(text: string): boolean {
   const sample = text.slice(0, sampleLength);
+  if (designHeader.test(sample)) return true;
   if (otherLanguage.test(sample)) return false;
   const lines = contentLines(sample).slice(0, sampleLines);
   const { nodes } = parseTextSyntax(lines.filter((line) => arrow.test(line)).join("\n"));
@@ -44,7 +46,9 @@ export function isProse(text: string): boolean {
 /** Blanks the code fences and sentences around a sketch, which keeps the line numbers. */
 export function withoutProse(text: string): { readonly text: string; readonly proseLines: readonly number[] } {
   const proseLines: number[] = [];
+  const undeclared = parseDeclarations(text).rest.split("\n");
   const lines = text.split("\n").map((line, index) => {
+    if (undeclared[index] !== line) return line;
     if (!isProse(line)) return fence.test(line) ? "" : line;
     proseLines.push(index + 1);
     return "";

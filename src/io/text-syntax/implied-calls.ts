@@ -101,7 +101,7 @@ export function withSideCalls(design: Design, journeyId: string, { caller, calls
 }
 
 /** Returns a service's async connections that no journey uses, because every route through it leaves them out. */
-export function unusedAsyncEdges(design: Design, caller: string): readonly ResolvedEdge[] {
+function unusedAsyncEdges(design: Design, caller: string): readonly ResolvedEdge[] {
   return routableEdges(design, caller).filter(({ edge, source }) => {
     const { mode, calls } = userSettings(edge);
     if (source.kind.role !== "server" || mode !== "asynchronous" || calls === 0 || isRoutesOnly(edge)) return false;

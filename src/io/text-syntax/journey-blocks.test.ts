@@ -126,14 +126,6 @@ describe("calls", () => {
     expect(routesOf(sketchFrom(writeTextSyntax(design)))).toEqual(routesOf(design));
   });
 
-  test("exports a page with one call per line, and without its routers", () => {
-    const block = `journey Page: reads 100/s {
-  App -> Order service: "GET /orders" in parallel
-  App -> Menu service: "GET /menu" x3 in parallel
-}`;
-    expect(writeTextSyntax(sketchFrom(`${topology}\n${block}`))).toContain(block);
-  });
-
   test("puts timeouts and retries on the connection", () => {
     const { edges } = sketchFrom("journey J: writes 1/s { app -> api timeout 3s -> stripe: charge 2 retries }");
     expect([...edges.values()].map(({ settings }) => settings)).toMatchObject([{ timeoutMs: 3000 }, { retries: 2 }]);

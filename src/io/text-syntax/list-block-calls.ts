@@ -260,7 +260,7 @@ function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {
 }
 
 /** Returns a name as one short word, so that it can't be mistaken for options in "on miss of NAME". */
-export function toCacheName(name: string): string {
+function toCacheName(name: string): string {
   return name
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, " ")

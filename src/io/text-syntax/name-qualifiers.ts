@@ -12,7 +12,7 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { singular } from "#src/core/util/words.ts";
 
-const kindsByTitle: ReadonlyMap<string, string> = new Map(
+export const kindsByTitle: ReadonlyMap<string, string> = new Map(
   [...catalog.values()].flatMap(({ id, title }) => [id, title].map((name) => [normalizeForSearch(name), id] as const)),
 );
 

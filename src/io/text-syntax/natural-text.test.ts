@@ -30,6 +30,14 @@ function edgesOf({ edges }: Design): readonly string[] {
   );
 }
 
+function linesOf(design: Design): readonly string[] {
+  return writeTextSyntax(design, { isBrief: true })
+    .toLowerCase()
+    .replace(/amazon |aws /g, "")
+    .split("\n")
+    .sort();
+}
+
 describe("natural text", () => {
   test.each([
     ["client -> nginx -> 3 app servers -> mysql", "Client -> NGINX -> App servers x3 -> MySQL"],
@@ -68,13 +76,9 @@ describe("natural text", () => {
     ["card network 8/s 99.9% -> api", "Card network 8/s 99.9% availability -> API"],
     ["foo x3; foo 95% hit rate", "Foo x3 95% hit rate"],
     ["postgres => 2 read replicas", "PostgreSQL => Read replicas x2"],
-  ])("reads %j", (text, written) => {
+  ])("reads %j as %j", (text, written) => {
     const { design, warnings } = applyTextSyntax(text);
-    expect(
-      writeTextSyntax(design)
-        .toLowerCase()
-        .replace(/amazon |aws /g, ""),
-    ).toBe(`${written}\n`.toLowerCase());
+    expect(linesOf(design)).toEqual(linesOf(applyTextSyntax(written).design));
     expect(warnings.filter((warning) => !warning.includes("end to end"))).toEqual([]);
   });
 
@@ -281,7 +285,7 @@ describe("connection keywords", () => {
   test.each(["\\10%", "insert\\, 10% of them"])("feeds the escaped label %j to the label rule", (label) => {
     const { design } = applyTextSyntax(`api -> search: ${label}`);
     expect(design.edges.get("api-to-search")).toMatchObject({ settings: { calls: 0.1 }, guessed: { calls: "label" } });
-    expect(writeTextSyntax(design)).toContain(`: ${label}\n`);
+    expect(applyTextSyntax(writeTextSyntax(design)).design.edges).toEqual(design.edges);
   });
 });
 

@@ -1,10 +1,13 @@
 import { kindDirectory } from "#library/catalog.ts";
+import { diffDesigns } from "#src/core/design/change.ts";
+import { changeScopeOf } from "#src/core/design/change-scope.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
-import type { ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
+import type { Design, ParseWarning as DocumentWarning } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
+import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
 import { withoutProse } from "./detect-sketch.ts";
@@ -24,8 +27,9 @@ export function openDetectedText(name: string, source: string): DesignReadResult
 
 /** Reads every line as text syntax. The file name becomes the design's name. */
 export function openText(name: string, text: string, isWholeDesign = true): DesignReadResult {
-  const design = emptyDesign(titleFromFileName(name));
-  const plan = planText(parseTextSyntax(text), { design, maxNodes: limits.nodes, isWholeDesign });
+  const parsed = parseTextSyntax(text);
+  const design = emptyDesign(parsed.declarations?.name.slice(0, limits.labelLength) ?? titleFromFileName(name));
+  const plan = planText(parsed, { design, maxNodes: limits.nodes, isWholeDesign });
   if (plan.error !== null) {
     const { at, message, ...problem } = plan.error;
     return fail([{ ...problem, ...toDocumentWarning({ at, text: message }, text) }]);
@@ -34,9 +38,15 @@ export function openText(name: string, text: string, isWholeDesign = true): Desi
   if (!outcome.ok) return fail([outcome.problem]);
   return {
     ...outcome,
-    value: inferTraffic(outcome.value),
+    value: withGuesses(plan.stored ?? design, outcome.value),
     notes: plan.warnings.map((warning) => toDocumentWarning(warning, text)),
   };
+}
+
+/** An export keeps the guesses that it stores. Whatever the text adds to it is an edit. */
+function withGuesses(stored: Design, design: Design): Design {
+  if (stored.nodes.size === 0) return inferTraffic(design);
+  return changeScopeOf(diffDesigns(stored, design)) === "drawing" ? design : finishEdit(stored, design);
 }
 
 export function titleFromFileName(name: string): string {

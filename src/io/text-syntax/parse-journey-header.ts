@@ -13,7 +13,11 @@ const header =
   /([^\S\r\n]{0,16})journey(?=[\s:]):?[^\S\r\n]{0,16}((?:"[^"\r\n]{0,400}"){1,200}|“[^”\r\n]{0,400}”)?((?:\/\{\w{1,40}\}|(?![-~]>)[^{};\r\n]){0,400})(?:(?:\r?\n[ \t]{0,16})?(\{)|(?=[;\r\n]|$))/iy;
 
 /** Consumes a header such as "journey Checkout: writes 60/s {". Returns null without advancing if there's none. */
-export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[], design?: Design): ParsedJourney | null {
+export function takeJourneyHeader(
+  cursor: Cursor,
+  warnings: ParseWarning[],
+  design?: Pick<Design, "journeys">,
+): ParsedJourney | null {
   const found = cursor.matchSticky(header);
   if (found === null) return null;
   const [whole, indent = "", quoted = "", text = "", brace] = found;
@@ -61,12 +65,12 @@ export function takeJourneyHeader(cursor: Cursor, warnings: ParseWarning[], desi
   };
 }
 
-export function journeysNamed(design: Design | undefined, name: string): readonly Journey[] {
+export function journeysNamed(design: Pick<Design, "journeys"> | undefined, name: string): readonly Journey[] {
   const wanted = normalizeForSearch(name);
   return [...(design?.journeys.values() ?? [])].filter((each) => normalizeForSearch(each.name ?? each.id) === wanted);
 }
 
-export function similarJourneyName(design: Design | undefined, wanted: string): string | null {
+export function similarJourneyName(design: Pick<Design, "journeys"> | undefined, wanted: string): string | null {
   const names = [...(design?.journeys.values() ?? [])].map(({ id, name = id }) => name);
   return findClosestMatch(wanted, names);
 }

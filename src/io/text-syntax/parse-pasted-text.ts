@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { recognizeName } from "#src/core/inference/names/recognize-name.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
+import { designHeader } from "./declarations/parse-declarations.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
 import type { ParsedText } from "./parsed-text.ts";
 
@@ -19,6 +20,7 @@ export const designDescription =
  * Otherwise, returns null. Code fences and the sentences around the diagram are skipped.
  */
 export function parsePastedText(text: string, design?: Design): ParsedText | null {
+  if (designHeader.test(text)) return parseTextSyntax(text.replace(new RegExp(fence, "gm"), ""), design);
   if (designDescription.test(text)) return null;
   const lines = text.split(/\r\n|[\n\r]/).filter((line) => line.trim() !== "" && !fence.test(line));
   // Don't count "#" note lines, unless an arrow comes before the "#".

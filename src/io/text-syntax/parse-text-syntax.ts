@@ -2,8 +2,9 @@ import { catalog } from "#library/catalog.ts";
 import { findPresets } from "#src/core/component-api/find-presets.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
-import { definedFields } from "#src/core/util/collections.ts";
+import { definedFields, indexById } from "#src/core/util/collections.ts";
 import { Cursor } from "./cursor.ts";
+import { parseDeclarations } from "./declarations/parse-declarations.ts";
 import { isAboutDesign } from "./facts/design-facts.ts";
 import { takeJourneyHeader } from "./parse-journey-header.ts";
 import { type ParsedNodeFields, takeNode } from "./parse-node.ts";
@@ -36,7 +37,7 @@ const continuation = /^[^\r\n;#]/;
 const missingBrace = "The missing closing brace was added.";
 
 /** In a journey block, this target says that a caller makes no calls, or only the listed ones. */
-export const noTarget = /^(?:nothing(?: else)?|none)$/i;
+const noTarget = /^(?:nothing(?: else)?|none)$/i;
 
 /** The parser's state inside one pair of braces, or at the top level. */
 interface Scope {
@@ -50,12 +51,17 @@ interface Scope {
  * @param design The design that the text is for. A block for one of its journeys needs no rate.
  */
 export function parseTextSyntax(text: string, design?: Design, cursor = new Cursor(text)): ParsedText {
-  return new TextSyntaxParser(cursor, design).read();
+  const { declarations, rest } = parseDeclarations(text);
+  if (declarations === undefined) return new TextSyntaxParser(cursor, design).read();
+  const named = declarations.statements.filter(({ subject }) => subject === "journeys");
+  const journeys = named.map(({ names: [id = ""] }) => ({ id, source: "" }));
+  const known = { journeys: indexById([...(design?.journeys.values() ?? []), ...journeys]) };
+  return { ...new TextSyntaxParser(new Cursor(rest), known).read(), declarations };
 }
 
 class TextSyntaxParser {
   readonly #cursor: Cursor;
-  readonly #design: Design | undefined;
+  readonly #design: Pick<Design, "journeys"> | undefined;
   readonly #nodes: ParsedNode[] = [];
   readonly #arrows: ParsedArrow[] = [];
   readonly #journeys: ParsedJourney[] = [];
@@ -80,7 +86,7 @@ class TextSyntaxParser {
   /** The number of components in the bracketed list that was just parsed. */
   #closedListSize = 0;
 
-  constructor(cursor: Cursor, design: Design | undefined) {
+  constructor(cursor: Cursor, design: Pick<Design, "journeys"> | undefined) {
     this.#design = design;
     this.#cursor = cursor;
   }

@@ -1,4 +1,4 @@
-import type { DesignNode, Journey, JsonValue, LatencyTarget, Settings } from "#src/core/design/document.ts";
+import type { DesignNode, Journey, JsonValue, LatencyTarget, Problem, Settings } from "#src/core/design/document.ts";
 import type { Draft } from "./design-draft.ts";
 
 /** A range of UTF-16 offsets in a text. `to` is exclusive. */
@@ -15,6 +15,11 @@ export interface ParseWarning {
   readonly isNote?: boolean;
   /** A quick fix that replaces the text in a range. */
   readonly quickFix?: { readonly label: string; readonly at: TextRange; readonly replacement: string };
+}
+
+/** A mistake that keeps the whole text from being applied. */
+export interface TextError extends Pick<Problem, "code" | "message" | "expected"> {
+  readonly at: TextRange;
 }
 
 export interface ParsedRate {
@@ -169,11 +174,36 @@ export interface ParsedNote {
   readonly parentIndex?: number;
 }
 
+/** One record in a design block. */
+export interface Statement {
+  readonly at: TextRange;
+  readonly subject: "design" | "nodes" | "edges" | "journeys" | "calls";
+  /** The record's name, or the two ends of an arrow. "@" starts an ID, and the target "nothing" is empty. */
+  readonly names: readonly string[];
+  /** The stated and guessed values, by path. */
+  readonly facts: ReadonlyMap<string, JsonValue>;
+  /** The rule ID of each guessed path. */
+  readonly rules: ReadonlyMap<string, string>;
+  /** The state of the record's guesses. Null if the statement has no mark. */
+  readonly inference: "off" | "stored" | "outdated" | null;
+}
+
+/** The `design "Name" { … }` block of an export. Its first statement is the design's own. */
+export interface ParsedDeclarations {
+  /** The range of the header. */
+  readonly at: TextRange;
+  readonly name: string;
+  readonly statements: readonly Statement[];
+  readonly notes: readonly (ParsedNote & { readonly owner?: string })[];
+  readonly error: TextError | null;
+}
+
 /** The parse result for the text syntax or Mermaid. All ranges refer to the source text. */
 export interface ParsedText {
   readonly nodes: readonly ParsedNode[];
   readonly arrows: readonly ParsedArrow[];
   readonly journeys?: readonly ParsedJourney[];
+  readonly declarations?: ParsedDeclarations;
   /** Facts about the whole design, as in "design (3 zones)". */
   readonly facts?: readonly Fact[];
   /** Adds a sequence diagram's journeys, once its connections exist. `ids` has the node ID of each parsed component. */

@@ -1,7 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { compileDesign } from "#src/core/compile/compile-design.ts";
 import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Design, Journey, Problem } from "#src/core/design/document.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { nodeName } from "#src/core/design/names.ts";
@@ -14,14 +14,9 @@ import type { Draft } from "./design-draft.ts";
 import { leadingOperation, reachedNodes, withUnusedAsyncCalls } from "./implied-calls.ts";
 import { listBlockCalls } from "./list-block-calls.ts";
 import { journeysNamed, similarJourneyName } from "./parse-journey-header.ts";
-import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { ParsedJourney, ParsedNode, ParsedRate, ParsedText, ParseWarning, TextError } from "./parsed-text.ts";
 import { withoutUsers } from "./plan-rates.ts";
 import { withSlos } from "./plan-slos.ts";
-
-/** A mistake that keeps the whole text from being applied. */
-export interface TextError extends Pick<Problem, "code" | "message" | "expected"> {
-  readonly at: TextRange;
-}
 
 /** Applies a text's journey blocks. The constructor adds the journeys, and `finish` adds their routes. */
 export class JourneyPlanner {

@@ -7,15 +7,16 @@ import { type PlacementArea, placeNewNodes } from "#src/core/design/place-new-no
 import { definedFields, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { reusesPath } from "./connect-hops.ts";
+import { planDeclarations } from "./declarations/plan-declarations.ts";
 import { formatNotice, formatUndoLabel, summarizePlan } from "./describe-plan.ts";
 import { Draft } from "./design-draft.ts";
 import { planDesignFacts, withPeakRates } from "./facts/design-facts.ts";
 import { planVolumes } from "./facts/plan-volumes.ts";
 import { joinNeighborsRegion, moveIntoGroups } from "./move-into-groups.ts";
 import { NodeNameIndex } from "./node-name-index.ts";
-import type { ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
+import type { ParsedText, ParseWarning, TextError, TextRange } from "./parsed-text.ts";
 import { planConnections } from "./plan-connections.ts";
-import { JourneyPlanner, type TextError } from "./plan-journeys.ts";
+import { JourneyPlanner } from "./plan-journeys.ts";
 import { planNodes } from "./plan-nodes.ts";
 import { NotePlanner } from "./plan-notes.ts";
 import { planRates } from "./plan-rates.ts";
@@ -43,6 +44,8 @@ export interface Mention {
 /** The changes that a text would make to a design. Nothing changes until the caller applies them with a command. */
 export interface TextPlan {
   readonly drawn: RecordBatch;
+  /** The design with the records whose guesses the text stores. The rest of `drawn` is an edit of it. */
+  readonly stored?: Design;
   readonly isEmpty: boolean;
   /** The undo label, such as "Add Kafka, Mail worker, and Amazon SES". */
   readonly undoLabel: string;
@@ -63,8 +66,9 @@ const maxQuickAddNodes = 200;
 /** Matches parsed text against a design to find what to add and what to update, and positions the new elements. */
 export function planText(input: ParsedText, context: PlanContext): TextPlan {
   const { design, selected = new Set(), maxNodes = maxQuickAddNodes } = context;
-  const nameIndex = new NodeNameIndex(design.nodes.values(), selected);
-  const typed = withExistingNames(input, nameIndex);
+  const declared = planDeclarations(input, design);
+  const nameIndex = new NodeNameIndex(declared.design.nodes.values(), selected);
+  const typed = withExistingNames(declared.rest, nameIndex);
   const warnings: ParseWarning[] = [];
   const warn = (added: ParseWarning) => {
     const isRepeated = warnings.some(({ at, text }) => at.from === added.at.from && text === added.text);
@@ -72,7 +76,7 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
     warnings.push(warnings.length < limits.problems ? added : { at: added.at, text: moreWarningsMessage });
   };
   for (const warning of typed.warnings) warn(warning);
-  const draft = new Draft(design);
+  const draft = new Draft(declared.design);
   const parsed = withPeakRates({ ...typed, nodes: planDesignFacts(typed, draft, warn) }, draft);
 
   const { ids, finish, truncatedAt: extraNodeAt } = planNodes(parsed, draft, nameIndex, warn, maxNodes);
@@ -94,13 +98,13 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
   finish();
   planSlos(parsed.nodes, ids, draft, warn);
   warnAboutRates(parsed, ids, draft, warn);
-  const error = blocks.finish(hops);
+  const error = declared.error ?? blocks.finish(hops);
   const journeys = parsed.addSequence?.(draft, ids, warn) ?? blocks.journeys;
   routeChains(parsed, ids, draft);
   planVolumes(draft, warn);
 
-  const added = new Set(ids.filter((id) => !design.nodes.has(id)));
-  joinNeighborsRegion(draft, added);
+  const added = new Set([...draft.nodes.keys()].filter((id) => !design.nodes.has(id)));
+  joinNeighborsRegion(draft, new Set(ids.filter((id) => !declared.design.nodes.has(id))));
   const notes = new NotePlanner(parsed, ids, added, draft);
   for (const { at, text } of parsed.notes)
     if (text.length > limits.textFieldLength)
@@ -114,10 +118,11 @@ export function planText(input: ParsedText, context: PlanContext): TextPlan {
       isNew: added.has(node),
     }),
   );
-  const drawn = draft.changes();
+  const drawn = draft.changes(design);
   const isEmpty = Object.values(drawn).every((records) => records.length === 0);
   return {
     drawn,
+    stored: declared.stored,
     isEmpty,
     undoLabel: formatUndoLabel(drawn, design, journeys),
     summary: summarizePlan(drawn, design, mentions[0], journeys),

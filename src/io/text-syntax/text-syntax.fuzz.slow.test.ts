@@ -2,7 +2,13 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { randomQuickAddInput } from "#tests/models/random-text-syntax.ts";
-import { checkTypedLines, checkTypedSketches, checkWrittenDesigns } from "#tests/models/text-syntax-properties.ts";
+import {
+  checkAdvancedDesigns,
+  checkDamagedExports,
+  checkTypedLines,
+  checkTypedSketches,
+  checkWrittenDesigns,
+} from "#tests/models/text-syntax-properties.ts";
 import { bySize } from "#tests/support/sample-size.ts";
 import { Cursor } from "./cursor.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
@@ -14,6 +20,14 @@ test("any text produces a valid design whose export round-trips", () => {
 
 test("random designs round-trip through the text syntax", () => {
   checkWrittenDesigns({ seed: 20_261_222, numRuns: bySize({ small: 100, full: 20_000 }) });
+});
+
+test("random designs with advanced settings round-trip through the text syntax", () => {
+  checkAdvancedDesigns({ seed: 20_261_231, numRuns: bySize({ small: 100, full: 5000 }) });
+});
+
+test("a damaged export opens, or gives an error with its line", () => {
+  checkDamagedExports({ seed: 20_261_231, numRuns: bySize({ small: 200, full: 10_000 }) });
 });
 
 test("export and import give the same design for a typed sketch", () => {

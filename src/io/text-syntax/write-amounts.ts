@@ -1,10 +1,9 @@
-import { kindDirectory } from "#library/catalog.ts";
+import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { peakFactorOf } from "#src/core/compile/peak-rates.ts";
-import type { Design, Journey, Settings } from "#src/core/design/document.ts";
-import { singleRateRule, writeShareRule } from "#src/core/design/guesses.ts";
-import { ascending, sumBy } from "#src/core/util/collections.ts";
+import type { Design, Journey } from "#src/core/design/document.ts";
+import { ascending } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { replicationFactorKey } from "./plan-settings.ts";
+import { quoteText } from "./quoted-text.ts";
 import { readAmounts } from "./read-amounts.ts";
 
 /** Formats a number without an exponent, which the parser doesn't support. */
@@ -39,68 +38,23 @@ export function formatSize(bytes: number): string {
   return `${formatDecimal(bytes / size)} ${unit}`;
 }
 
-/** Formats the settings that the text syntax can express. */
-export function writeSettings(kind: string, settings: Settings): readonly (readonly [key: string, text: string])[] {
-  const isRead = (settings["readFrom"] ?? "primary") !== "primary";
-  const counted = (noun: string) => (count: number) => (count === 1 ? `with 1 ${noun}` : `with ${count} ${noun}s`);
-  const formats: readonly (readonly [string | undefined, (value: number) => string])[] = [
-    ["instances", (count) => `x${count}`],
-    ["latencyMs", (ms) => `${formatDecimal(ms)} ms`],
-    ["hitRatio", (ratio) => `${formatPercent(ratio)} hit rate`],
-    ["promisedAvailability", (ratio) => `${formatPercent(ratio)} SLA`],
-    ["memoryBytes", (bytes) => `${formatSize(bytes)} memory`],
-    ["memoryBytesPerInstance", (bytes) => `${formatSize(bytes)} memory`],
-    ["diskBytes", (bytes) => `${formatSize(bytes)} disk`],
-    ["storedBytes", (bytes) => `${formatSize(bytes)} data`],
-    ["maxRetainedLogBytes", (bytes) => `${formatSize(bytes)} max WAL`],
-    ["reconnectJitterMs", (ms) => `${formatMs(ms)} jitter`],
-    [replicationFactorKey(kind), (count) => `replication factor ${count}`],
-    ["shards", counted("shard")],
-    ["partitions", counted("partition")],
-    ["replicasPerShard", counted(isRead ? "read replica" : "failover replica")],
-    ["standbys", counted("standby")],
-  ];
-  let hasWith = false;
-  return formats.flatMap(([key = "", format]) => {
-    const value = settings[key];
-    if (typeof value !== "number" || !kindDirectory.numericSettings(kind).includes(key)) return [];
-    const text = hasWith ? format(value).replace(/^with/, "and") : format(value);
-    hasWith ||= text.startsWith("with");
-    // The parser ignores "0 read replicas", so write "0 failover replicas" to preserve the value.
-    return [[key, value === 0 ? text.replace("read", "failover") : text] as const];
-  });
+/** Returns the header of a block that restates a journey. */
+export function writeJourneyHeader(design: Design, journey: Journey): string {
+  const { id, name = id, operation = "read", users, thinkTimeMs } = journey;
+  const thinkTime = thinkTimeMs === undefined ? "" : ` think time ${formatMs(thinkTimeMs)}`;
+  const load =
+    users === undefined ? formatRate(design, journeyRatePerSecond(design, journey), 17) : `${users} users${thinkTime}`;
+  const title = /^\p{L}[\p{L}\d ]*$/u.test(name) ? name : quoteText(name);
+  return [`journey ${title}: ${operation}s ${load}`, ...writeSlos(journey)].join(" ");
 }
 
-/** Formats the rates of the journeys that start at one component, and the SLOs that they all share. */
-export function writeJourneys(design: Design, journeys: readonly Journey[], isExplicit: boolean): readonly string[] {
-  const rated = journeys.filter(({ ratePerSecond }) => ratePerSecond !== undefined);
-  if (rated.length === 0) return [];
-  const isSingleRate = rated.every(({ guessed }) =>
-    [singleRateRule, writeShareRule].includes(guessed?.["operation"] ?? ""),
-  );
-  const total = sumBy(rated, ({ ratePerSecond = 0 }) => ratePerSecond);
-  // Round a single rate, because traffic inference rounds it when it splits it into reads and writes.
-  const rates =
-    isSingleRate && !isExplicit
-      ? [formatRate(design, total, 12)]
-      : rated.map(
-          ({ operation = "read", ratePerSecond = 0 }) =>
-            `${operation}s ${formatRate(design, ratePerSecond, isSingleRate ? 10 : 17)}`,
-        );
-  return [...rates, ...writeSlos(rated)];
-}
-
-/** Formats the SLOs that all of the journeys share. */
-export function writeSlos(rated: readonly Journey[]): readonly string[] {
-  const [latencies = [], ...others] = rated.map(({ latencyTargets = [] }) =>
-    latencyTargets.map(({ percentile, ms }) => `p${formatDecimal(percentile)} < ${formatMs(ms)}`),
-  );
-  const availability = rated[0]?.availabilityTarget;
-  const isShared =
-    availability !== undefined && rated.every(({ availabilityTarget }) => availabilityTarget === availability);
+export function writeSlos({
+  latencyTargets = [],
+  availabilityTarget,
+}: Pick<Journey, "latencyTargets" | "availabilityTarget">): readonly string[] {
   return [
-    ...latencies.filter((slo) => others.every((slos) => slos.includes(slo))),
-    ...(isShared ? [`${formatPercent(availability)} availability`] : []),
+    ...latencyTargets.map(({ percentile, ms }) => `p${formatDecimal(percentile)} < ${formatMs(ms)}`),
+    ...(availabilityTarget === undefined ? [] : [`${formatPercent(availabilityTarget)} availability`]),
   ];
 }
 

@@ -1,44 +1,35 @@
-import { kindDirectory } from "#library/catalog.ts";
-import { omit } from "#src/core/design/commands/command-result.ts";
-import type { Annotation, Design, DesignEdge } from "#src/core/design/document.ts";
+import { catalog } from "#library/catalog.ts";
+import { withExplicitRates } from "#src/core/compile/journey-rates.ts";
+import type { Design, DesignEdge, DesignNode, Journey } from "#src/core/design/document.ts";
 import { copyFragment } from "#src/core/design/fragment.ts";
-import { confirmGuesses } from "#src/core/design/guesses.ts";
-import { childrenOf } from "#src/core/design/queries.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { addTo, appendTo, indexById } from "#src/core/util/collections.ts";
-import { walkTree } from "#src/core/util/walk-tree.ts";
-import { writeDesignFacts } from "./facts/write-facts.ts";
-import { NodeWriter } from "./node-writer.ts";
+import { allowsGuesses, type Guessable, isGuessed } from "#src/core/design/guesses.ts";
+import type { RouteEntry } from "#src/core/design/route.ts";
+import { appendTo, ascending, groupBy, indexById } from "#src/core/util/collections.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
+import { arrowFacts, noGuesses, noInference } from "./declarations/parse-declarations.ts";
+import {
+  bareName,
+  defaultIdOf,
+  type Facts,
+  fieldsOf,
+  guessKeyOf,
+  mapReferences,
+  type Subject,
+  toFacts,
+  writeFact,
+  writeJson,
+} from "./declarations/record-facts.ts";
 import { encodeLineBreaks } from "./quoted-text.ts";
-import { type EdgeText, writeEdges } from "./write-edges.ts";
-import { journeysInBlocks, writeJourneyBlocks } from "./write-journey-blocks.ts";
+
+const maxLineLength = 100;
 
 /**
- * Writes a design in the text syntax, with user-set values only. Parsing and rewriting the output gives the same text.
- * Duplicate names get a number.
- * @param isExplicit also writes the types and operations that inference would guess. A file needs them, because a later
- * release can guess differently.
+ * Writes a design as declarations, which open as the same components, connections, and journeys without inference.
+ * @param isBrief leaves out guessed settings, IDs, rationales, and data sources, so the reader infers the settings again
  */
-export function writeTextSyntax(design: Design, { isExplicit = false } = {}): string {
-  return [...writeDesignFacts(design), new TextSyntaxWriter(confirmImportGuesses(design), isExplicit).text()].join(
-    "\n",
-  );
-}
-
-/** Text doesn't say that a connection was imported, so the percentages that were guessed from that become explicit. */
-function confirmImportGuesses(design: Design): Design {
-  const edges = [...design.edges.values()];
-  if (edges.every(({ from }) => from === undefined)) return design;
-  const typed = inferTraffic({ ...design, edges: indexById(edges.map((edge) => omit(edge, "from"))) }).edges;
-  const differs = ({ id, settings = {} }: DesignEdge, key: string): boolean =>
-    typeof settings[key] === "number" && settings[key] !== typed.get(id)?.settings?.[key];
-  const confirmed = edges.map((edge) =>
-    confirmGuesses(
-      edge,
-      ["calls", "weight"].filter((key) => differs(edge, key)),
-    ),
-  );
-  return { ...design, edges: indexById(confirmed) };
+export function writeTextSyntax(design: Design, { isBrief = false } = {}): string {
+  return new DesignWriter(design, isBrief).text();
 }
 
 /**
@@ -46,135 +37,177 @@ function confirmImportGuesses(design: Design): Design {
  * plain text.
  */
 export function writeSelectionAsText(design: Design, ids: Iterable<string>): string {
-  const byId = <Item extends { readonly id: string }>(items: readonly Item[]) => indexById(items);
   const { nodes, edges, annotations } = copyFragment(design, ids);
   if (nodes.length === 0) return annotations.flatMap(({ text }) => text ?? []).join("\n\n");
-  const selection = { ...design, nodes: byId(nodes), edges: byId(edges), annotations: byId(annotations) };
-  return new TextSyntaxWriter(selection, false).text();
+  const tables = { nodes: indexById(nodes), edges: indexById(edges), annotations: indexById(annotations) };
+  const journeys = [...withExplicitRates(design).journeys.values()].filter(({ source }) => tables.nodes.has(source));
+  const selection = { ...design, ...tables, journeys: indexById(journeys), requirements: {}, prices: {} };
+  return writeTextSyntax(selection, { isBrief: true });
 }
 
-/**
- * If two connections run in opposite directions, the later one is inferred to be the reply. Grouping connections by
- * caller must therefore keep their order.
- */
-function splitAtReplies(edges: readonly EdgeText[]): readonly (readonly EdgeText[])[] {
-  const batches: EdgeText[][] = [[]];
-  const targets = new Map<string, Set<string>>();
-  for (const edge of edges) {
-    if (targets.has(edge.source) && targets.get(edge.target)?.has(edge.source)) {
-      batches.push([]);
-      targets.clear();
-    }
-    targets.set(edge.source, (targets.get(edge.source) ?? new Set<string>()).add(edge.target));
-    batches.at(-1)?.push(edge);
-  }
-  return batches;
+/** Returns a sentence about the parts of a design that affect a result but have no text syntax, or null. */
+export function describeOmissions({ scenarios, decisions, nodes }: Design): string | null {
+  const counts = {
+    "what-if scenario": scenarios.size,
+    "accepted risk": [...decisions.values()].filter(({ accepts }) => accepts !== undefined).length,
+    "edited failure response": [...nodes.values()].filter(({ failureAnswers }) => failureAnswers !== undefined).length,
+  };
+  const omitted = Object.entries(counts).flatMap(([noun, count]) => (count > 0 ? formatQuantity(count, noun) : []));
+  return omitted.length === 0 ? null : `The text export leaves out ${joinWithAnd(omitted)}.`;
 }
 
-class TextSyntaxWriter {
+const quote = (name: string): string => (bareName.test(name) ? name : writeJson(name));
+const endsOf = ({ source, target }: DesignEdge): string => `${source} ${target}`;
+
+class DesignWriter {
   readonly #design: Design;
-  readonly #nodeWriter: NodeWriter;
-  readonly #named = new Set<string>();
-  readonly #lines: string[] = [];
+  readonly #isBrief: boolean;
+  /** False if the design has no inference, which one mark says for all records. */
+  readonly #marksRecords: boolean;
+  /** The records that share a name, or connections that share both ends. */
+  readonly #twins: Readonly<Record<"nodes" | "edges" | "journeys", ReadonlyMap<string | undefined, readonly object[]>>>;
 
-  constructor(design: Design, isExplicit: boolean) {
+  constructor(design: Design, isBrief: boolean) {
     this.#design = design;
-    this.#nodeWriter = new NodeWriter(design, isExplicit, journeysInBlocks(design));
+    this.#isBrief = isBrief;
+    this.#marksRecords = !isBrief && allowsGuesses(design);
+    const byName = (table: Iterable<DesignNode | Journey>) => groupBy([...table], ({ name }) => name);
+    const [nodes, journeys] = [byName(design.nodes.values()), byName(design.journeys.values())];
+    this.#twins = { nodes, journeys, edges: groupBy([...design.edges.values()], endsOf) };
   }
 
   text(): string {
-    const { nodes, annotations } = this.#design;
-    for (const node of nodes.values()) {
-      if (node.parent === undefined && this.#isContainer(node.id)) this.#lines.push(this.#writeGroup(node.id));
-    }
-    const written = writeEdges(this.#design);
-    for (const edges of splitAtReplies(written)) this.#writeArrows(edges);
-    for (const { id } of nodes.values()) if (!this.#named.has(id)) this.#lines.push(this.#name(id));
-    for (const annotation of annotations.values()) this.#writeNote(annotation);
-    this.#lines.push(...writeJourneyBlocks(this.#design, written, (id) => this.#name(id)));
-    return this.#lines.map((line) => `${line}\n`).join("");
-  }
-
-  #isContainer(id: string): boolean {
-    return kindDirectory.isContainer(this.#design.nodes.get(id)?.kind ?? "");
-  }
-
-  #name(id: string): string {
-    if (this.#named.has(id)) return this.#nodeWriter.repeatMention(id);
-    this.#named.add(id);
-    return this.#nodeWriter.first(id);
-  }
-
-  /** Writes a group and its children. Connections are written after all groups to preserve their order. */
-  #writeGroup(id: string): string {
-    const inside = (parent: string): readonly string[] | null =>
-      this.#isContainer(parent) ? childrenOf(this.#design, parent).map((child) => child.id) : null;
-    let text = "";
-    let isFirst = true;
-    for (const { item, depth, type } of walkTree([id], inside)) {
-      if (type === "close") text += isFirst ? "}" : " }";
-      else text += `${depth === 0 ? "" : isFirst ? " " : ", "}${this.#name(item)}${type === "open" ? " {" : ""}`;
-      isFirst = type === "open";
-    }
-    return text;
-  }
-
-  /**
-   * Writes connections grouped by source, in file order. A chain stays on one line while each component has one caller
-   * and one callee.
-   */
-  #writeArrows(all: readonly EdgeText[]): void {
-    const from = new Map<string, EdgeText[]>();
-    const callers = new Map<string, number>();
-    for (const edge of all) {
-      appendTo(from, edge.source, edge);
-      addTo(callers, edge.target, 1);
-    }
-    const written = new Set<string>();
-    for (const start of from.keys()) {
-      if (written.has(start)) continue;
-      written.add(start);
-      let edges = from.get(start) ?? [];
-      if (edges.length > 1) {
-        for (const run of this.#runsOf(edges)) this.#lines.push(`${this.#name(start)} ${this.#run(run)}`);
-        continue;
-      }
-      let line = this.#name(start);
-      while (edges.length === 1) {
-        line += ` ${this.#run(edges)}`;
-        const next = edges[0]?.target ?? "";
-        const continuesChain = callers.get(next) === 1 && !written.has(next) && from.get(next)?.length === 1;
-        if (!continuesChain) break;
-        written.add(next);
-        edges = from.get(next) ?? [];
-      }
-      this.#lines.push(line);
-    }
-  }
-
-  /** Groups consecutive connections that use the same operator. */
-  #runsOf(edges: readonly EdgeText[]): readonly (readonly EdgeText[])[] {
-    const runs: EdgeText[][] = [];
-    for (const edge of edges) {
-      const last = runs.at(-1);
-      if (last?.[0] !== undefined && last[0].operator === edge.operator) last.push(edge);
-      else runs.push([edge]);
-    }
-    return runs;
-  }
-
-  #run(edges: readonly EdgeText[]): string {
-    const targets = edges.map(({ target, isFallback, label }, index) => {
-      const before = isFallback ? (index === 0 ? "|| " : " || ") : index === 0 ? "" : ", ";
-      return `${before}${this.#name(target)}${label}`;
+    const {
+      name,
+      requirements,
+      prices: { own = {}, ...prices } = {},
+      nodes,
+      edges,
+      journeys,
+      annotations,
+    } = this.#design;
+    const facts = this.#itemsByRule("design", toFacts({ requirements, prices, own }), {}).get(undefined) ?? [];
+    const notes = [...annotations.values()].flatMap(({ type, text = "", pinnedTo = "" }) => {
+      const note = encodeLineBreaks(text.trim().replace(/[\u2028\u2029]/g, "\n"));
+      if (note === "" || (type !== "note" && type !== "text")) return [];
+      return nodes.has(pinnedTo) ? `${this.#mention(pinnedTo)} # ${note}` : `# ${note}`;
     });
-    return `${edges[0]?.operator ?? ""} ${targets.join("")}`;
+    const omissions = this.#isBrief ? null : describeOmissions(this.#design);
+    const sections = [
+      [...facts.map((item) => `- ${item}`), ...(this.#isBrief || this.#marksRecords ? [] : [noInference])],
+      [...nodes.values()].flatMap((node) => this.#declare("nodes", node)),
+      [...edges.values()].flatMap((edge) => this.#writeEdge(edge)),
+      [...journeys.values()].flatMap((journey) => this.#writeJourney(journey)),
+      [...notes, ...(omissions === null ? [] : [`# ${omissions}`])],
+    ];
+    const body = sections
+      .filter((lines) => lines.length > 0)
+      .map((lines) => lines.map((line) => `${wrap(`  ${line}`)}\n`).join(""));
+    return `design ${writeJson(name)} {\n${body.join("\n")}}\n`;
   }
 
-  #writeNote({ type, text = "", pinnedTo }: Annotation): void {
-    const noteText = encodeLineBreaks(text.trim());
-    if (noteText === "" || (type !== "note" && type !== "text")) return;
-    const isPinned = pinnedTo !== undefined && this.#design.nodes.has(pinnedTo);
-    this.#lines.push(isPinned ? `${this.#nodeWriter.repeatMention(pinnedTo)} # ${noteText}` : `# ${noteText}`);
+  /** Returns a record's name if no other has it, or else "@" and its ID. */
+  #referTo(table: "nodes" | "journeys", id: string): string | undefined {
+    const item = this.#design[table].get(id);
+    const isUnique = item?.name && !item.name.startsWith("@") && this.#twins[table].get(item.name)?.length === 1;
+    return item && (isUnique ? item.name : `@${id}`);
   }
+
+  #mention(id: string): string {
+    const reference = this.#referTo("nodes", id) ?? id;
+    return reference.startsWith("@") ? reference : quote(reference);
+  }
+
+  #declare(table: "nodes" | "journeys", record: DesignNode | Journey): readonly string[] {
+    const { id, name } = record;
+    const facts = toFacts(record);
+    if (name === undefined || (this.#referTo(table, id) === name && (this.#isBrief || id === defaultIdOf(name))))
+      facts.delete("id");
+    const head = `${table === "journeys" ? "journey " : ""}${name === undefined ? `@${id}` : quote(name)}`;
+    return this.#write(table, head, facts, record);
+  }
+
+  #writeEdge(edge: DesignEdge): readonly string[] {
+    const { id, source, target } = edge;
+    const facts = toFacts(edge);
+    const isFirst = this.#twins.edges.get(endsOf(edge))?.[0] === edge;
+    if (isFirst && (this.#isBrief || id === defaultIdOf(`${source}-to-${target}`))) facts.delete("id");
+    const [arrow = "->", path = ""] =
+      arrowFacts.find(([, key, value]) => facts.get(key) === value && !isGuessed(edge, guessKeyOf(key))) ?? [];
+    facts.delete(path);
+    return this.#write("edges", `${this.#mention(source)} ${arrow} ${this.#mention(target)}`, facts, edge);
+  }
+
+  #writeJourney({ route = [], ...journey }: Journey): readonly string[] {
+    const calls = route.flatMap((entry) => this.#writeCalls(entry)).map((line) => `  ${line}`);
+    const lines = this.#declare("journeys", { operation: "read", ...journey, ...(calls.length > 0 && { route }) });
+    return calls.length > 0 ? [...lines, ...calls, "}"] : lines;
+  }
+
+  /** A selection can lack a route's components and connections. */
+  #writeCalls({ caller, calls }: RouteEntry): readonly string[] {
+    const lines = calls.flatMap(({ edge: id, ...call }) => {
+      const edge = this.#design.edges.get(id);
+      if (edge === undefined) return [];
+      const index = this.#twins.edges.get(endsOf(edge))?.indexOf(edge);
+      const facts = toFacts({ ...call, ...(index && { edge: index + 1 }) });
+      return this.#write("calls", `${this.#mention(caller)} -> ${this.#mention(edge.target)}`, facts, {});
+    });
+    return lines.length > 0 || !this.#design.nodes.has(caller) ? lines : [`${this.#mention(caller)} -> nothing`];
+  }
+
+  /** Returns the text of each fact, by the rule that guessed it. Stated facts have no rule. */
+  #itemsByRule(subject: Subject, facts: Facts, { guessed = {} }: Guessable): Map<string | undefined, string[]> {
+    const kind = catalog.get(String(facts.get("kind")));
+    const fields = fieldsOf(subject, kind?.id);
+    const order = ["kind", "settings.instances", ...fields.map(({ name }) => name)];
+    const named = mapReferences(facts, (table, id) => this.#referTo(table, id));
+    const byRule = new Map<string | undefined, string[]>();
+    for (const [path, value] of [...named].sort(ascending(([each]) => order.indexOf(each)))) {
+      // The other fields are in the statement's head, or only affect the diagram.
+      if (!order.includes(path) && !path.includes(".")) continue;
+      const rule = Object.hasOwn(guessed, guessKeyOf(path)) ? guessed[guessKeyOf(path)] : undefined;
+      const isDetail = rule ? /^settings\.|^drawnOnly$/ : /^(?:from|reason|measurements|calibrated|estimated)$/;
+      if (this.#isBrief && isDetail.test(path)) continue;
+      const item = path === "kind" && kind ? kind.title.toLowerCase() : writeFact(path, value, fields);
+      appendTo(byRule, this.#isBrief ? undefined : rule, item);
+    }
+    return byRule;
+  }
+
+  /** Writes a statement on one line if it fits, and otherwise with one fact per line. */
+  #write(subject: Subject, head: string, facts: Facts, record: Guessable): readonly string[] {
+    const byRule = this.#itemsByRule(subject, facts, record);
+    const stated = byRule.get(undefined) ?? [];
+    byRule.delete(undefined);
+    const fits = (line: string): boolean => line.length + 4 <= maxLineLength;
+    const headWith = (items: readonly string[]): string => {
+      const list = items.length === 0 ? "" : subject === "nodes" ? ` (${items.join(", ")})` : `: ${items.join(", ")}`;
+      return `${head}${list}${subject === "journeys" && facts.has("route") ? " {" : ""}`;
+    };
+    const marks = [...byRule].flatMap(([rule, items]) => {
+      const mark = (text: string): string => `[guess ${rule}: ${text}]`;
+      return fits(mark(items.join(", "))) ? mark(items.join(", ")) : items.map(mark);
+    });
+    if (marks.length === 0 && this.#marksRecords && subject !== "calls")
+      marks.push(record.guessed ? noGuesses : noInference);
+    const whole = [headWith(stated), ...marks].join(" ");
+    if (marks.length < 2 && fits(whole)) return [whole];
+    const inline = fits(headWith(stated)) ? stated.length : Number(subject === "nodes" && !isGuessed(record, "kind"));
+    const below = [...stated.slice(inline).map((item) => `- ${item}`), ...marks];
+    return [headWith(stated.slice(0, inline)), ...below.map((line) => `  ${line}`)];
+  }
+}
+
+/** Breaks a long line at spaces, with a backslash before each break. */
+function wrap(line: string): string {
+  const parts = line.length <= maxLineLength ? [line] : line.split(/(?<=\S) (?=\S)/);
+  const lines = parts.splice(0, 1);
+  for (const part of parts) {
+    const joined = `${lines.at(-1)} ${part}`;
+    if (joined.length + 2 <= maxLineLength) lines.splice(-1, 1, joined);
+    else lines.push(`        ${part}`);
+  }
+  // The space keeps a note's last backslash from joining the next line.
+  return lines.join(" \\\n").replace(/\\$/, "\\ ");
 }

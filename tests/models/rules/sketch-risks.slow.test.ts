@@ -7,7 +7,6 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { significantRisks, topFindings } from "#src/core/risks/rank-findings.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
-import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, reportOf as fileReportOf, serves } from "../design-reports.ts";
 
@@ -155,23 +154,4 @@ it("estimates duplicate charges from the payments that outlast the timeout", () 
   const risk = risks.find(({ rule }) => rule === "structure.duplicate-charge");
   expect(risk?.evidence["duplicateRatio"]).toBeCloseTo(Math.exp(-2), 2);
   expect(risk?.severity).toBe("high");
-});
-
-it("exports the settings that prevent these risks as text", () => {
-  const text = writeTextSyntax(
-    sketchFrom(
-      "users -> ws 45s jitter -> api -> stripe: idempotent, consul: optional; api -> postgres 1.5 TB disk 16 GiB RAM 2 GB of data 50 GB max WAL",
-    ),
-  );
-  for (const phrase of [
-    "45s jitter",
-    "idempotent",
-    "optional",
-    "1500 GB disk",
-    "16 GiB RAM",
-    "2 GB data",
-    "50 GB max WAL",
-  ])
-    expect(text).toContain(phrase);
-  expect(writeTextSyntax(sketchFrom(text))).toBe(text);
 });

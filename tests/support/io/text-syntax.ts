@@ -1,5 +1,4 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
@@ -8,7 +7,6 @@ import { limits } from "#src/core/design/limits.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { parseTextSyntax } from "#src/io/text-syntax/parse-text-syntax.ts";
 import { type PlanContext, planText } from "#src/io/text-syntax/plan-text.ts";
-import { journeysInBlocks } from "#src/io/text-syntax/write-journey-blocks.ts";
 
 /** Applies text syntax to a design and runs inference. Returns the design and the warnings. */
 export function applyTextSyntax(
@@ -33,7 +31,7 @@ const nodeKeys = "instances latencyMs hitRatio promisedAvailability shards parti
 );
 const edgeKeys = "mode condition operation calls weight batch timeoutMs retries".split(" ");
 
-/** Formats the user's settings, except per-journey values, which the text syntax can't express. */
+/** Formats the user's settings, except per-journey values. */
 function valuesOf(record: Guessable, keys: readonly string[]): string {
   const settings = userSettings(record);
   const set = keys.filter((key) => typeof settings[key] === "number" || typeof settings[key] === "string");
@@ -42,14 +40,10 @@ function valuesOf(record: Guessable, keys: readonly string[]): string {
     .join(" ");
 }
 
-/** Returns everything that the text syntax can express about a design, sorted so that record order doesn't matter. */
+/** Returns the main values that the user stated, sorted so that record order doesn't matter. */
 export function contentOf(design: Design): readonly string[] {
   const { nodes, edges, annotations } = design;
-  // A journey block needs a rate, so it includes one that comes from the requirements.
-  const inBlocks = journeysInBlocks(design);
-  const journeys = [...design.journeys.values()].map((journey) =>
-    inBlocks.includes(journey) ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) } : journey,
-  );
+  const journeys = [...design.journeys.values()];
   // Duplicate names get a numeric suffix.
   const names = new Map<string, string>();
   for (const { id, name = id } of nodes.values()) {
@@ -91,4 +85,28 @@ export function routesOf({ nodes, edges, journeys }: Design): Readonly<Record<st
     }),
   );
   return Object.fromEntries(entries);
+}
+
+const drawingFields = ["position", "size", "highlight", "locked", "collapsed", "imported", "failureAnswers"];
+
+/** Returns everything that a text export must keep, in order. An empty object or list equals a missing one. */
+export function modelOf({ requirements, prices = {}, nodes, edges, journeys, annotations }: Design) {
+  const without = (record: object, ...keys: readonly string[]) =>
+    Object.fromEntries(
+      Object.entries(record).filter(
+        ([key, value]) => !keys.includes(key) && (key === "guessed" || !/^(?:\{\}|\[\])$/.test(JSON.stringify(value))),
+      ),
+    );
+  return {
+    requirements,
+    prices,
+    nodes: [...nodes.values()].map((node) => without(node, ...drawingFields)),
+    edges: [...edges.values()].map((edge) => without(edge, "imported", "route")),
+    journeys: [...journeys.values()].map((journey) => without({ operation: "read", ...journey }, "imported")),
+    notes: [...annotations.values()].flatMap(({ type, text = "", pinnedTo }) =>
+      (type === "note" || type === "text") && text.trim() !== "" && !text.startsWith("The text export leaves out")
+        ? [[pinnedTo, text.trim()]]
+        : [],
+    ),
+  };
 }

@@ -4,7 +4,7 @@ import { withStoredProducts } from "#src/core/inference/current-products.ts";
 import { download, fileName } from "#src/editor/shared/download.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.tsx";
-import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
+import { describeOmissions, writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { TextPreview } from "./previews.tsx";
 import styles from "./share.module.css";
 import { copyHandler, ShareButtons, type ShareHandler } from "./share-buttons.tsx";
@@ -19,11 +19,11 @@ export function FileTab() {
   const [extension, setExtension] = useState("plimsoll.json");
   const isText = extension === "line.txt";
   const text = useMemo(
-    () => (isText ? writeTextSyntax(design, { isExplicit: true }) : printDesignFile(withStoredProducts(design))),
+    () => (isText ? writeTextSyntax(design) : printDesignFile(withStoredProducts(design))),
     [design, isText],
   );
   const note = isText
-    ? "Reopens as a design, without positions, traits, scenarios, or settings that the text syntax lacks, so results can differ."
+    ? `Reopens with the same results, but without positions. ${describeOmissions(design) ?? ""}`.trim()
     : "Commit this file to Git to check its SLOs in CI.";
   return (
     <>

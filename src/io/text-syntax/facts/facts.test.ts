@@ -167,7 +167,7 @@ describe("facts about traffic and the design", () => {
   test.each(["api; 3 zones; 30% discount", "design (zones: 3, discount: 0.3)\napi"])("reads and exports %j", (text) => {
     const { design } = applyTextSyntax(text);
     expect(design).toMatchObject({ requirements: { zones: 3 }, prices: { discount: 0.3 } });
-    expect(writeTextSyntax(design)).toBe("design (3 zones, 30% discount)\nAPI\n");
+    expect(writeTextSyntax(design)).toContain("  - zones: 3\n  - discount: 30%\n");
   });
 });
 
@@ -198,8 +198,8 @@ test("exports and reads back any valid settings of any type", () => {
       .map((settings): DesignNode => ({ id: "a", name: "Alpha", kind: kind.id, settings: { ...settings } })),
   );
   const property = fc.property(nodes, (node) => {
-    const text = writeTextSyntax({ ...emptyDesign(), nodes: new Map([["a", node]]) }, { isExplicit: true });
-    expect(lastNode(text), text).toEqual({ ...node, id: "alpha", warnings: [] });
+    const text = writeTextSyntax({ ...emptyDesign(), nodes: new Map([["a", node]]) });
+    expect(lastNode(text), text).toEqual({ ...node, warnings: [] });
   });
   fc.assert(property, { seed: 49, numRuns: 100 });
 });

@@ -3,6 +3,7 @@ import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { findClosestMatch } from "#src/core/util/closest-match.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import type { Fact, ParseWarning, TextRange } from "../parsed-text.ts";
 import { toRatio } from "./value-patterns.ts";
@@ -19,13 +20,18 @@ const spellings: readonly ((field: PairField) => string)[] = [
   ({ name }) => name.replace(/(?:Ms|Bytes|PerSecond|PerInstance|Hours|Minutes|Days)$/, ""),
 ];
 
-function findField(fields: readonly PairField[], key: string): PairField | undefined {
-  const wanted = squash(key.replace(/^settings\./, ""));
-  return spellings.flatMap((spell) => fields.find((field) => squash(spell(field)) === wanted) ?? [])[0];
+const indexes = new WeakMap<object, ReadonlyMap<string, PairField>>();
+
+export function findField(fields: readonly PairField[], key: string): PairField | undefined {
+  const index = getOrCreate(indexes, fields, () => {
+    const entries = spellings.flatMap((spell) => fields.map((field) => [squash(spell(field)), field] as const));
+    return new Map(entries.reverse());
+  });
+  return index.get(squash(key.replace(/^settings\./, "")));
 }
 
 /** On failure, returns what to type instead. The caller validates the value's range. */
-function readValue({ input, unit, choices }: PairField, text: string): Result<JsonValue, string> {
+export function readValue({ input, unit, choices }: PairField, text: string): Result<JsonValue, string> {
   if (choices !== undefined) {
     const [found] = (["value", "title"] as const).flatMap((key) =>
       choices.filter((each) => squash(each[key]) === squash(text)),
@@ -36,7 +42,7 @@ function readValue({ input, unit, choices }: PairField, text: string): Result<Js
       ? succeed(found.value)
       : fail(closest ? `Did you mean “${closest}”?` : `Use one of: ${values.join(", ")}.`);
   }
-  if (/^["{]/.test(text)) {
+  if (/^["{[]/.test(text)) {
     try {
       return succeed(JSON.parse(text));
     } catch {

@@ -121,7 +121,7 @@ function readParentheses(inside: string, offset: number, name: string): Omit<Spl
 }
 
 /** Returns null unless the whole item consists of amounts, or is "key: value". */
-export function readItem(item: string, subject: string): Amounts | null {
+function readItem(item: string, subject: string): Amounts | null {
   const [, key, value = ""] = pair.exec(item) ?? [];
   // "workers: 8" means "8 workers".
   for (const text of key === undefined ? [item] : [item, /^(?:true|yes)$/i.test(value) ? key : `${value} ${key}`]) {

@@ -64,7 +64,7 @@ export function writeAiReview(request: Pick<ReportRequest, "recording" | "analys
       ),
       ...section("Rubric", table(["Dimension", "1", "2", "3", "4"], rubric)),
     ]),
-    fenced("Candidate's diagram", writeTextSyntax(diagram, { isExplicit: true })),
+    fenced("Candidate's diagram", writeTextSyntax(diagram, { isBrief: true })),
     "`->` is a sync call, `~>` is async, `=>` is replication, and each `journey` block is one request's route.\n",
     fenced("Candidate's answers", markdown([...answers, ...section("Component rationales", list(rationales))])),
     fenced(

@@ -55,7 +55,7 @@ function listFields(recording: Recording, round: Round, phase: Phase): readonly 
           label: journeyName(start, id),
           text: targetTopics.flatMap((target) => formatTarget(typed(targetId(id, target)), target) || []).join(", "),
         })),
-        ...ownJourneys.map((journey) => ({ label: journey.name ?? journey.id, text: writeSlos([journey]).join(", ") })),
+        ...ownJourneys.map((journey) => ({ label: journey.name ?? journey.id, text: writeSlos(journey).join(", ") })),
         { label: "Rationale", text: typed(rationaleId) },
       ];
     case "numbers":
