@@ -1,6 +1,7 @@
 import { formatRateLimit, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { frameworks } from "#src/core/component-api/deployment/frameworks.ts";
 import { rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { rateLimitOf } from "#src/core/component-api/rate-limit.ts";
@@ -69,6 +70,7 @@ export default defineKind({
   caption: ({ instances, rateLimitPerSecond }) =>
     joinClauses(formatUnits(instances, "instance"), formatRateLimit(rateLimitPerSecond)),
   work: { cpuMsPerKilobyte: 0.002 },
+  products: frameworks,
   // biome-ignore format: a table
   presets: [
     preset("kong-with-api-keys-and-rate-limits", "Kong with API keys and rate limits, 4 cores",

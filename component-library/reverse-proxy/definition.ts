@@ -3,6 +3,7 @@ import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
+import { frameworks } from "#src/core/component-api/deployment/frameworks.ts";
 import { gatewayTimeoutRule, longestAnswerMs } from "#src/core/component-api/gateway-timeout.ts";
 import { healthCheckSettings, rejoinMsOf } from "#src/core/component-api/health-checks.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
@@ -98,6 +99,7 @@ export default defineKind({
   caption: ({ instances, hitRatio }) =>
     joinClauses(formatUnits(instances, "instance"), hitRatio !== 0 && formatHitRate(hitRatio)),
   work: { cpuMsPerKilobyte: 0.002 },
+  products: frameworks,
   // biome-ignore format: a table
   presets: [
     preset("nginx-4-cores-tls", "nginx, 4 cores, TLS",

@@ -1,3 +1,4 @@
+import { authorizerHints } from "#src/core/component-api/authorizer.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
 import { preset } from "#src/core/component-api/preset.ts";
 import { servingOf } from "#src/core/component-api/serving-settings.ts";
@@ -22,6 +23,7 @@ export default defineKind({
   cost: functionCost,
   serving: servingOf,
   visit,
+  edges: authorizerHints,
   rateLimit: ({ requestsPerCopyPerSecond, concurrency, instances }) =>
     requestsPerCopyPerSecond === null
       ? null

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { authorizesRequests } from "#src/core/component-api/authorizer.ts";
 import { managedField, managedServiceSetting, unitSetting } from "#src/core/component-api/managed-service.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import {
@@ -175,6 +176,7 @@ export const runtimes = [
 ] as const;
 
 const serviceSettings = v.object({
+  authorizesRequests,
   managedService: managedServiceSetting({ lambda: "AWS Lambda" }),
   runtime: choice({
     title: "Runtime",

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { authorizerHints, authorizesRequests } from "#src/core/component-api/authorizer.ts";
 import { autoscalingSettings } from "#src/core/component-api/autoscaling.ts";
 import { formatInstanceRange } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
@@ -40,6 +41,7 @@ export const settings = v.intersect([
   autoscalingSettings,
   localFileSettings,
   modelServerSettings,
+  v.object({ authorizesRequests }),
 ]);
 
 export default defineKind({
@@ -66,6 +68,7 @@ export default defineKind({
   products: [...frameworks, ...modelServerProducts],
   rules: [modelMemoryRule],
   cost: machineCost,
+  edges: authorizerHints,
   serving: scalingServerOf,
   visit: serveThenCall,
   reliability: (settings) =>

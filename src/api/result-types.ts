@@ -64,6 +64,7 @@ export interface Analysis {
       | "tokens"
       | "worker"
       | "replica"
+      | "failover"
       | "targets"
       | "traits"
       | "connection-traits"

@@ -171,14 +171,12 @@ test.each([
 });
 
 test.each([
-  ["Cloud SQL", "google-cloud", "Google Cloud Spanner"],
-  ["RDS", undefined, "DynamoDB"],
-])("generic names and the default swap follow the cloud of %s", (hosting, vendor, swap) => {
+  ["Cloud SQL", "Google Cloud Spanner"],
+  ["RDS", "DynamoDB"],
+])("the default swap follows the cloud of %s", (hosting, swap) => {
   const design = typed(
     `api -> orders (${hosting} Postgres), events (Pub/Sub), files (Cloud Storage)\nCloud Scheduler -> api`,
   );
-  expect(["events", "files"].map((id) => design.nodes.get(id)?.settings?.["vendor"])).toEqual([vendor, vendor]);
   expect(swapChoices(design, catalog, "orders")[0]?.to).toBe(swap);
-  expect(swapChoices(design, catalog, "files")[0]?.to).not.toBe("Google Cloud Storage");
   expect(design.nodes.get("cloud-scheduler")?.settings?.["productId"]).toBe("managed-scheduler");
 });

@@ -21,13 +21,22 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
   if (node.guessed["kind"] === "position") guesses.push(typeGuess(design, node, kind));
   // Exclude an auto-sized instance count, so that confirming a preset doesn't make the count fixed.
   const isSized = (key: string): boolean => key === "instances" && isAutoSized(node, kind);
-  for (const type of ["product", "tokens", "replica", "worker"] as const) {
+  for (const type of ["product", "tokens", "replica", "failover", "worker"] as const) {
     const values = Object.fromEntries(
       Object.entries(node.settings ?? {}).filter(([key]) => node.guessed?.[key] === type && !isSized(key)),
     );
     if (Object.keys(values).length === 0) continue;
-    if (type === "worker" && kind.id !== "cdn" && neighbors(design, node, "source").length === 0) continue;
-    const text = type === "product" ? productText(node, kind, values) : behaviorText(subject, kind, values);
+    if (
+      type === "worker" &&
+      kind.id !== "cdn" &&
+      !values["authorizesRequests"] &&
+      neighbors(design, node, "source").length === 0
+    )
+      continue;
+    const text =
+      type === "product"
+        ? productText(node, kind, values)
+        : (topologyText(subject, node, values) ?? behaviorText(subject, kind, values));
     guesses.push({ type, record: node.id, subject, rules: [type], values, ...text });
   }
   return guesses;
@@ -139,6 +148,37 @@ function deploymentReason(node: DesignNode, kind: ComponentKind, deployment: str
   if (node.guessed?.["workload"] !== undefined) return `Guessed from the name of ${name} and its connection labels.`;
   if (node.from !== undefined && node.product !== undefined) return `Guessed because ${name} runs ${node.product}.`;
   return `Guessed because the name ${name} matches ${deployment}.`;
+}
+
+function topologyText(name: string, { settings }: DesignNode, values: Settings): GuessText | null {
+  if ("shards" in values) {
+    const count = Number(settings?.["standbys"] ?? 0) + 1;
+    return {
+      question: `Are the ${count} instances of ${name} a replica set or shards?`,
+      label: `replica set of ${count}`,
+      reason: `Guessed because ${name} has an instance count and no shards.`,
+      effect: "One primary serves all requests, and the others can replace it",
+      alternatives: [{ label: `${count} shards`, values: { shards: count, standbys: 0 } }],
+    };
+  }
+  if ("manualPromotionMinutes" in values) {
+    return {
+      question: `Does ${name} fail over to its replica automatically?`,
+      label: "automatic failover",
+      reason: `Guessed because ${name} has a replica, which a failover manager can promote.`,
+      effect: "Writes recover without an operator",
+      // The same delay that's assumed for an operator on Amazon RDS.
+      alternatives: [{ label: "manual, after 15 min", values: { manualPromotionMinutes: 15 } }],
+    };
+  }
+  if (!("authorizesRequests" in values)) return null;
+  return {
+    question: `Does ${name} check every request?`,
+    label: "authorizer",
+    reason: `Guessed because a gateway calls ${name}, which is named or labeled as an authorizer.`,
+    effect: "The gateway calls it before it routes each request",
+    alternatives: [{ label: "one of the gateway's targets", values: { authorizesRequests: false } }],
+  };
 }
 
 function behaviorText(name: string, kind: ComponentKind, values: Settings): GuessText {

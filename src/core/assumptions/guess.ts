@@ -11,6 +11,7 @@ export const guessTypes = [
   "tokens",
   "worker",
   "replica",
+  "failover",
   "targets",
   ...Object.values(traitGuessTypes),
 ] as const;
@@ -60,7 +61,7 @@ export function guessId({ type, record }: GuessKey): string {
  * and rarely wrong.
  */
 export function isMinor({ type }: GuessKey): boolean {
-  return type === "product" || type === "worker" || type === "replica" || isTraitGuess(type);
+  return ["product", "worker", "replica", "failover"].includes(type) || isTraitGuess(type);
 }
 
 export const verdictNote = "Can change the verdict";

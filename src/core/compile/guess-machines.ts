@@ -54,7 +54,6 @@ const sizeSettings = [
   "keys",
   "concurrency",
   "capacityPerSecond",
-  "latencyMs",
 ];
 const countSettings = ["instances", "minInstances", "maxInstances", "shards", "replicasPerShard", "standbys"];
 
@@ -126,7 +125,7 @@ function isUnsized({ nodes }: Design, catalog: Catalog, node: DesignNode): boole
   const parent = nodes.get(node.parent ?? "");
   if (parent !== undefined && catalog.get(parent.kind)?.cores(parent.settings) != null) return false;
   const deployment = catalog.get(node.kind)?.deployment(node.settings);
-  if (deployment?.cpu == null || deployment.machine !== null || deployment.overrides.length > 0) return false;
+  if (deployment?.cpu == null || deployment.machine !== null || deployment.isCapacitySet) return false;
   const configured = userSettings(node);
   return !sizeSettings.some((key) => configured[key] || node.ranges?.[key] !== undefined);
 }

@@ -1,3 +1,4 @@
+import { frameworks } from "./deployment/frameworks.ts";
 import type { ComponentKind } from "./kind.ts";
 
 /** How far the true value may be from a default. */
@@ -19,17 +20,22 @@ const capacitySpreads = {
   stateful: spread(0.37, 2.8, "Most published benchmarks of data stores and brokers reach 0.4 to 2.9 times the default."),
   model: spread(0.5, 2, "Estimate. Batch size, quantization, and the server's version all change GPU throughput."),
   simple: spread(0.5, 2, "Estimate. Proxies and caches do similar work for every request."),
+  proxy: spread(0.02, 2, "Estimate. The software is unknown, and a proxy in Python or Node.js serves 100 to 500 req/s per vCPU."),
+  gateway: spread(0.1, 2, "Estimate. The software is unknown, and a gateway in Python or Node.js serves 100 to 500 req/s per vCPU."),
   other: spread(0.37, 2.8, "Estimate, based on the spread of data store benchmarks."),
 };
 
 export function capacitySpreadOf(
-  { category, role }: ComponentKind,
-  { productId, model, cpusPerInstance }: Readonly<Record<string, unknown>>,
+  { id, category, role }: ComponentKind,
+  { productId, model, cpusPerInstance, billing }: Readonly<Record<string, unknown>>,
 ): Spread {
   if (model) return capacitySpreads.model;
   if (productId === "redis" || productId === "valkey")
     return capacitySpreads[Number(cpusPerInstance) >= 8 ? "threadedRedis" : "redis"];
   if (category === "compute") return productId ? capacitySpreads.framework : capacitySpreads.code;
+  if (frameworks.some((framework) => framework.id === productId)) return capacitySpreads.framework;
+  if (!productId && id === "reverse-proxy") return capacitySpreads.proxy;
+  if (!productId && id === "api-gateway" && billing !== "requests") return capacitySpreads.gateway;
   if (role === "router" || role === "cache") return capacitySpreads.simple;
   return category === "data" || role === "broker" ? capacitySpreads.stateful : capacitySpreads.other;
 }

@@ -31,7 +31,10 @@ export function withStoredProducts(design: Design): Design {
 
 function withProductGuessesOf(node: DesignNode, current: DesignNode): DesignNode {
   const isAdded = (key: string): boolean =>
-    key === "vendor" || (node.kind === "worker" && (key === "productId" || key === "concurrency"));
+    key === "vendor" ||
+    key === "manualPromotionMinutes" ||
+    (key === "hitRatio" && current.settings?.[key] !== 0) ||
+    (node.kind === "worker" && (key === "productId" || key === "concurrency"));
   const merge = <Value>(old: Readonly<Record<string, Value>> = {}, fresh: Readonly<Record<string, Value>> = {}) =>
     Object.fromEntries([
       ...Object.entries(fresh).filter(([key]) => current.guessed?.[key] === "product" || isAdded(key)),

@@ -7,7 +7,6 @@ import { guessLoops, guessReplies } from "./rules/cycles.ts";
 import { guessFromLabels } from "./rules/guess-from-labels.ts";
 import { guessMix } from "./rules/guess-mix.ts";
 import { guessTraffic } from "./rules/guess-traffic.ts";
-import { guessVendors } from "./rules/guess-vendors.ts";
 import { completeNode } from "./rules/node-settings.ts";
 import { guessTypesByName, guessTypesByPosition } from "./rules/node-types.ts";
 import { findSingleRates, type Mix, type SingleRate, withMixes } from "./rules/read-write-split.ts";
@@ -46,7 +45,7 @@ export function inferTraffic(design: Design, keptMixes: ReadonlySet<string> = ne
   }
 
   const tables = {
-    nodes: reuse(design.nodes, guessVendors([...sketch.nodes.values()].map(completeNode))),
+    nodes: reuse(design.nodes, [...sketch.nodes.values()].map(completeNode)),
     edges: reuse(design.edges, sketch.edges.map(completeEdge)),
     journeys: reuse(design.journeys, [...journeys.values()]),
   };

@@ -168,10 +168,6 @@ function withValidSettings(node: DesignNode, values: OptionalSettings): DesignNo
 function withCounts(node: DesignNode, sizes: ImportedSizes, unread: UnreadLimit[]): DesignNode {
   const { readReplicas = 0, shards, autoscaling } = sizes;
   const instances = sizes.instances ?? (autoscaling && Math.max(1, autoscaling.min));
-  // In a consensus group, an instance is the whole group, and each container is one member.
-  const isGroup = instances !== undefined && (defaultOf(node, "members") ?? 1) > 1;
-  const grouped = isGroup ? withValidSettings(node, { instances: 1, members: instances }) : node;
-  if (isGroup && grouped === node) unread.push(explainRejection("instances", node, { members: instances }));
   // One self-hosted container has no standbys, even if its product usually runs as a replica set.
   const isStandalone = instances === 1 && defaultOf(node, "promisedAvailability") === undefined;
   const standbys = sizes.standbys ?? (isStandalone && (defaultOf(node, "standbys") ?? 0) > 0 ? 0 : undefined);
@@ -179,11 +175,11 @@ function withCounts(node: DesignNode, sizes: ImportedSizes, unread: UnreadLimit[
   const factorKey = replicationFactorKey(node.kind);
   const factor = factorKey === undefined ? undefined : defaultOf(node, factorKey);
   const isFactorTooHigh = instances !== undefined && factor !== undefined && instances < factor;
-  const base = isFactorTooHigh ? withValidSettings(node, { instances, [factorKey ?? ""]: instances }) : grouped;
+  const base = isFactorTooHigh ? withValidSettings(node, { instances, [factorKey ?? ""]: instances }) : node;
   const amounts = {
     at: noRange,
     ...sizes.labeled,
-    ...definedFields({ instances: isGroup ? undefined : instances, shards, standbys }),
+    ...definedFields({ instances, shards, standbys }),
     ...(readReplicas > 0 && { replicas: { count: readReplicas, purpose: "read" as const } }),
   };
   return withAmounts(base, amounts, null, ({ text }) => {

@@ -318,7 +318,7 @@ test("lists the reads and failover of counted replicas as guesses, but not those
   const graphWith = (sizes: ImportedSizes) => graphOf({ api: code, db: { hints: ["postgres:16"], sizes } }, "api > db");
   const titlesWith = (sizes: ImportedSizes) =>
     importGraph(graphWith(sizes)).preview.guessed.flatMap(({ title }) => (title.endsWith(" of db") ? title : []));
-  expect(titlesWith({ readReplicas: 2 })).toEqual(["Reads of db", "Failover of db"]);
+  expect(titlesWith({ readReplicas: 2 })).toEqual(["Failover of db", "Reads of db"]);
   expect(titlesWith({ standbys: 1 })).toEqual([]);
   const answers = { "replica-reads:db": "reads from primary", "failover:db": "manual, after 15 min" };
   expect(importGraph(graphWith({ readReplicas: 2 }), { answers }).design.nodes.get("db")?.settings).toMatchObject({

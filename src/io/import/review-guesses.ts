@@ -1,11 +1,10 @@
-import { catalog, kindDirectory } from "#library/catalog.ts";
+import { catalog } from "#library/catalog.ts";
 import { typeAlternatives } from "#src/core/assumptions/component-guesses.ts";
 import { type Decision, replaceGuess } from "#src/core/assumptions/decide-guess.ts";
 import type { Guess } from "#src/core/assumptions/guess.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { setSetting } from "#src/core/design/commands/setting-commands.ts";
-import type { Design, DesignNode, JsonValue } from "#src/core/design/document.ts";
+import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom } from "#src/core/design/queries.ts";
@@ -17,9 +16,6 @@ import { findKindGuess } from "./resolve-kind.ts";
 
 /** A guess of "on cache miss" needs an analysis, which takes too long for a larger design. */
 const maxAnalyzedNodes = 60;
-const promotionKey = "manualPromotionMinutes";
-/** The same delay that's assumed for an operator on Amazon RDS. */
-const manualMinutes = 15;
 
 interface Review {
   /** Returns true if the import added the node or edge. The guesses about other records aren't its concern. */
@@ -44,7 +40,8 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
   const splits = new Map<string, ListedGuess[]>();
   for (const guess of [...listWordGuesses(design, components), ...listGuesses(design, report)]) {
     const { type, record, label, alternatives, rules } = guess;
-    if (!["connection", "type", "replica"].includes(type) || alternatives.length === 0 || !isNew(record)) continue;
+    if (!["connection", "type", "replica", "failover"].includes(type) || alternatives.length === 0 || !isNew(record))
+      continue;
     if (rules.join() === "split") {
       const caller = design.edges.get(record)?.source ?? "";
       appendTo(splits, caller, guess);
@@ -78,28 +75,19 @@ export function reviewGuesses(design: Design, { isNew, locate, components, rows 
     });
     if (index > 0) for (const { type, record } of guesses) replace({ type, record, values: { calls: 1 } });
   }
-  const ask = (id: string, key: string, value: JsonValue, row: Parameters<ImportRows["choose"]>[0]) => {
+  for (const { id } of [...reviewed.nodes.values()].filter(
+    (node) => isNew(node.id) && assumesReplicaReads(node, components.get(node.id)),
+  )) {
     const at = locate(id);
-    if (rows.choose({ ...row, nodeId: id, ...(at && { at }) }) === 0) return;
-    const changed = setSetting(reviewed, { id, key, value, kinds: kindDirectory });
-    if (changed.ok) reviewed = changed.value;
-  };
-  for (const node of [...reviewed.nodes.values()].filter(({ id }) => isNew(id))) {
-    const [id, name] = [node.id, nodeName(design, node.id)];
-    if (assumesReplicaReads(node, components.get(id)))
-      ask(id, "readFrom", "primary", {
-        id: `replica-reads:${id}`,
-        title: `Reads of ${name}`,
-        reason: "Assumes that clients send their reads to the replicas",
-        options: ["reads from replicas", "reads from primary"],
-      });
-    if (assumesPromotion(design, node))
-      ask(id, promotionKey, manualMinutes, {
-        id: `failover:${id}`,
-        title: `Failover of ${name}`,
-        reason: "Assumes that a failover manager promotes a replica and repoints clients",
-        options: ["automatic", `manual, after ${manualMinutes} min`],
-      });
+    const index = rows.choose({
+      id: `replica-reads:${id}`,
+      title: `Reads of ${nodeName(design, id)}`,
+      reason: "Assumes that clients send their reads to the replicas",
+      options: ["reads from replicas", "reads from primary"],
+      nodeId: id,
+      ...(at && { at }),
+    });
+    if (index > 0) replace({ type: "replica", record: id, values: { readFrom: "primary" } });
   }
   return reviewed;
 }
@@ -109,14 +97,6 @@ function assumesReplicaReads(node: DesignNode, source: ImportedComponent | undef
   const { replicasPerShard, readFrom } = userSettings(node);
   const isDefault = source !== undefined && source.settings?.["readFrom"] === undefined;
   return isDefault && Number(replicasPerShard) > 0 && readFrom === "replicas";
-}
-
-/** Returns true if only the type's default, and no standby or managed service, makes a failover automatic. */
-function assumesPromotion({ edges, nodes }: Design, { id, kind, settings = {} }: DesignNode): boolean {
-  if (promotionKey in settings || kindDirectory.numberOf(kind, settings, promotionKey) !== 0) return false;
-  if (settings["standbys"] || catalog.get(kind)?.deployment(settings)?.hosting?.vendor) return false;
-  if (Number(settings["replicasPerShard"]) > 0) return true;
-  return [...edges.values()].some(({ source, target }) => source === id && nodes.get(target)?.kind === "read-replica");
 }
 
 type ListedGuess = Omit<Guess, "question" | "effect">;
@@ -133,9 +113,9 @@ function listWordGuesses(design: Design, components: Review["components"]): read
   });
 }
 
-function titleOf({ type, record, subject }: ListedGuess, design: Design): string {
+function titleOf({ type, record, subject, values }: ListedGuess, design: Design): string {
   const edge = type === "connection" ? design.edges.get(record) : undefined;
   return edge === undefined
-    ? `${type === "replica" ? "Reads" : "Type"} of ${subject}`
+    ? `${type === "replica" && !("shards" in values) ? "Reads" : type === "type" ? "Type" : "Failover"} of ${subject}`
     : `Traffic from ${nodeName(design, edge.source)} to ${nodeName(design, edge.target)}`;
 }

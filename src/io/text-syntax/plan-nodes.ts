@@ -10,7 +10,7 @@ import { callFactKeys } from "./facts/fact-meanings.ts";
 import type { NodeNameIndex } from "./node-name-index.ts";
 import type { ParsedNode, ParsedText, ParseWarning, TextRange } from "./parsed-text.ts";
 import { planNode, resolveNewNode } from "./plan-node.ts";
-import { withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
+import { resolvePercentage, withAmounts, withoutGuessedSettings } from "./plan-settings.ts";
 import { mergeAmounts } from "./read-amounts.ts";
 
 interface PlannedNodes {
@@ -71,7 +71,9 @@ export function planNodes(
       id,
       withAmounts(node, merged, presets.get(id) ?? null, (problem) => problems.push(problem)),
     );
-    if (problems.length > 0) misfits.push([node, merged]);
+    // An availability is an SLA if the connections show that a service is a third party.
+    const mayBeSla = isGuessed(node, "kind") && resolvePercentage(merged, node.kind).availability !== undefined;
+    if (problems.length > 0 || (mayBeSla && merged.rates === undefined)) misfits.push([node, merged]);
   }
   const finish = (): void => {
     if (misfits.length === 0) return;

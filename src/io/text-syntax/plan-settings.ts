@@ -2,6 +2,7 @@ import { catalog, kindDirectory } from "#library/catalog.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
 import type { DesignNode, JsonValue, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses, isGuessed, userSettings } from "#src/core/design/guesses.ts";
+import { presetForNode } from "#src/core/inference/names/preset-for-name.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { interpretFacts, replicationFactorKeys, type TypedSettings } from "./facts/fact-meanings.ts";
 import type { Amounts, ParsedNode, ParseWarning } from "./parsed-text.ts";
@@ -38,6 +39,18 @@ export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { r
 
 /** A setting and its value. The key is undefined if the component type has no matching setting. */
 type Assignment = readonly [key: string | undefined, value: JsonValue | undefined, title: string];
+
+/** Returns what `x3` counts: members of a consensus group or of a replica set, or else instances. */
+function countedUnit(amounts: Amounts, node: DesignNode, preset: Settings | null): "members" | "replica-set" | null {
+  const states = (pattern: RegExp): boolean => amounts.facts?.some(({ key }) => pattern.test(key)) === true;
+  if (amounts.instances === undefined || states(/^(?:members|standbys|shards|replicas)/i)) return null;
+  const settings = { ...presetForNode(node), ...preset, ...userSettings(node) };
+  if (Number(kindDirectory.numberOf(node.kind, preset ?? presetForNode(node) ?? {}, "members")) > 1) return "members";
+  const hasTopology = (amounts.shards ?? amounts.partitions ?? amounts.standbys ?? amounts.replicas) !== undefined;
+  const isSharded = Number(settings["shards"]) > 1 || "instances" in userSettings(node);
+  const isMongo = node.kind === "document-store" && settings["productId"] === "mongodb";
+  return isMongo && amounts.instances > 1 && !hasTopology && !isSharded ? "replica-set" : null;
+}
 
 function assignmentsOf(amounts: Amounts, { kind, settings = {} }: DesignNode): readonly Assignment[] {
   const has = (...keys: readonly string[]): string | undefined => firstSetting(kind, ...keys);
@@ -98,7 +111,16 @@ export function withAmounts(
 ): DesignNode {
   const { kind } = node;
   const typed: TypedSettings[] = [];
-  for (const [key, value, title] of assignmentsOf(resolvePercentage(component, kind), node)) {
+  const [unit, { instances = 1, ...uncounted }] = [countedUnit(component, node, preset), component];
+  if (unit !== null)
+    typed.push({
+      at: component.at,
+      values: unit === "members" ? { instances: 1, members: instances } : { standbys: instances - 1 },
+    });
+  for (const [key, value, title] of assignmentsOf(
+    resolvePercentage(unit === null ? component : uncounted, kind),
+    node,
+  )) {
     if (value === undefined) continue;
     const type = catalog.get(kind)?.title ?? kind;
     if (key !== undefined) typed.push({ at: component.at, values: { [key]: value } });
@@ -144,8 +166,11 @@ export function withAmounts(
 
   if (Object.entries(added).every(([key, value]) => userValues[key] === value)) return node;
   const settings = { ...resized.settings, ...added };
-  if (kindDirectory.checkSettings(kind, settings).length === 0)
-    return confirmGuesses({ ...resized, settings }, Object.keys(added));
+  if (kindDirectory.checkSettings(kind, settings).length === 0) {
+    const updated = confirmGuesses({ ...resized, settings }, Object.keys(added));
+    if (unit !== "replica-set" || updated.guessed === undefined) return updated;
+    return { ...updated, settings: { ...settings, shards: 1 }, guessed: { ...updated.guessed, shards: "replica" } };
+  }
   return { ...withoutGuessedSettings(node), settings: { ...userValues, ...added } };
 }
 

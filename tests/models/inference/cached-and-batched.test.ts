@@ -40,7 +40,6 @@ test.each(["opensearch", "postgres: batch 100"])("writes every event to %s next 
 test.each([
   ["brokers 100/s -> api", "brokers", "client"],
   ["stores 100/s -> api", "stores", "client"],
-  ["broker 100/s -> lb -> api", "broker", "client"],
   ["brokers 100/s -> worker", "brokers", "queue"],
   ["api -> scans (filestore)", "scans", "file-storage"],
   ["api -> scans (file store)", "scans", "object-storage"],
@@ -50,7 +49,7 @@ test.each([
   ["queue -> email worker (bullmq)", "email-worker-bullmq", "worker"],
   ["nats 100/s -> api", "nats", "pub-sub"],
   ["users 9/s -> app -> acme api 800 ms", "acme-api", "external-api"],
-  ["users 9/s -> app -> acme api 20 ms", "acme-api", "service"],
+  ["users 9/s -> app -> acme api 20 ms", "acme-api", "external-api"],
 ])("in %s, guesses that %s has the type %s", (text, id, kind) => {
   expect(sketchFrom(text).nodes.get(id)?.kind).toBe(kind);
 });

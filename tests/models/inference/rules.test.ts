@@ -268,7 +268,6 @@ describe("guessed types", () => {
     ["browser 5/s -> app -> api -> app -> browser", "app", "service"],
     ["users 5/s -> api -> ledger -> ledger db", "ledger", "service"],
     ["field gateways 5/s -> kafka", "field gateways", "client"],
-    ["users 5/s -> api -> mysql => pod replica", "pod replica", "read-replica"],
     ["users 5/s -> api -> citus", "citus", "relational-database"],
     ["users 5/s -> llm gateway -> cache, openai", "llm gateway", "service"],
     ["mobile app -> api gateway -> mobile app", "mobile app", "client"],

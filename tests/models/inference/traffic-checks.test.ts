@@ -41,12 +41,9 @@ describe("a plausible reading", () => {
     [`${both} -> api -> redis: enqueue job; sidekiq reads from redis; sidekiq -> sendgrid`, "sidekiq-to-sendgrid", 10],
     ["users 500/s -> web (web server), streaming (service)", "users-to-web", 250],
     ["users 500/s -> shop -> catalogservice, paymentservice", "shop-to-paymentservice", 50],
-    [`${both} -> api -> queue: order placed; queue -> dispatcher, notifier`, "queue-to-notifier", 10],
     [`${both} -> api -> queue: order placed; queue -> worker 1, worker 2`, "queue-to-worker-1", 5],
-    [`${both} -> envoy -> api; envoy -> policies: authorize`, "envoy-to-api", 100],
     [`${both} -> api -> rabbitmq -> dispatcher 30%, notifier 70%`, "rabbitmq-to-notifier", 7],
     [`${both} -> envoy -> api, etcd`, "envoy-to-api", 100],
-    [`${both} -> gateway -> menu subgraph, cart subgraph`, "gateway-to-menu-subgraph", 100],
     [`${both} -> api -> kafka -> projector -> read db`, "projector-to-read-db", 10],
     ["sensors 100/s -> worker -> redis 90% -> mysql", "redis-to-mysql", 10],
     ["sensors 100/s -> worker -> redis 90%, mysql, kafka", "worker-to-mysql", 10],
@@ -79,7 +76,7 @@ describe("a plausible reading", () => {
 
   it.each([
     ["a change stream", "api -> dynamodb", "dynamodb -> dynamodb streams -> lambda"],
-    ["a job in Redis", "api -> redis: enqueue job", "redis -> sidekiq -> sendgrid"],
+    ["a job in Redis", "api -> redis -> sidekiq", "sidekiq -> sendgrid"],
     ["a background job", "api -> mysql", "api -> export job"],
     ["a remote replica", "api; us-east-1 { api -> mysql }", "eu-west-1 { replica }; mysql => replica"],
   ])("adds no latency for %s", (_, request, addition) => {

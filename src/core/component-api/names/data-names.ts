@@ -62,7 +62,9 @@ export const dataNames: NameRows = {
     products("Hyperdrive", "Cloudflare Hyperdrive"),
     managed("RDS Proxy", "Amazon RDS Proxy"),
   ],
-  "consistent-hash-ring": [nouns("consistent hash ring, hash ring")],
+  "consistent-hash-ring": [
+    nouns("consistent hash ring, hash ring, consistent hashing, consistent hash, hashing ring, rendezvous hashing"),
+  ],
   "document-store": [
     nouns("document store, document database, doc store, doc DB, NoSQL"),
     products("MongoDB|mongo|mongo db, =mongod, FerretDB", "MongoDB replica set of 3, 8 vCPU"),

@@ -1,6 +1,7 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { type NameEntry, splitWords } from "#src/core/component-api/names/name-table.ts";
 import { GenerationalCache } from "#src/core/util/generational-cache.ts";
+import { roleOf } from "../sketch.ts";
 import { matchNames, type NameMatch } from "./match-names.ts";
 import { isSelfHostedModel } from "./model-settings.ts";
 
@@ -67,6 +68,8 @@ function splitSegments(name: string): Segment[] {
   // Names match regardless of spaces, but "key DB" stores keys and isn't the product KeyDB.
   const phrases = unwrapped
     .replace(/\b(key|level) +db\b/gi, "$1 database")
+    // Splitting at the capitals would leave "API", which joins the next word, as in "API gateway".
+    .replace(/fastapi/gi, "fastapi")
     // As one word, "Filestore" is Google's NFS product.
     .replace(/(?<=^|\()[Ff]ilestore\b/g, "Google Filestore")
     // Splitting at the dot would leave "net", which joins the next word, as in NetApp.
@@ -143,6 +146,9 @@ function decide(matches: readonly NameMatch[]): NameEntry | null {
     return member === null || member.kind === "client" || isContainer(member) ? null : member;
   }
   if (entry.nameClass === "unit") return decideUnit(entry, before);
+  // In "DynamoDB serverless", the last word is only a billing mode.
+  const billed = last.text === "serverless" ? decide(before) : null;
+  if (billed !== null && !/^(?:server|source|container)$/.test(roleOf(billed.kind))) return billed;
   if (isGeneric(entry)) return refineGeneric(entry, before, matches);
   // "db-users" and "Postgres customers" are data stores, even though "user" and "customer" usually mean a client.
   const store = entry.spelling === "user" || entry.spelling === "customer" ? decideByPrefix(null, before) : null;
@@ -169,10 +175,8 @@ function needsWholeName(entry: NameEntry): boolean {
 function decideUnit(unit: NameEntry, before: readonly NameMatch[]): NameEntry {
   const owner = decide(before);
   if (owner === null || owner.kind === "client" || isContainer(owner)) return unit;
-  // In "jobs replica" and "email shard", the first word names the stored data, not the type.
-  const role = catalog.get(owner.kind)?.role;
-  const namesContents = role === "external" || (role !== "router" && before[0]?.text.endsWith("s") === true);
-  if (namesContents && owner.nameClass !== "product") return unit;
+  // In "jobs replica" and "events shard", the plural names the stored data, not the type.
+  if (before[0]?.text.endsWith("s") && owner.nameClass !== "product") return unit;
   const isDatabaseUnit = unit.kind === "read-replica" || unit.kind === "shard";
   return isDatabaseUnit && (databases.has(owner.kind) || owner.kind === "shard") ? unit : owner;
 }
@@ -225,7 +229,7 @@ const families: readonly (readonly [generics: ReadonlySet<string>, products: Rea
   [
     wordSet("api-gateway reverse-proxy"),
     wordSet(
-      "api-gateway load-balancer reverse-proxy forward-proxy service-mesh-proxy shard-router connection-pooler websocket-gateway cdn",
+      "api-gateway load-balancer reverse-proxy forward-proxy service-mesh-proxy shard-router connection-pooler websocket-gateway cdn serverless-function",
     ),
   ],
   [wordSet("external-api"), wordSet("external-api payment-provider notification-provider authentication-service")],

@@ -79,6 +79,12 @@ function chooseSettings(
 ): SettingValues {
   const kindEntries = entries.filter((entry) => entry.kind === kind.id);
   const products = kindEntries.filter(({ nameClass }) => nameClass === "product");
+  // A proxy that's written with a framework has the speed of an application.
+  const framework = entries
+    .map((entry) => entry.kind === "service" && settingsOfEntry(entry)?.["productId"])
+    .find(Boolean);
+  if (kind.category === "traffic" && products.length === 0 && kind.products.some(({ id }) => id === framework))
+    return { productId: framework };
   const named = (products.length > 0 ? products : kindEntries)
     .map(settingsOfEntry)
     .filter((settings) => settings !== undefined);
@@ -86,14 +92,10 @@ function chooseSettings(
   if (service !== undefined) return service;
   // In "Aurora MySQL" and "Memcached on ElastiCache", the named product replaces the hosting's usual one.
   const hosted = named.find((settings) => "hosting" in settings);
-  const unhosted = named.filter((settings) => !("hosting" in settings));
-  // In "Python FastAPI" and "Kotlin Ktor", the async framework decides whether workers block.
-  const plain = unhosted.find(({ productId }) => productId === "fastapi" || productId === "async-jvm") ?? unhosted[0];
+  const plain = named.find((settings) => !("hosting" in settings));
   if (hosted !== undefined || hosting !== undefined) return { ...hosted, ...plain, ...definedFields({ hosting }) };
   const hasAny = (candidates: readonly string[]): boolean => candidates.some((word) => words.has(word));
-  const isManaged =
-    (kind.role === "replica" && entries.some(namesOpaqueService)) ||
-    (kindEntries.length > 0 && hasAny(managedHints) && !hasAny(selfHostedHints));
+  const isManaged = kindEntries.length > 0 && hasAny(managedHints) && !hasAny(selfHostedHints);
   const managed = isManaged ? findPreset(kind, managedPresetTitle(kind.id))?.settings : undefined;
   // "Managed MySQL" is MySQL on a provider's machines, whereas "managed Kafka" is billed by usage.
   const isOnMachines = managed?.["productId"] !== undefined && !isOpaque(kind, { productId: managed["productId"] });
@@ -107,11 +109,6 @@ function settingsOfEntry({ kind, preset, productId }: NameEntry): SettingValues 
 
 function findPreset(kind: ComponentKind | undefined, title: string | null): Preset | undefined {
   return kind?.presets.find((preset) => preset.title === title);
-}
-
-function namesOpaqueService(entry: NameEntry): boolean {
-  const [kind, settings] = [catalog.get(entry.kind), settingsOfEntry(entry)];
-  return kind !== undefined && settings !== undefined && isOpaque(kind, settings);
 }
 
 /** An opaque service has an SLA instead of a hosting. */

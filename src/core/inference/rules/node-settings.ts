@@ -7,7 +7,8 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { vendorForName } from "../names/vendor-for-name.ts";
 import type { NodeRule } from "../rule-ids.ts";
 import { areInDifferentRegions, isBackingKind, isReplication, type SketchNode } from "../sketch.ts";
-import { guessFromConnections, guessFromName, guessHitRatio } from "./product-guesses.ts";
+import { guessFromConnections, guessFromName, guessHitRatio, settingsOf } from "./product-guesses.ts";
+import { isAuthorizer } from "./serving-nodes.ts";
 import { guessWorkerSpeed } from "./worker-speed.ts";
 
 /** Cached because validating settings is slow and an edit leaves most nodes unchanged. */
@@ -17,25 +18,28 @@ const results = new WeakMap<DesignNode, { readonly inputs: string; readonly resu
 export function completeNode(node: SketchNode): DesignNode {
   const { record } = node;
   if (record.guessed === undefined) return record;
-  const replication = replicationSettings(node);
-  const isApplication = isDynamicWebServer(node);
-  const speed = { ...guessWorkerSpeed(node), ...guessHitRatio(node) };
-  const deployment = guessFromConnections(node);
-  const inputs = `${deployment && JSON.stringify(deployment)} ${node.kind} ${node.isTypedByPosition} ${Object.keys(replication)} ${isApplication} ${Object.values(speed)}`;
+  const guesses = connectionGuesses(node);
+  const inputs = `${node.kind} ${node.isTypedByPosition} ${JSON.stringify(guesses)}`;
   const cached = results.get(record);
   if (cached?.inputs === inputs) return cached.result;
-  const result = withGuesses(node, isApplication, speed, replication, deployment);
+  const result = withGuesses(node, guesses);
   results.set(record, { inputs, result });
   results.set(result, { inputs, result });
   return result;
 }
 
+function connectionGuesses(node: SketchNode) {
+  return {
+    deployment: guessFromConnections(node),
+    behavior: guessBehavior(node),
+    replication: replicationSettings(node),
+    hasReplica: node.outgoing.some(isReplication),
+  };
+}
+
 function withGuesses(
   { record, kind, isTypedByPosition }: SketchNode,
-  isApplication: boolean,
-  speed: Settings,
-  replication: Settings,
-  deployment: Settings | null,
+  { deployment, behavior, replication, hasReplica }: ReturnType<typeof connectionGuesses>,
 ): DesignNode {
   let settings = userSettings(record);
   const guessed: Record<string, NodeRule> = isGuessed(record, "kind")
@@ -52,7 +56,7 @@ function withGuesses(
     for (const [key] of absent) guessed[key] = rule;
     return true;
   };
-  if (kind === "cdn") fill(speed, "worker");
+  if (kind === "cdn") fill(behavior, "worker");
   const preset = { ...guessFromName({ ...record, kind }), ...deployment };
   if (!fill(preset, "product")) {
     // Apply the preset one setting at a time, because a value can conflict with the user's settings, such as three
@@ -64,16 +68,21 @@ function withGuesses(
   // MongoDB requires each shard to be a replica set, which has three members by default.
   if (settings["productId"] === "mongodb" && Number(settings["shards"]) > 1) fill({ standbys: 2 }, "product");
   // An AlloyDB primary is regional by default, with a standby in another zone.
-  const hasTopology = "instances" in settings || "zones" in settings || "standbys" in settings;
-  if (settings["hosting"] === "alloydb" && kind === "relational-database" && !hasTopology && record.from === undefined)
-    fill({ standbys: 1, zones: 2 }, "product");
-  fill(assumedTokens(kind, settings), "tokens");
-  fill(speed, "worker");
+  const hasTopology = ["instances", "zones", "standbys"].some((key) => key in settings);
+  if (settings["hosting"] === "alloydb" && !hasTopology && !record.from) fill({ standbys: 1, zones: 2 }, "product");
+  // Token counts decide a model's bill and speed, so their defaults become a guess for the user to confirm.
+  if (servedModelOf(settings) !== null) {
+    const { inputTokens, outputTokens } = resolve(kind, settings);
+    if (inputTokens) fill({ inputTokens, ...(outputTokens ? { outputTokens } : {}) }, "tokens");
+  }
+  fill(behavior, "worker");
   if (kind === "worker" || (kind === "service" && hasBusyWorkers(record, settings)))
     fill({ holdsWorkerWhileWaiting: true }, "worker");
-  const hasDefaultSpeed = speedSettings.every((key) => settings[key] === undefined);
-  if (isApplication && kind === "web-server" && hasDefaultSpeed) fill({ productId: "application" }, "worker");
   fill(replication, "replica");
+  // The text syntax makes this guess, because only it knows that the standbys came from an instance count.
+  if (record.guessed?.["shards"] === "replica" && !("instances" in settings)) fill({ shards: 1 }, "replica");
+  if ((hasReplica || settings["replicasPerShard"]) && promotesAutomatically(kind, settings))
+    fill({ manualPromotionMinutes: 0 }, "failover");
   const { settings: _, ...bare } = record;
   const result = { ...bare, kind, ...(Object.keys(settings).length > 0 && { settings }), guessed };
   return sameJson(result, record) ? record : result;
@@ -82,49 +91,43 @@ function withGuesses(
 /** "4 workers, 3 s" means that each request takes a worker for 3 s, unless a framework or a capacity says otherwise. */
 function hasBusyWorkers({ calibrated, guessed }: DesignNode, settings: Settings): boolean {
   if (calibrated !== undefined) return guessed?.["holdsWorkerWhileWaiting"] === "worker";
-  return (
-    "concurrency" in settings &&
-    "latencyMs" in settings &&
-    !("capacityPerSecond" in settings || "productId" in settings)
-  );
+  const { concurrency, latencyMs, capacityPerSecond, productId } = settings;
+  return Boolean(concurrency && latencyMs) && (capacityPerSecond ?? productId) === undefined;
 }
 
-const speedSettings = ["concurrency", "capacityPerSecond", "latencyMs"];
-
-/** Token counts decide a model's bill and speed, so their defaults become a guess for the user to confirm. */
-function assumedTokens(kind: string, settings: Settings): Settings {
-  if (servedModelOf(settings) === null || kindDirectory.checkSettings(kind, settings).length > 0) return {};
-  const { inputTokens, outputTokens } = catalog.get(kind)?.resolve(settings) ?? {};
-  return { inputTokens: Number(inputTokens), ...(outputTokens !== 0 && { outputTokens: Number(outputTokens) }) };
+/** Whether only the type's default, and no standby or vendor's guarantee, makes a failover to a replica automatic. */
+function promotesAutomatically(kind: string, settings: Settings): boolean {
+  const { manualPromotionMinutes, standbys, replication, promisedAvailability } = resolve(kind, settings);
+  return manualPromotionMinutes === 0 && !standbys && !promisedAvailability && replication !== "shared-storage";
 }
 
-/** A web server that queries a database runs application code, so its defaults for static files don't apply. */
-function isDynamicWebServer({ kind, outgoing }: SketchNode): boolean {
-  return kind === "web-server" && outgoing.some(({ target }) => isBackingKind(target.kind));
+/** Returns no settings if they're invalid. */
+function resolve(kind: string, settings: Settings): Settings {
+  const type = catalog.get(kind);
+  return type?.check(settings).length === 0 ? (type.resolve(settings) as Settings) : {};
+}
+
+function guessBehavior(node: SketchNode): Settings {
+  const { kind, outgoing } = node;
+  if (kind === "cdn") return guessHitRatio(node);
+  if (kind === "worker") return guessWorkerSpeed(node);
+  if (isAuthorizer(node) && (kind === "service" || kind === "serverless-function")) return { authorizesRequests: true };
+  // A web server that queries a database runs application code, so its defaults for static files don't apply.
+  const isDynamic = kind === "web-server" && outgoing.some(({ target }) => isBackingKind(target.kind));
+  return isDynamic && !("capacityPerSecond" in settingsOf(node)) ? { productId: "application" } : {};
 }
 
 function replicationSettings(node: SketchNode): Settings {
   const settings: Record<string, JsonValue> = {};
-  const edges = node.role === "replica" ? node.incoming : node.role === "store" ? node.outgoing : [];
-  for (const { source, target } of edges.filter(isReplication)) {
+  const edges = (node.role === "replica" ? node.incoming : node.outgoing).filter(isReplication);
+  const hasLocalCaller = node.incoming.some(({ source }) => source.region === node.region);
+  for (const { source, target } of edges) {
     const setting = replicaSetting(withoutGuesses(source), withoutGuesses(target), kindDirectory);
-    if (setting?.key === "readFrom" && source.region !== null && hasOnlyRemoteReplicas(source)) continue;
+    // Reads stay in their region, so a caller next to the primary doesn't use a replica that's elsewhere.
+    if (setting?.key === "readFrom" && hasLocalCaller && areInDifferentRegions(source, target)) continue;
     if (setting?.node.id === node.record.id) settings[setting.key] = setting.value;
   }
   return settings;
-}
-
-/** Reads stay in their region, so a caller next to the primary doesn't use replicas that are all elsewhere. */
-function hasOnlyRemoteReplicas(primary: SketchNode): boolean {
-  const replicas = primary.outgoing.filter(
-    (edge) =>
-      isReplication(edge) &&
-      replicaSetting(withoutGuesses(primary), withoutGuesses(edge.target), kindDirectory)?.key === "readFrom",
-  );
-  return primary.incoming.some(
-    ({ source }) =>
-      source.region === primary.region && replicas.every(({ target }) => areInDifferentRegions(source, target)),
-  );
 }
 
 function withoutGuesses({ record, kind }: SketchNode): DesignNode {

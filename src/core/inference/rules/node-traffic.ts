@@ -12,6 +12,7 @@ import {
   takesQueries,
 } from "../sketch.ts";
 import { followsCache } from "./guess-from-labels.ts";
+import { isAuthorizer } from "./serving-nodes.ts";
 import { hasUserShare } from "./weighted-calls.ts";
 
 export type Operation = "read" | "write";
@@ -59,7 +60,7 @@ export function isOrdinaryCall(edge: SketchEdge): boolean {
  */
 export function isOverhead({ source, target }: SketchEdge): boolean {
   if ((source.hasJourney || forwards(source)) && source.outgoing.length === 1) return false;
-  return isTelemetrySink(target) || target.kind === "authentication-service";
+  return isTelemetrySink(target) || target.kind === "authentication-service" || isAuthorizer(target);
 }
 
 /** Returns the operations that a flow sends over an edge, by its route or else by the edge's settings. */

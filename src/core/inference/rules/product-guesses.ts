@@ -5,12 +5,21 @@ import type { DesignNode, Settings } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { presetForNode } from "../names/preset-for-name.ts";
-import { depthsFrom, forwards, isBackingKind, isReplication, isStore, type SketchNode } from "../sketch.ts";
+import {
+  depthsFrom,
+  forwards,
+  isBackingKind,
+  isReplication,
+  isStore,
+  type SketchEdge,
+  type SketchNode,
+} from "../sketch.ts";
 import { isOverhead } from "./node-traffic.ts";
 
 const sizeSettings = ["machine", "cpusPerInstance", "ramBytes"];
 
-const deploymentSettings = ["productId", "hosting", "workload", ...sizeSettings];
+const softwareSettings = ["productId", "hosting", "workload"];
+const deploymentSettings = [...softwareSettings, ...sizeSettings];
 
 function filterKeys(settings: Settings, keep: (key: string) => boolean): Settings {
   return Object.fromEntries(Object.entries(settings).filter(([key]) => keep(key)));
@@ -59,15 +68,7 @@ export function guessFromName(node: DesignNode): Settings {
         writeWork: hasServicePercentiles(configured) ? 1 : Number(kind.resolve(undefined)["writeWork"]),
       };
   }
-  return scaledToCapacity(named, configured);
-}
-
-/** Preserves the service time of a preset that has no product, such as a CDN or a bucket. */
-function scaledToCapacity(preset: Settings, { capacityPerSecond: capacity }: Settings): Settings {
-  const { capacityPerSecond, concurrency } = preset;
-  if (typeof capacity !== "number" || typeof capacityPerSecond !== "number" || typeof concurrency !== "number")
-    return preset;
-  return { ...preset, concurrency: Math.max(1, Math.round((concurrency * capacity) / capacityPerSecond)) };
+  return named;
 }
 
 /** Returns the deployment that a node's connections suggest, or null if they suggest none. */
@@ -90,25 +91,20 @@ function inheritedSettings(replica: SketchNode): Settings | null {
   if (primary === undefined) return null;
   const configured = userSettings(replica.record);
   const isSized = [...sizeSettings, "concurrency", "hosting"].some((key) => key in configured);
-  const keys = hasConfiguredCapacity(configured)
-    ? ["hosting"]
-    : deploymentSettings.filter((key) => !isSized || !sizeSettings.includes(key));
+  const keys = hasConfiguredCapacity(configured) ? ["hosting"] : isSized ? softwareSettings : deploymentSettings;
   return filterKeys(settingsOf(primary), (key) => keys.includes(key));
 }
 
 /** Hashing a password takes far more CPU time than issuing a token. A hosted provider's capacity already includes it. */
 function servesLogins(node: SketchNode): boolean {
-  const labels = node.incoming.map(({ record }) => (record.literalName === true ? "" : (record.name ?? "")));
-  if (labels.length === 0 || labels.includes("")) return false;
   const { productId } = settingsOf(node);
-  if (productId !== undefined && productId !== "keycloak") return false;
-  const login = productId === undefined ? /\bpasswords?\b/i : /\b(?:password|(?:log|sign)[ -]?in)s?\b/i;
-  return labels.every((label) => login.test(label) && !/token|refresh|client/i.test(label));
+  const login = productId === "keycloak" ? /password|\b(?:log|sign).?in/i : /password/i;
+  const isLogin = ({ record: { name = "" } }: SketchEdge): boolean => login.test(name) && !/token|refresh/i.test(name);
+  return (productId ?? "keycloak") === "keycloak" && node.incoming.length > 0 && node.incoming.every(isLogin);
 }
 
 /** A CDN caches nothing in front of application code, unless the user states a TTL or a call on miss. */
 export function guessHitRatio(node: SketchNode): Settings {
-  if (node.kind !== "cdn") return {};
   const settings = settingsOf(node);
   // Each of these replaces the hit ratio.
   if (settings["keys"] != null || settings["filling"] === "push") return {};

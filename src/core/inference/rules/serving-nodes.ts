@@ -1,56 +1,74 @@
+import { userSettings } from "#src/core/design/guesses.ts";
 import { parseName } from "../names/parse-name.ts";
-import { depthsFrom, isBackingKind, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { depthsFrom, isCoordinator, isService, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 
-/**
- * Returns true if a node with a client name such as "app" or "users" is really a service: a router calls it, or it
- * forwards calls.
- */
-export function isServing(node: SketchNode): boolean {
-  if (node.incoming.length === 0) return isWebApplication(node);
-  if (node.incoming.some(({ source }) => isRouterTo(source, node))) return true;
+export function isProduct({ record }: SketchNode): boolean {
+  return record.product !== undefined || parseName(record.name ?? "").decidedBy?.nameClass === "product";
+}
+
+export const isFeed = ({ source }: SketchEdge): boolean => isStore(source) || source.role === "broker";
+
+const backgroundNouns = tokenize("worker consumer");
+
+/** Returns true if a node's connections show that it's a service, although a word in its name suggests another type. */
+export function servesRequests(node: SketchNode): boolean {
+  const { kind, role, name, record, incoming, outgoing } = node;
+  const title = record.name ?? "";
+  // If the node calls the router, the edge back is only a reply.
+  const isRouted = incoming.some(
+    ({ source }) =>
+      (source.role === "router" || source.kind === "reverse-proxy") &&
+      !outgoing.some(({ target }) => target === source),
+  );
+  if (role === "source") return !node.hasJourney && (isRouted || forwardsCalls(node));
+  // Any cluster can have a master. A database's master has replicas, and no workers.
+  if (/^(?:master|leader)\b[ \d]*$/i.test(title))
+    return outgoing.length > 0 && outgoing.every(({ target }) => isService(target) || isCoordinator(target));
+  // As in "ledger -> ledger db" and "S3 API -> postgres". A data store's calls would be read as replication.
+  if (role === "store")
+    return (
+      /\b(?:api|service|svc|backend)$|^(?:ledger|catalog|inventory)$/i.test(title) &&
+      parseName(title).entries[0]?.nameClass !== "product" &&
+      outgoing.some(({ target }) => target.role === "store" && target.kind !== "data-warehouse")
+    );
+  if (isProduct(node)) return false;
+  if (kind === "worker") return isRouted && !incoming.some(isFeed) && !hasAny(name, backgroundNouns);
+  // A third party is a leaf that only services call.
+  if (role === "external")
+    return (
+      "instances" in userSettings(record) && (outgoing.length > 0 || !incoming.every(({ source }) => isService(source)))
+    );
+  if (kind !== "api-gateway" || [...name].at(-1) !== "gateway" || name.size < 2 || name.has("api")) return false;
+  // An API gateway picks one service per request, but an "LLM gateway" calls a cache and then a provider.
+  const isBackend = ({ target }: SketchEdge): boolean =>
+    isService(target) || target.kind === "undecided" || target.role === "router";
+  return (incoming.length > 0 && incoming.every(isFeed)) || (outgoing.length > 1 && !outgoing.some(isBackend));
+}
+
+function forwardsCalls(node: SketchNode): boolean {
   // An edge from a downstream node is a reply or a push, not a call, unless that node is a client with a journey.
   const downstream = depthsFrom([node]);
   const isCalled = node.incoming.some(
     ({ source }) => !downstream.has(source) || (source.hasJourney && source.role === "source"),
   );
-  // A CDN that nothing calls only delivers files to the client.
-  const isDelivery = ({ source }: SketchEdge): boolean =>
-    source.kind === "cdn" && !source.hasJourney && source.incoming.every((edge) => isStore(edge.source));
-  return isCalled && node.outgoing.length > 0 && !node.incoming.every(isDelivery);
+  return isCalled && node.outgoing.length > 0;
 }
 
-const webNames = tokenize("web webapp app frontend front end");
+const authorizing = tokenize("authorize authorizer authenticate authz authn jwt opa");
 
-/** A browser can't open a connection to a database, cache, or broker. */
-function isWebApplication({ name, outgoing }: SketchNode): boolean {
-  return [...name].every((word) => webNames.has(word)) && outgoing.some(({ target }) => isBackingKind(target.kind));
-}
-
-const backgroundNouns = tokenize("worker consumer");
-
-/** Detects a service that's named like a worker ("relay") or after a product that it uses ("S3 API"). */
-export function servesRequests(node: SketchNode): boolean {
-  const { kind, role, name, incoming, outgoing } = node;
-  if (incoming.length === 0 || incoming.some(({ source }) => source.role === "broker" || isStore(source))) return false;
-  if (kind === "worker")
-    return (
-      parseName(node.record.name ?? "").entries[0]?.nameClass !== "product" &&
-      !hasAny(name, backgroundNouns) &&
-      incoming.some(({ source }) => isRouterTo(source, node))
-    );
+/** Whether routers call the node to check each request, and not as one of their targets. */
+export function isAuthorizer({ role, name, record, incoming }: SketchNode): boolean {
+  const stated = userSettings(record)["authorizesRequests"];
+  if (stated !== undefined || record.guessed === undefined) return stated === true;
   return (
-    (role === "store" || isBackingKind(kind)) &&
-    /^(?:api|service|svc|backend)$/.test([...name].at(-1) ?? "") &&
-    parseName(node.record.name ?? "").entries[0]?.nameClass === "generic" &&
-    outgoing.some(({ target }) => target.role === "store" || target.kind === kind)
-  );
-}
-
-/** Whether `source` routes requests to the node. If the node calls that router, the edge back is only a reply. */
-function isRouterTo(source: SketchNode, node: SketchNode): boolean {
-  return (
-    (source.role === "router" || source.kind === "reverse-proxy") &&
-    !node.outgoing.some(({ target }) => target === source)
+    role === "server" &&
+    incoming.length > 0 &&
+    incoming.every(
+      ({ source, label }) =>
+        source.role === "router" &&
+        source.outgoing.length > 1 &&
+        (hasAny(name, authorizing) || hasAny(label, authorizing)),
+    )
   );
 }

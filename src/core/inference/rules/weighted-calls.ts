@@ -1,5 +1,6 @@
 import { sum, sumBy } from "#src/core/util/collections.ts";
 import { edgeRolesOf, forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { isAuthorizer } from "./serving-nodes.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
 export function weightedCalls({ role, kind, record, outgoing }: SketchNode): readonly SketchEdge[] {
@@ -34,7 +35,7 @@ export function percentTotal(targets: readonly SketchEdge[]): number | null {
 export function isAdmissionCall({ source, target, values }: SketchEdge): boolean {
   if (edgeRolesOf(source.kind)?.admission !== "asks" || values.has("weight")) return false;
   const callee = edgeRolesOf(target.kind)?.admission;
-  return callee === "answers" || callee === "counts";
+  return callee === "answers" || callee === "counts" || isAuthorizer(target);
 }
 
 /**

@@ -12,8 +12,7 @@ const cpuBound = tokenize(
 
 /** Guesses a worker's speed from what it consumes and calls. Returns no settings if its jobs may keep a core busy. */
 export function guessWorkerSpeed(node: SketchNode): Settings {
-  const { kind, record } = node;
-  if (kind !== "worker") return {};
+  const { record } = node;
   const earlier = Object.entries(record.settings ?? {}).filter(
     ([key]) => record.guessed?.[key] === "worker" && key !== "holdsWorkerWhileWaiting",
   );
@@ -39,17 +38,17 @@ function speedFromEvidence({ name, incoming, outgoing }: SketchNode, own: Settin
   if (gpu) return { concurrency: gpu.count };
   if (hasAny(name, cpuBound)) return {};
   if (name.has("sidekiq")) return { productId: "sidekiq" };
-  const latencyMs = Number(own["latencyMs"] ?? 0);
-  // A guessed batch next to other calls is usually a side output, such as metrics.
-  const batched = outgoing.filter(({ values }) => Number(values.get("batch")) > 1);
-  const isLoader = batched.some(({ rules }) => !rules.has("batch") || batched.length === outgoing.length);
-  if (isLoader && latencyMs === 0) return { productId: "batch-loader" };
-  const takesEvents = incoming.some(({ source }) => source.kind === "stream" || source.kind === "pub-sub");
-  if (latencyMs === 0 ? takesEvents : latencyMs <= 2) return { productId: "event-consumer" };
   const calls = outgoing.filter(({ values }) => values.get("mode") !== "asynchronous");
   // A long job is assumed to compute, unless each one calls a third party.
-  const waits = calls.some(
-    ({ target, values }) => latencyMs <= 40 || (target.role === "external" && !(Number(values.get("calls")) < 1)),
-  );
-  return waits ? { productId: "io-bound" } : {};
+  if (Number(own["latencyMs"]) > 1000 * jobSeconds)
+    return calls.some(({ target, values }) => target.role === "external" && !(Number(values.get("calls")) < 1))
+      ? { productId: "io-bound" }
+      : {};
+  // A guessed batch next to other calls is usually a side output, such as metrics.
+  const batched = outgoing.filter(({ values }) => Number(values.get("batch")) > 1);
+  if (batched.some(({ rules }) => !rules.has("batch") || batched.length === outgoing.length))
+    return { productId: "batch-loader" };
+  if (incoming.some(({ source }) => source.kind === "stream" || source.kind === "pub-sub"))
+    return { productId: "event-consumer" };
+  return calls.length > 0 ? { productId: "io-bound" } : {};
 }
