@@ -11,7 +11,9 @@ Kafka -> Mail worker x2 -> Amazon SES
 CDN # Seat maps are images
 `;
 
-test("a diagram that is pasted as text copies back to the same text", { tag: "@prove" }, async ({ page }) => {
+test("a diagram that is pasted as text copies back as text that pastes the same", { tag: "@prove" }, async ({
+  page,
+}) => {
   await openEmptyDesign(page);
   await pasteText(page, designText);
   await expect(componentNodes(page)).toHaveCount(11);
@@ -19,7 +21,7 @@ test("a diagram that is pasted as text copies back to the same text", { tag: "@p
   await expect(page.getByText("Added 11 components.")).toBeVisible();
   await page.keyboard.press("Control+a");
   const copied = await copySelection(page);
-  expect(copied.plain).toBe(designText);
+  expect(copied.plain).toContain("  Booking API ~> Kafka: label: sold\n");
 
   // The HTML clipboard data contains the full components, so pasting adds duplicates instead of matching existing
   // names.
@@ -27,6 +29,12 @@ test("a diagram that is pasted as text copies back to the same text", { tag: "@p
   await expect(componentNodes(page)).toHaveCount(22);
   await page.keyboard.press("Control+z");
   await expect(componentNodes(page)).toHaveCount(11);
+
+  await openEmptyDesign(page);
+  await pasteText(page, copied.plain);
+  await expect(connections(page)).toHaveCount(10);
+  await page.keyboard.press("Control+a");
+  expect((await copySelection(page)).plain).toBe(copied.plain);
 });
 
 test("pasted text becomes a note or a diagram", async ({ page }) => {

@@ -180,7 +180,7 @@ export interface Statement {
   readonly subject: "design" | "nodes" | "edges" | "journeys" | "calls";
   /** The record's name, or the two ends of an arrow. "@" starts an ID, and the target "nothing" is empty. */
   readonly names: readonly string[];
-  /** The stated and guessed values, by path. */
+  /** The explicit and guessed values, by path. */
   readonly facts: ReadonlyMap<string, JsonValue>;
   /** The rule ID of each guessed path. */
   readonly rules: ReadonlyMap<string, string>;

@@ -153,13 +153,13 @@ describe("an edited export", () => {
     inserted("API -> Mailer: 5%"),
     shop.replace("Mailer [guess", "Mailer: 5% [guess"),
     shop.replace("Mailer [guess", "Mailer: x0.05 [guess"),
-  ])("prefers a stated value to a stored guess", (text) => {
+  ])("prefers an explicit value to a stored guess", (text) => {
     const { edges } = sketchFrom(text);
     expect([edges.size, edges.get("api-to-mailer")?.settings?.["calls"]]).toEqual([3, 0.05]);
     expect(edges.get("api-to-mailer")?.guessed).not.toHaveProperty("calls");
   });
 
-  test("prefers a stated type to a guessed one", () => {
+  test("prefers an explicit type to a guessed one", () => {
     const node = sketchFrom(shop.replace("  Orders DB\n", "  Orders DB (document store)\n")).nodes.get("orders-db");
     expect([node?.kind, node?.guessed?.["kind"], node?.settings?.["latencyMs"]]).toEqual([
       "document-store",
@@ -198,7 +198,7 @@ describe("an edited export", () => {
 describe("text copied from the canvas", () => {
   const copied = writeSelectionAsText(sketchFrom(shop), ["api", "orders-db"]);
 
-  test("has the stated values and every type", () => {
+  test("has the explicit values and every type", () => {
     expect(copied).toBe(`design "Shop" {
   API (service, x4)
   Orders DB (relational database)

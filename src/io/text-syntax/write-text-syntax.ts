@@ -156,7 +156,7 @@ class DesignWriter {
     return lines.length > 0 || !this.#design.nodes.has(caller) ? lines : [`${this.#mention(caller)} -> nothing`];
   }
 
-  /** Returns the text of each fact, by the rule that guessed it. Stated facts have no rule. */
+  /** Returns the text of each fact, by the rule that guessed it. Explicit facts have no rule. */
   #itemsByRule(subject: Subject, facts: Facts, { guessed = {} }: Guessable): Map<string | undefined, string[]> {
     const kind = catalog.get(String(facts.get("kind")));
     const fields = fieldsOf(subject, kind?.id);
@@ -178,7 +178,7 @@ class DesignWriter {
   /** Writes a statement on one line if it fits, and otherwise with one fact per line. */
   #write(subject: Subject, head: string, facts: Facts, record: Guessable): readonly string[] {
     const byRule = this.#itemsByRule(subject, facts, record);
-    const stated = byRule.get(undefined) ?? [];
+    const explicit = byRule.get(undefined) ?? [];
     byRule.delete(undefined);
     const fits = (line: string): boolean => line.length + 4 <= maxLineLength;
     const headWith = (items: readonly string[]): string => {
@@ -191,22 +191,24 @@ class DesignWriter {
     });
     if (marks.length === 0 && this.#marksRecords && subject !== "calls")
       marks.push(record.guessed ? noGuesses : noInference);
-    const whole = [headWith(stated), ...marks].join(" ");
+    const whole = [headWith(explicit), ...marks].join(" ");
     if (marks.length < 2 && fits(whole)) return [whole];
-    const inline = fits(headWith(stated)) ? stated.length : Number(subject === "nodes" && !isGuessed(record, "kind"));
-    const below = [...stated.slice(inline).map((item) => `- ${item}`), ...marks];
-    return [headWith(stated.slice(0, inline)), ...below.map((line) => `  ${line}`)];
+    const inline = fits(headWith(explicit))
+      ? explicit.length
+      : Number(subject === "nodes" && !isGuessed(record, "kind"));
+    const below = [...explicit.slice(inline).map((item) => `- ${item}`), ...marks];
+    return [headWith(explicit.slice(0, inline)), ...below.map((line) => `  ${line}`)];
   }
 }
 
 /** Breaks a long line at spaces, with a backslash before each break. */
 function wrap(line: string): string {
-  const parts = line.length <= maxLineLength ? [line] : line.split(/(?<=\S) (?=\S)/);
-  const lines = parts.splice(0, 1);
-  for (const part of parts) {
-    const joined = `${lines.at(-1)} ${part}`;
+  const segments = line.length <= maxLineLength ? [line] : line.split(/(?<=\S) (?=\S)/);
+  const lines = segments.splice(0, 1);
+  for (const segment of segments) {
+    const joined = `${lines.at(-1)} ${segment}`;
     if (joined.length + 2 <= maxLineLength) lines.splice(-1, 1, joined);
-    else lines.push(`        ${part}`);
+    else lines.push(`        ${segment}`);
   }
   // The space keeps a note's last backslash from joining the next line.
   return lines.join(" \\\n").replace(/\\$/, "\\ ");

@@ -40,7 +40,7 @@ function valuesOf(record: Guessable, keys: readonly string[]): string {
     .join(" ");
 }
 
-/** Returns the main values that the user stated, sorted so that record order doesn't matter. */
+/** Returns the main values that the user set, sorted so that record order doesn't matter. */
 export function contentOf(design: Design): readonly string[] {
   const { nodes, edges, annotations } = design;
   const journeys = [...design.journeys.values()];

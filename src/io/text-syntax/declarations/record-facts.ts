@@ -45,8 +45,8 @@ export const guessKeyOf = (path: string): string => path.replace("settings.", ""
 /** Returns the ID of a record whose statement gives none. */
 export const defaultIdOf = (name: string): string => toIdSlug(name.replaceAll(": ", " "));
 
-const toWords = (key: string): string => key.replace(/[A-Z]/g, " $&").toLowerCase();
-const field = (name: string, title = toWords(name), unit: PairField["unit"] = ""): PairField => ({ name, title, unit });
+const toTitle = (key: string): string => key.replace(/[A-Z]/g, " $&").toLowerCase();
+const field = (name: string, title = toTitle(name), unit: PairField["unit"] = ""): PairField => ({ name, title, unit });
 const text = (name: string, title?: string): PairField => ({ ...field(name, title), input: "text" });
 const flag = (name: string, title?: string): PairField => ({ ...field(name, title), input: "switch" });
 const within = (group: string) => (each: PairField) => ({ ...each, name: `${group}.${each.name}` });
@@ -102,7 +102,7 @@ export function fieldsOf(subject: Subject, kind = ""): readonly PairField[] {
     return [
       ...settings.map(within("settings")),
       ...[...settings, ...ownFields[subject]].map(({ name, title }) => field(`ranges.${name}`, `${title} range`)),
-      ...traitIds[subject].map((id) => flag(`traits.${id}`, `${toWords(id)} trait`)),
+      ...traitIds[subject].map((id) => flag(`traits.${id}`, `${toTitle(id)} trait`)),
       ...ownFields[subject],
     ];
   });
@@ -153,7 +153,7 @@ export function readFact(item: string, fields: readonly PairField[]): readonly [
   return phrases.map(({ key, pattern }) => read(named(key), pattern.exec(item)?.[1])).find(Boolean) ?? null;
 }
 
-/** A name needs no quotes if none of its words could be an amount or a keyword. */
+/** A name needs no quotes unless it could contain an amount or a keyword. */
 export const bareName = /^(?!journey |nothing$|design$)(?!.*\bx\d)\p{L}(?:[\p{L}\d]|[._/-][\p{L}\d]| \p{L})*$/iu;
 
 const formats: Readonly<Record<string, (value: number) => string>> = {
