@@ -71,11 +71,34 @@ describe("answers", () => {
   it("keep every other route if the mix is answered", () => {
     const design = sketchFrom(`shoppers 1000/s -> api gateway -> shop service -> postgres
       shop service -> stripe: on write
-      couriers writes 200/s -> nginx -> scan service -> dynamodb`);
+      couriers writes 200/s -> api gateway -> scan service -> dynamodb`);
     const mix = questionsOf(design).find(({ type }) => type === "mix");
     const routed = (each: Design) => Object.entries(callRates(each)).filter(([id]) => !id.includes("stripe"));
     expect(mix?.answers).toHaveLength(3);
     for (const { text } of mix?.answers ?? []) expect(routed(answer(design, text))).toEqual(routed(design));
+  });
+
+  it("give a gateway's auth check a share without rerouting the other requests", () => {
+    const design = sketchFrom("users reads 1000/s -> api gateway -> auth service, shop service");
+    const texts = expectAnswersHold(design).flatMap(({ edges, answers }) =>
+      edges[0]?.includes("auth") ? answers : [],
+    );
+    const rates = callRates(answer(design, texts.at(-1)?.text ?? ""));
+    expect([rates["api-gateway-to-auth-service"], rates["api-gateway-to-shop-service"]]).toEqual([10, 1000]);
+  });
+
+  it("replace a guessed share with the share in their label", () => {
+    const design = sketchFrom("users reads 1000/s -> api -> postgres, stripe");
+    const edges = new Map(design.edges).set("api-to-stripe", {
+      id: "api-to-stripe",
+      source: "api",
+      target: "stripe",
+      settings: { calls: 0.05 },
+      guessed: { calls: "occasional" },
+    });
+    const [first] = expectAnswersHold({ ...design, edges });
+    const labels = first?.answers.map(({ label, text }) => [label, callRates(answer({ ...design, edges }, text))["api-to-stripe"]]);
+    expect(labels).toEqual([["5% of requests", 50], ["Every request", 1000], ["10% of requests", 100], ["1% of requests", 10]]);
   });
 
   it("include a template for another value", () => {

@@ -8,6 +8,7 @@ import { formatDecimal, formatPercent } from "./text-syntax/write-amounts.ts";
 /** Writes an answer to a question as an edit of the design. A template has placeholders in place of the values. */
 export function writeStatement(design: Design, statement: Statement, isTemplate: boolean): string {
   const blank = (placeholder: string, text: string): string => (isTemplate ? `<${placeholder}>` : text);
+  const percent = (share: number): string => (isTemplate ? "<percent>%" : formatPercent(share));
   const subject = mention(design, statement.node);
   if (statement.type === "rates") {
     const rates = (["reads", "writes"] as const).flatMap((key) =>
@@ -18,16 +19,16 @@ export function writeStatement(design: Design, statement: Statement, isTemplate:
   if (statement.type === "settings") {
     const facts = Object.entries(statement.values).map(([key, value]) => {
       if (key === "kind") return blank("type", String(value));
-      if (key === "hitRatio") return `${blank("percent", formatPercent(Number(value)).slice(0, -1))}% hit rate`;
+      if (key === "hitRatio") return `${percent(Number(value))} hit rate`;
       return `${key}: ${blank("value", String(value))}`;
     });
     return `${subject} (${facts.join(", ")})`;
   }
   const { journey, calls } = statement;
-  const writeCall = ({ target, condition, share, batch }: StatedCall): string => {
+  const writeCall = ({ target, condition, share, isCount, batch }: StatedCall): string => {
     const options = [
       condition && (condition === "always" ? condition : `on ${condition}`),
-      share !== undefined && `${blank("percent", formatPercent(share).slice(0, -1))}%`,
+      share !== undefined && (isCount ? `x${blank("fraction", formatDecimal(share))}` : percent(share)),
       batch && `batch ${blank("size", String(batch))}`,
     ].filter(Boolean);
     const callee = mention(design, target);

@@ -18,17 +18,21 @@ export function questionsOf(design: Design, withCapacity = false): readonly Ques
   return askQuestions(state, withCapacity ? runToEnd(likelyRanges(state)) : { inputs: [] });
 }
 
-/** Applies text with the library's `edit`, which must have nothing to note. */
+/** Applies text with the library's `edit`, which may note only the guesses that follow from it. */
 export function answer(design: Design, text: string): Design {
   const { design: file, notes } = edit(JSON.parse(printDesignFile(design)), { text });
-  expect(notes, text).toEqual([]);
+  expect(
+    notes.filter((note) => !/^The guess for |other guess/.test(note)),
+    text,
+  ).toEqual([]);
   const read = readDesignValue(file, kindDirectory);
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   return withCurrentProducts(read.value);
 }
 
 /** Checks that each answer applies, gives its predicted result, and settles its question. Returns the questions. */
-export function expectAnswersHold(design: Design, withCapacity = false): readonly Question[] {
+export function expectAnswersHold(opened: Design, withCapacity = false): readonly Question[] {
+  const design = withCurrentProducts(opened);
   const questions = questionsOf(design, withCapacity);
   expect(questions.length).toBeLessThanOrEqual(3);
   expect(new Set(questions.map(({ id }) => id)).size).toBe(questions.length);

@@ -5,13 +5,13 @@ import { userSettings } from "#src/core/design/guesses.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
 import { edgeUsesOf, isCallerListed, reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { descending, maxBy, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { capitalize, formatCount, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
-import { conditionLabels } from "../guessed-traffic.ts";
+import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
 import type { ImpactEstimator } from "./impact.ts";
 import type { Candidate, Option, StatedCall } from "./question.ts";
 
@@ -26,24 +26,24 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
     if (source === undefined) return [];
     const { role, category } = source.kind;
     // A data store sends its changes, and a shard router follows the keys.
-    if (category === "data" || role === "store") return [];
+    if (role === "store" || (role === "router" && category === "data")) return [];
     const routed = sketchCaller(design, source.node.id)?.outgoing.filter((call) => competingCalls(call).length > 0);
-    const choices = calls.filter(({ edge, isAdmissionCheck }) =>
-      role === "source"
-        ? Number(edge.settings?.["calls"]) < 1
-        : !isAdmissionCheck && routed?.some(({ record }) => record.id === edge.id),
-    );
-    // Only a service can end a request instead of passing it to its one target. A cache gets a hit ratio question.
+    const weighted = calls.filter(({ edge }) => routed?.some(({ record }) => record.id === edge.id));
+    // Any other caller splits its requests with fractions that add up to 1.
+    const fractions = calls.filter((call) => Number(call.calls) < 1);
+    const isSplit = Math.abs(sumBy(fractions, (call) => Number(call.calls)) - 1) < 1e-6;
+    const choices = isSplit ? fractions : weighted.filter(({ isAdmissionCheck }) => !isAdmissionCheck);
+    // A router or client passes every request to its only target. A cache gets a hit ratio question instead.
     const others = calls.filter(
       (call) =>
-        (role === "server" || calls.length > 1) &&
+        (role === "server" || calls.length > 1 || (role === "broker" && call.primary.kind.role === "store")) &&
         call.target.kind.role !== "cache" &&
         !choices.includes(call) &&
         isOpen(design, call.edge),
     );
     return [
       ...routingCandidates(state, estimator, choices),
-      ...others.flatMap((call) => shareCandidate(state, estimator, call, calls) ?? []),
+      ...others.flatMap((call) => shareCandidate(state, estimator, call, calls, weighted.includes(call)) ?? []),
     ];
   });
 }
@@ -70,11 +70,11 @@ function shareDoubt(call: ResolvedEdge, siblings: readonly ResolvedEdge[]): numb
   return isMain || source.kind.role === "source" ? 0.1 : (doubtByRole[target.kind.role] ?? 0.1);
 }
 
-function callOption({ source, target }: DesignEdge, call: Omit<StatedCall, "target">): Option {
-  const { condition = "always", share, batch } = call;
+function callOption(design: Design, { source, target }: DesignEdge, call: Omit<StatedCall, "target">): Option {
+  const { condition = "always", share = 1, batch } = call;
   const label = [
-    share !== undefined && `${formatPercent(share)} of requests`,
-    (condition !== "always" || share === undefined) && conditionLabels[condition],
+    share !== 1 && formatCalls(design, share),
+    (condition !== "always" || share === 1) && conditionLabels[condition],
   ];
   return {
     label: batch === undefined ? capitalize(label.filter(Boolean).join(", ")) : formatCount(batch),
@@ -87,6 +87,7 @@ function shareCandidate(
   estimator: ImpactEstimator,
   call: ResolvedEdge,
   siblings: readonly ResolvedEdge[],
+  isCount: boolean,
 ): Candidate | null {
   const { edge, source, primary, batch } = call;
   const { calls = 1 } = edge.settings ?? {};
@@ -99,7 +100,9 @@ function shareCandidate(
   const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.callsPerSecond;
   const ask = (question: string, doubt: number, answers: readonly Omit<StatedCall, "target">[]): Candidate => {
     const type = answers[0]?.batch === undefined ? "share" : "batch";
-    const options = new Map(answers.map((answer) => callOption(edge, answer)).map((each) => [each.label, each]));
+    const options = new Map(
+      answers.map((answer) => callOption(design, edge, { ...answer, isCount })).map((each) => [each.label, each]),
+    );
     return {
       id: `call:${edge.id}`,
       type,
@@ -112,8 +115,7 @@ function shareCandidate(
     };
   };
   const isNarrowed = calls !== 1 || condition !== "always";
-  const isConsumer =
-    source.kind.role === "broker" || source.kind.category === "messaging" || source.kind.id === "worker";
+  const isConsumer = source.kind.category === "messaging" || source.kind.role === "broker" || source.kind.id === "worker";
   if (batch > 1 || (isConsumer && primary.kind.role === "store" && !isNarrowed)) {
     const sizes = unique([batch, 1, 100, 1000]).slice(0, 3);
     const question = `How many records does ${caller} send to ${callee} per call?`;
@@ -123,14 +125,17 @@ function shareCandidate(
       sizes.map((size) => ({ batch: size })),
     );
   }
-  const [assumed, always] = [{ condition, ...(calls !== 1 && { share: calls }) }, { condition: "always" }];
+  const assumed = calls === 1 ? { condition } : { condition, share: calls };
+  // A condition alone would keep a guessed share.
+  const once = calls === 1 ? {} : { share: 1 };
+  const always = { condition: "always", ...once };
   if (cache !== edge.source) {
     const question = `Does a hit in ${nodeName(design, cache)} save the call from ${caller} to ${callee}?`;
     const isShared = siblings.filter((other) => other.condition === "miss").length > 1;
     return ask(question, isShared ? 0.6 : 0.3, [assumed, always, { share: 0.1 }]);
   }
   const isMixed = new Set(edgeUsesOf(design, edge).map(({ journey }) => journey.operation ?? "read")).size > 1;
-  const answers = [assumed, always, ...(isMixed ? [{ condition: "write" }] : []), { share: 0.1 }, { share: 0.01 }];
+  const answers = [assumed, always, ...(isMixed ? [{ condition: "write", ...once }] : []), { share: 0.1 }, { share: 0.01 }];
   return ask(`How often does ${caller} call ${callee}?`, shareDoubt(call, siblings) / (isNarrowed ? 2 : 1), answers);
 }
 
@@ -172,12 +177,7 @@ function routingCandidates(
         question: `How does ${nodeName(design, router)} split its requests?`,
         ...subjects,
         options: [
-          option(
-            Math.max(...shares) - Math.min(...shares) < 0.01
-              ? "Evenly"
-              : shares.map((share) => formatPercent(share)).join(", "),
-            shares,
-          ),
+          option(shares.map((share) => formatPercent(share)).join(", "), shares),
           ...mains.map((main) => option(`Mostly to ${nameOf(main)}`, favor(main))),
         ],
         doubt: 1,
@@ -205,10 +205,7 @@ function routingCandidates(
     });
     const only = (edge: DesignEdge): Option => option(nameOf(edge), [{ target: edge.target }]);
     const isSplit = used.length > 1;
-    const others = possible
-      .filter((edge) => isSplit || !used.includes(edge))
-      .toSorted(descending((edge) => Number(used.includes(edge))))
-      .slice(0, 3);
+    const others = (isSplit ? used : possible.filter((edge) => edge !== used[0])).slice(0, 3);
     const moved = (to: DesignEdge) =>
       possible.map((edge) => {
         const share = Number(edge === to) - Number(used.includes(edge)) / used.length;
@@ -231,13 +228,9 @@ function routingCandidates(
   });
 }
 
-/** Rounds shares for display. The largest takes the remainder, so that their total stays the same. */
+/** Rounds shares for display. The first takes the remainder, so that their total stays the same. */
 function withShares(edges: readonly DesignEdge[], shares: readonly number[]): readonly StatedCall[] {
-  const rounded = shares.map((share) => roundToDigits(share, 3));
-  const remainder = roundToDigits(sum(shares), 4) - sum(rounded);
-  const largest = maxBy(rounded.keys(), (index) => rounded[index] ?? 0);
-  return edges.map(({ target }, index) => ({
-    target,
-    share: roundToDigits((rounded[index] ?? 0) + (index === largest ? remainder : 0), 6),
-  }));
+  const rest = shares.slice(1).map((share) => roundToDigits(share, 3));
+  const rounded = [roundToDigits(sum(shares), 4) - sum(rest), ...rest];
+  return edges.map(({ target }, index) => ({ target, share: rounded[index] ?? 0 }));
 }

@@ -9,6 +9,7 @@ import { capitalize, formatPercent, formatRateOf } from "#src/core/util/format.t
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { guessId } from "../guess.ts";
 import { findSingleRate } from "../rate-guesses.ts";
 import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
 import type { ImpactEstimator } from "./impact.ts";
@@ -47,15 +48,15 @@ function guessCandidate(
   if (rate === undefined) {
     const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));
     const about = aboutNode(type === "type" ? type : "behavior", record);
-    return { ...about, ...(type !== "type" && { id: `${type}:${record}` }), question, options, doubt: 0.1, impact };
+    return { ...about, id: guessId(guess), question, options, doubt: 0.1, impact };
   }
   const { journey, writeJourney, total } = rate;
   const assumed = writeJourney ? (writeJourney.ratePerSecond ?? 0) / total : Number(journey.operation === "write");
-  const shares = writeJourney ? [assumed, 0.01, 0.5] : [assumed, 0.1, 0.5];
+  const shares = [assumed, writeJourney ? 0.01 : 0.1, 0.5];
   const options = shares.map((share): Option => {
     const writes = roundToDigits(total * share, 12);
     return {
-      label: share === 0 ? "None" : share === 1 ? "All" : formatPercent(share),
+      label: formatPercent(share),
       statement: { type: "rates", node: journey.source, reads: roundToDigits(total - writes, 12), writes },
     };
   });

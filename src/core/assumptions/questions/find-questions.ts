@@ -61,7 +61,6 @@ function solveCandidate(
 ): { readonly solved: Question; readonly impact: number } | null {
   const base = outlookOf(state.report);
   const answers: { label: string; text: string; outlook: Outlook }[] = [];
-  let template = "";
   for (const { label, statement } of options) {
     const text = syntax.write(statement, false);
     const design = syntax.apply(text);
@@ -69,8 +68,10 @@ function solveCandidate(
     const isAssumed = answers.length === 0;
     if (isAssumed && (variant === null || estimator.ofVariant(variant) > maxAssumedImpact)) return null;
     if (variant !== null) answers.push({ label, text, outlook: isAssumed ? base : solveInFull(variant) });
-    template = syntax.write(statement, true);
   }
+  // The longest template has the most values to fill in.
+  const templates = options.map(({ statement }) => syntax.write(statement, true));
+  const [template = ""] = templates.sort(descending(({ length }) => length));
   const edges = answers
     .flatMap(({ outlook }) => [...trafficMoves(state, base.rates, outlook.rates)])
     .filter(([, move]) => move > maxAssumedImpact)

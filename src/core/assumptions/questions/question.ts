@@ -4,6 +4,8 @@ export interface StatedCall {
   readonly target: string;
   readonly condition?: string;
   readonly share?: number;
+  /** Set if a percentage would be a routing weight, so that the share must be a call count. */
+  readonly isCount?: boolean;
   readonly batch?: number;
 }
 
@@ -53,7 +55,7 @@ export interface Option {
 
 /** A decision that the design leaves open, before any answer is solved. */
 export interface Candidate extends Omit<Question, "answers" | "template"> {
-  /** The assumed answer comes first. The last one is the pattern for the template. */
+  /** The assumed answer comes first. */
   readonly options: readonly Option[];
   /** A rough chance that the assumed answer is wrong. It only orders the questions. */
   readonly doubt: number;
