@@ -97,8 +97,16 @@ describe("answers", () => {
       guessed: { calls: "occasional" },
     });
     const [first] = expectAnswersHold({ ...design, edges });
-    const labels = first?.answers.map(({ label, text }) => [label, callRates(answer({ ...design, edges }, text))["api-to-stripe"]]);
-    expect(labels).toEqual([["5% of requests", 50], ["Every request", 1000], ["10% of requests", 100], ["1% of requests", 10]]);
+    const labels = first?.answers.map(({ label, text }) => [
+      label,
+      callRates(answer({ ...design, edges }, text))["api-to-stripe"],
+    ]);
+    expect(labels).toEqual([
+      ["5% of requests", 50],
+      ["Every request", 1000],
+      ["10% of requests", 100],
+      ["1% of requests", 10],
+    ]);
   });
 
   it("include a template for another value", () => {

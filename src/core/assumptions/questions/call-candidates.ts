@@ -1,19 +1,18 @@
-import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Design, DesignEdge, Journey } from "#src/core/design/document.ts";
+import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
+import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { competingCalls } from "#src/core/inference/rules/weighted-calls.ts";
-import { edgeUsesOf, isCallerListed, reachedBy } from "#src/core/metrics/edge-uses.ts";
-import { sum, sumBy, unique } from "#src/core/util/collections.ts";
-import { capitalize, formatCount, formatPercent } from "#src/core/util/format.ts";
+import { edgeUsesOf, isCallerListed } from "#src/core/metrics/edge-uses.ts";
+import { sumBy } from "#src/core/util/collections.ts";
+import { capitalize, formatCount } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
 import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
 import type { ImpactEstimator } from "./impact.ts";
 import type { Candidate, Option, StatedCall } from "./question.ts";
+import { routingCandidates } from "./routing-candidates.ts";
 
 /** Lists the open decisions about where each component sends its requests. */
 export function callCandidates(state: SolvedState, estimator: ImpactEstimator): readonly Candidate[] {
@@ -41,8 +40,9 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
         !choices.includes(call) &&
         isOpen(design, call.edge),
     );
+    const open = choices.flatMap(({ edge }) => (isOpen(design, edge) ? edge : []));
     return [
-      ...routingCandidates(state, estimator, choices),
+      ...routingCandidates(state, estimator, choices, open),
       ...others.flatMap((call) => shareCandidate(state, estimator, call, calls, weighted.includes(call)) ?? []),
     ];
   });
@@ -99,13 +99,12 @@ function shareCandidate(
   const incoming = callsAt(design, "target", edge.source);
   const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.callsPerSecond;
   const ask = (question: string, doubt: number, answers: readonly Omit<StatedCall, "target">[]): Candidate => {
-    const type = answers[0]?.batch === undefined ? "share" : "batch";
     const options = new Map(
       answers.map((answer) => callOption(design, edge, { ...answer, isCount })).map((each) => [each.label, each]),
     );
     return {
       id: `call:${edge.id}`,
-      type,
+      type: answers[0]?.batch ? "batch" : "share",
       question,
       nodes: [edge.source, edge.target],
       edges: [edge.id],
@@ -115,15 +114,10 @@ function shareCandidate(
     };
   };
   const isNarrowed = calls !== 1 || condition !== "always";
-  const isConsumer = source.kind.category === "messaging" || source.kind.role === "broker" || source.kind.id === "worker";
+  const isConsumer = source.kind.role === "broker" || ["worker", "stream-processor"].includes(source.kind.id);
   if (batch > 1 || (isConsumer && primary.kind.role === "store" && !isNarrowed)) {
-    const sizes = unique([batch, 1, 100, 1000]).slice(0, 3);
-    const question = `How many records does ${caller} send to ${callee} per call?`;
-    return ask(
-      question,
-      0.4,
-      sizes.map((size) => ({ batch: size })),
-    );
+    const sizes = [batch, 1, 100, 1000].map((size) => ({ batch: size }));
+    return ask(`How many records does ${caller} send to ${callee} per call?`, 0.4, sizes);
   }
   const assumed = calls === 1 ? { condition } : { condition, share: calls };
   // A condition alone would keep a guessed share.
@@ -135,102 +129,12 @@ function shareCandidate(
     return ask(question, isShared ? 0.6 : 0.3, [assumed, always, { share: 0.1 }]);
   }
   const isMixed = new Set(edgeUsesOf(design, edge).map(({ journey }) => journey.operation ?? "read")).size > 1;
-  const answers = [assumed, always, ...(isMixed ? [{ condition: "write", ...once }] : []), { share: 0.1 }, { share: 0.01 }];
+  const answers = [
+    assumed,
+    always,
+    ...(isMixed ? [{ condition: "write", ...once }] : []),
+    { share: 0.1 },
+    { share: 0.01 },
+  ];
   return ask(`How often does ${caller} call ${callee}?`, shareDoubt(call, siblings) / (isNarrowed ? 2 : 1), answers);
-}
-
-/** The share of a router's requests that an answer gives to its main target. */
-const mainShare = 0.8;
-
-/** Asks once for a router's split if it treats all journeys alike, and otherwise once per journey. */
-function routingCandidates(
-  { design, catalog, report }: SolvedState,
-  estimator: ImpactEstimator,
-  choices: readonly ResolvedEdge[],
-): readonly Candidate[] {
-  const open = choices.flatMap(({ edge }) => (isOpen(design, edge) ? edge : []));
-  const router = open[0]?.source;
-  const areCopies = new Set(choices.map(({ copyGroup }) => copyGroup)).size === 1;
-  if (router === undefined || open.length < 2 || areCopies) return [];
-  const journeys = [...design.journeys.values()].filter(({ id }) => reachedBy(design, id).has(router));
-  const usedBy = ({ id }: Journey): readonly DesignEdge[] =>
-    open.filter((edge) => journeyCallsOf(design, catalog, id, router).some((call) => call.edge === edge.id));
-  const isNamed = ({ id, source, operation }: Journey): boolean =>
-    journeys.some((other) => other.id !== id && other.source === source && other.operation === operation);
-  const subjects = { nodes: [router, ...open.map(({ target }) => target)], edges: open.map(({ id }) => id) };
-  const nameOf = ({ target }: DesignEdge): string => nodeName(design, target);
-  if (journeys.every((each) => !each.route && !isNamed(each) && usedBy(each).length === open.length)) {
-    const total = sumBy(choices, ({ edge }) => estimator.rateOf(edge.id));
-    if (total === 0) return [];
-    const shares = open.map(({ id }) => estimator.rateOf(id) / total);
-    const favor = (main: DesignEdge): readonly number[] =>
-      open.map((edge) => sum(shares) * (edge === main ? mainShare : (1 - mainShare) / (open.length - 1)));
-    const option = (label: string, split: readonly number[]): Option => ({
-      label,
-      statement: { type: "calls", node: router, calls: withShares(open, split) },
-    });
-    const mains = open.slice(0, 3);
-    return [
-      {
-        id: `split:${router}`,
-        type: "split",
-        question: `How does ${nodeName(design, router)} split its requests?`,
-        ...subjects,
-        options: [
-          option(shares.map((share) => formatPercent(share)).join(", "), shares),
-          ...mains.map((main) => option(`Mostly to ${nameOf(main)}`, favor(main))),
-        ],
-        doubt: 1,
-        impact: Math.max(
-          ...mains.map((main) =>
-            estimator.ofRates(favor(main).map((share, index) => [subjects.edges[index] ?? "", share * total])),
-          ),
-        ),
-      },
-    ];
-  }
-  return journeys.flatMap((journey): Candidate | readonly [] => {
-    const { id, source, operation = "read", route } = journey;
-    const used = usedBy(journey);
-    // A typed path excludes the router's other targets.
-    const possible = open.filter((edge) => used.includes(edge) || edge.guessed?.["calls"] !== "path");
-    const isElsewhere = journeyCallsOf(design, catalog, id, router).some((call) =>
-      choices.some(({ edge }) => edge.id === call.edge && !open.includes(edge)),
-    );
-    if (route !== undefined || isElsewhere || used.length === 0 || possible.length < 2) return [];
-    const rate = itemById(report.journeys, id)?.offeredPerSecond ?? 0;
-    const option = (label: string, calls: readonly StatedCall[]): Option => ({
-      label,
-      statement: { type: "calls", node: source, journey: id, calls },
-    });
-    const only = (edge: DesignEdge): Option => option(nameOf(edge), [{ target: edge.target }]);
-    const isSplit = used.length > 1;
-    const others = (isSplit ? used : possible.filter((edge) => edge !== used[0])).slice(0, 3);
-    const moved = (to: DesignEdge) =>
-      possible.map((edge) => {
-        const share = Number(edge === to) - Number(used.includes(edge)) / used.length;
-        return [edge.id, Math.max(0, estimator.rateOf(edge.id) + rate * share)] as const;
-      });
-    const even = withShares(used, Array(used.length).fill(1 / used.length));
-    const traffic = isNamed(journey) ? journeyName(design, id) : `${operation}s from ${nodeName(design, source)}`;
-    return {
-      id: `journey:${router}:${id}`,
-      type: "journey",
-      question: `Which service handles ${traffic}?`,
-      ...subjects,
-      options: [
-        ...(isSplit ? [option(`Split among ${used.length} services`, even)] : used.map(only)),
-        ...others.map(only),
-      ],
-      doubt: isSplit ? 1 : 0.25,
-      impact: Math.max(...others.map((edge) => estimator.ofRates(moved(edge)))),
-    };
-  });
-}
-
-/** Rounds shares for display. The first takes the remainder, so that their total stays the same. */
-function withShares(edges: readonly DesignEdge[], shares: readonly number[]): readonly StatedCall[] {
-  const rest = shares.slice(1).map((share) => roundToDigits(share, 3));
-  const rounded = [roundToDigits(sum(shares), 4) - sum(rest), ...rest];
-  return edges.map(({ target }, index) => ({ target, share: rounded[index] ?? 0 }));
 }

@@ -60,13 +60,12 @@ function guessCandidate(
       statement: { type: "rates", node: journey.source, reads: roundToDigits(total - writes, 12), writes },
     };
   });
-  // The trials are all reads and all writes, which move about twice as much as these answers.
   return {
     ...aboutNode("mix", journey.source),
     question,
     options,
-    doubt: writeJourney ? 0.7 : 0.2,
-    impact: impact * 0.6,
+    doubt: writeJourney ? 0.5 : 0.15,
+    impact,
   };
 }
 

@@ -1,3 +1,4 @@
+import { omit } from "#src/core/design/commands/command-result.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
@@ -7,7 +8,7 @@ import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
 import { trialBudget } from "../try-guesses.ts";
 import { callCandidates } from "./call-candidates.ts";
 import { componentCandidates } from "./component-candidates.ts";
-import { ImpactEstimator, impactOf, type Outlook, trafficMoves } from "./impact.ts";
+import { ImpactEstimator, impactOf, type Outlook, ratesOf, trafficMoves } from "./impact.ts";
 import type { AnswerSyntax, Candidate, Question } from "./question.ts";
 
 const maxQuestions = 3;
@@ -47,11 +48,6 @@ function priorityOf({ doubt, impact }: Candidate): number {
   return doubt * impact;
 }
 
-function outlookOf(report: AnalysisReport): Outlook {
-  const rates = new Map(report.edges.map(({ id, callsPerSecond }) => [id, callsPerSecond]));
-  return { passed: report.verdict.passed, limit: maxThroughputOf(report), cost: report.cost.monthlyTotal, rates };
-}
-
 /** Returns null if text can't state the assumed answer without changing the results. */
 function solveCandidate(
   state: SolvedState,
@@ -59,15 +55,21 @@ function solveCandidate(
   syntax: AnswerSyntax,
   { options, doubt: _doubt, impact: _impact, ...about }: Candidate,
 ): { readonly solved: Question; readonly impact: number } | null {
-  const base = outlookOf(state.report);
+  const { report } = state;
+  const base = {
+    passed: report.verdict.passed,
+    limit: maxThroughputOf(report),
+    cost: report.cost.monthlyTotal,
+    rates: estimator.rates,
+  };
   const answers: { label: string; text: string; outlook: Outlook }[] = [];
   for (const { label, statement } of options) {
     const text = syntax.write(statement, false);
     const design = syntax.apply(text);
-    const variant = design && evaluateVariant(state, { design }, state.report.load);
+    const variant = design && evaluateVariant(state, { design }, report.load);
     const isAssumed = answers.length === 0;
     if (isAssumed && (variant === null || estimator.ofVariant(variant) > maxAssumedImpact)) return null;
-    if (variant !== null) answers.push({ label, text, outlook: isAssumed ? base : solveInFull(variant) });
+    if (variant !== null) answers.push({ label, text, outlook: isAssumed ? base : outlookOf(variant, report) });
   }
   // The longest template has the most values to fill in.
   const templates = options.map(({ statement }) => syntax.write(statement, true));
@@ -97,8 +99,15 @@ function solveCandidate(
   };
 }
 
-function solveInFull({ analysis, report }: Variant): Outlook {
-  // A variant's report has the max throughput only if the search for it has finished.
-  analysis.loadLimit();
-  return outlookOf(report());
+function outlookOf(variant: Variant, base: AnalysisReport): Outlook {
+  const { analysis, load } = variant;
+  const [passed, loadLimit] = [variant.passes(), analysis.loadLimit()];
+  // A report is slow. Max throughput needs one only for fixed users, or to see if requests fail below the load limit.
+  const needsReport = base.journeys.some(({ closed }) => closed) || (!passed && (loadLimit?.load ?? load) >= load);
+  const limit = maxThroughputOf({
+    ...(needsReport ? variant.report() : { ...base, verdict: omit(base.verdict, "failing") }),
+    loadLimit,
+    maxLoad: analysis.maxLoad(),
+  });
+  return { passed, limit, cost: variant.cost().monthlyTotal, rates: ratesOf(variant) };
 }

@@ -45,6 +45,12 @@ export function impactOf(state: SolvedState, before: Outlook, after: Outlook): n
   );
 }
 
+export function ratesOf({ compiled, solution }: Variant): Rates {
+  return new Map(
+    compiled.resolved.edges.map(({ edge, index }) => [edge.id, edgeCallRate(compiled, solution(), index)]),
+  );
+}
+
 /** Auto-sized components follow their traffic, so they don't set the limit. */
 function quickOutlook(loads: readonly NodeLoad[], cost: number | null, rates: Rates): Outlook {
   const limit = Math.max(0, ...loads.map((node) => (node.autoSized ? 0 : node.demandUtilization)));
@@ -68,11 +74,12 @@ export class ImpactEstimator {
     return this.rates.get(edge) ?? 0;
   }
 
-  ofVariant({ compiled, solution, loads, cost }: Variant): number {
-    const rates = compiled.resolved.edges.map(
-      ({ edge, index }) => [edge.id, edgeCallRate(compiled, solution(), index)] as const,
+  ofVariant(variant: Variant): number {
+    return impactOf(
+      this.#state,
+      this.#base,
+      quickOutlook(variant.loads(), variant.cost().monthlyTotal, ratesOf(variant)),
     );
-    return impactOf(this.#state, this.#base, quickOutlook(loads(), cost().monthlyTotal, new Map(rates)));
   }
 
   /** Estimates the impact of new rates on some connections without a solve, by scaling all that's downstream. */
