@@ -136,6 +136,10 @@ describe("ranking", () => {
     expect(questionsOf(design, true).map(({ type }) => type)).toEqual(["share", "capacity"]);
   }, 60_000);
 
+  it("asks nothing about a design without traffic", () => {
+    expect(asked("users -> api gateway -> menu service, cart service\nmenu service -> postgres, stripe")).toEqual([]);
+  });
+
   it("asks nothing about a fully stated design", () => {
     const stated = `users reads 900/s writes 100/s -> api (service) x4 500 rps each
       api -> redis 90% hit rate, postgres 5000 rps each: on miss

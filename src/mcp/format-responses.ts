@@ -129,10 +129,17 @@ export function formatAnalysisResponse(
   const howToList = `Pass ${isDetailed ? '"allRisks" too' : '"detail": "parts"'} to list them.`;
   const machines = describeAssumedMachines(design, report);
   const questions = askQuestions(state, likely);
-  const asked = formatQuestions(design, questions, 'To answer one, pass its "text" to edit_design.');
   // The questions and assumptions get the remaining space, in whole entries.
-  const lines = [isDetailed ? Number.POSITIVE_INFINITY : 10, 5, 3, 2, 1]
-    .map((rows) => [...results, ...asked, ...formatGuesses(guesses, rows, howToList), ...machines])
+  const lines = [3, 1, 0]
+    .map((count) => formatQuestions(design, questions.slice(0, count), "To answer one, pass its text to edit_design."))
+    .flatMap((asked) =>
+      [isDetailed ? Number.POSITIVE_INFINITY : 10, 5, 3, 2, 1].map((rows) => [
+        ...results,
+        ...asked,
+        ...formatGuesses(guesses, rows, howToList),
+        ...machines,
+      ]),
+    )
     .find((all) => all.join("\n").length <= maxChars) ?? [...results, `Assumptions are omitted. ${howToList}`];
   const data = {
     passed: report.verdict.passed,

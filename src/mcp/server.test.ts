@@ -309,6 +309,21 @@ test("concurrent edits all apply, and every overwritten version has a backup", a
   expect(await callTool("compare_designs", { file })).not.toContain("2 → 8");
 });
 
+test("edit_design accepts the answers that analyze_design lists", async () => {
+  const file = "questions.plimsoll.json";
+  await callTool("save_design", { file, design: "users reads 1000/s -> api -> postgres, elasticsearch" });
+  const question = "How often does API call Elasticsearch?";
+  const text = '"API" -> "Elasticsearch": 10%';
+  expect((await client.callTool({ name: "analyze_design", arguments: { file } })).structuredContent).toMatchObject({
+    summary: expect.stringContaining(`edit_design.\n  ${question}`),
+    questions: expect.arrayContaining([
+      expect.objectContaining({ question, answers: expect.arrayContaining([expect.objectContaining({ text })]) }),
+    ]),
+  });
+  expect(await callTool("edit_design", { file, text })).not.toMatch(/^Rejected/);
+  expect(await callTool("analyze_design", { file })).not.toContain(question);
+});
+
 test("edit_design accepts the fix IDs that analyze_design lists", async () => {
   const file = "fixed.plimsoll.json";
   await callTool("save_design", { design, file });

@@ -30,7 +30,7 @@ export function findQuestions(
   syntax: AnswerSyntax,
 ): readonly Question[] {
   const budget = trialBudget(state, maxVariants, 2);
-  if (budget.remaining < 2 || state.report.journeys.every(({ offeredPerSecond }) => offeredPerSecond === 0)) return [];
+  if (budget.remaining < 2) return [];
   const estimator = new ImpactEstimator(state);
   const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
     .filter(({ impact, options }) => impact >= minImpact && options.length > 1)
