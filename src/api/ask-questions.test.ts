@@ -6,7 +6,7 @@ import { sketchFrom } from "#tests/support/sketches.ts";
 import { analyze, readDesign } from "./api.ts";
 import { formatQuestions } from "./ask-questions.ts";
 
-const asked = (text: string): readonly string[] => questionsOf(sketchFrom(text)).map(({ question }) => question);
+const titlesOf = (text: string): readonly string[] => questionsOf(sketchFrom(text)).map(({ question }) => question);
 
 describe("answers", () => {
   it.each([
@@ -121,14 +121,14 @@ describe("ranking", () => {
     admins reads ${adminRate}/s -> report service x2 -> mysql, s3`;
 
   it("puts the main flow before a smaller one", () => {
-    expect(asked(sketch(150)).slice(0, 2)).toEqual([
+    expect(titlesOf(sketch(150)).slice(0, 2)).toEqual([
       "How often does API call Elasticsearch?",
       "How often does Report service call Amazon S3?",
     ]);
   });
 
   it("omits a decision that moves less than 20%", () => {
-    expect(asked(sketch(1)).join()).not.toContain("Report service");
+    expect(titlesOf(sketch(1)).join()).not.toContain("Report service");
   });
 
   it("puts guessed traffic before a default capacity", () => {
@@ -137,14 +137,16 @@ describe("ranking", () => {
   }, 60_000);
 
   it("asks nothing about a design without traffic", () => {
-    expect(asked("users -> api gateway -> menu service, cart service\nmenu service -> postgres, stripe")).toEqual([]);
+    expect(titlesOf("users -> api gateway -> menu service, cart service\nmenu service -> postgres, stripe")).toEqual(
+      [],
+    );
   });
 
-  it("asks nothing about a fully stated design", () => {
-    const stated = `users reads 900/s writes 100/s -> api (service) x4 500 rps each
+  it("asks nothing if the user set every value", () => {
+    const complete = `users reads 900/s writes 100/s -> api (service) x4 500 rps each
       api -> redis 90% hit rate, postgres 5000 rps each: on miss
       api -> stripe: on write 10%`;
-    expect(questionsOf(sketchFrom(stated), true)).toEqual([]);
+    expect(questionsOf(sketchFrom(complete), true)).toEqual([]);
   }, 60_000);
 });
 

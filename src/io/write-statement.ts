@@ -1,4 +1,4 @@
-import type { StatedCall, Statement } from "#src/core/assumptions/questions/question.ts";
+import type { AnsweredCall, Statement } from "#src/core/assumptions/questions/question.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
@@ -25,7 +25,7 @@ export function writeStatement(design: Design, statement: Statement, isTemplate:
     return `${subject} (${facts.join(", ")})`;
   }
   const { journey, calls } = statement;
-  const writeCall = ({ target, condition, share, isCount, batch }: StatedCall): string => {
+  const writeCall = ({ target, condition, share, isCount, batch }: AnsweredCall): string => {
     const options = [
       condition && (condition === "always" ? condition : `on ${condition}`),
       share !== undefined && (isCount ? `x${blank("fraction", formatDecimal(share))}` : percent(share)),

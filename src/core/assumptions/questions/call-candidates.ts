@@ -11,7 +11,7 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { callsAt, sketchCaller } from "../component-connections.ts";
 import { conditionLabels, formatCalls } from "../guessed-traffic.ts";
 import type { ImpactEstimator } from "./impact.ts";
-import type { Candidate, Option, StatedCall } from "./question.ts";
+import type { AnsweredCall, Candidate, Option } from "./question.ts";
 import { routingCandidates } from "./routing-candidates.ts";
 
 /** Lists the open decisions about where each component sends its requests. */
@@ -50,10 +50,10 @@ export function callCandidates(state: SolvedState, estimator: ImpactEstimator): 
 
 /** Whether the user left a connection's traffic to inference. Text can't tell parallel connections apart. */
 function isOpen(design: Design, edge: DesignEdge): boolean {
-  const stated = userSettings(edge);
+  const entered = userSettings(edge);
   return (
     edge.guessed !== undefined &&
-    !["calls", "weight", "condition", "batch"].some((key) => key in stated) &&
+    !["calls", "weight", "condition", "batch"].some((key) => key in entered) &&
     callsAt(design, "source", edge.source).filter(({ target }) => target === edge.target).length === 1
   );
 }
@@ -70,7 +70,7 @@ function shareDoubt(call: ResolvedEdge, siblings: readonly ResolvedEdge[]): numb
   return isMain || source.kind.role === "source" ? 0.1 : (doubtByRole[target.kind.role] ?? 0.1);
 }
 
-function callOption(design: Design, { source, target }: DesignEdge, call: Omit<StatedCall, "target">): Option {
+function callOption(design: Design, { source, target }: DesignEdge, call: Omit<AnsweredCall, "target">): Option {
   const { condition = "always", share = 1, batch } = call;
   const label = [
     share !== 1 && formatCalls(design, share),
@@ -98,7 +98,7 @@ function shareCandidate(
   const [condition = "always", cache = edge.source] = solved.condition.split(" of ");
   const incoming = callsAt(design, "target", edge.source);
   const requests = sumBy(incoming, ({ id }) => estimator.rateOf(id)) || solved.callsPerSecond;
-  const ask = (question: string, doubt: number, answers: readonly Omit<StatedCall, "target">[]): Candidate => {
+  const ask = (question: string, doubt: number, answers: readonly Omit<AnsweredCall, "target">[]): Candidate => {
     const options = new Map(
       answers.map((answer) => callOption(design, edge, { ...answer, isCount })).map((each) => [each.label, each]),
     );

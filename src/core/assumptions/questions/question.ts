@@ -1,6 +1,6 @@
 import type { Design, Settings } from "#src/core/design/document.ts";
 
-export interface StatedCall {
+export interface AnsweredCall {
   readonly target: string;
   readonly condition?: string;
   readonly share?: number;
@@ -14,7 +14,12 @@ export type Statement =
   | { readonly type: "rates"; readonly node: string; readonly reads: number; readonly writes: number }
   | { readonly type: "settings"; readonly node: string; readonly values: Settings }
   /** With `journey`, the calls are that journey's route. */
-  | { readonly type: "calls"; readonly node: string; readonly calls: readonly StatedCall[]; readonly journey?: string };
+  | {
+      readonly type: "calls";
+      readonly node: string;
+      readonly calls: readonly AnsweredCall[];
+      readonly journey?: string;
+    };
 
 /** The text syntax, which the core can't import. */
 export interface AnswerSyntax {

@@ -9,7 +9,7 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { ImpactEstimator } from "./impact.ts";
-import type { Candidate, Option, StatedCall } from "./question.ts";
+import type { AnsweredCall, Candidate, Option } from "./question.ts";
 
 /** The share of a router's requests that an answer gives to its main target. */
 const mainShare = 0.8;
@@ -68,7 +68,7 @@ export function routingCandidates(
     const possible = open.filter((edge) => used.includes(edge) || edge.guessed?.["calls"] !== "path");
     if (route !== undefined || used.length === 0 || possible.length < 2) return [];
     const rate = itemById(report.journeys, id)?.offeredPerSecond ?? 0;
-    const option = (label: string, calls: readonly StatedCall[]): Option => ({
+    const option = (label: string, calls: readonly AnsweredCall[]): Option => ({
       label,
       statement: { type: "calls", node: source, journey: id, calls },
     });
@@ -93,7 +93,7 @@ export function routingCandidates(
 }
 
 /** Rounds shares for display. The first takes the remainder, so that their total stays the same. */
-function withShares(edges: readonly DesignEdge[], shares: readonly number[]): readonly StatedCall[] {
+function withShares(edges: readonly DesignEdge[], shares: readonly number[]): readonly AnsweredCall[] {
   const rest = shares.slice(1).map((share) => roundToDigits(share, 3));
   const rounded = [roundToDigits(sum(shares), 4) - sum(rest), ...rest];
   return edges.map(({ target }, index) => ({ target, share: rounded[index] ?? 0 }));
