@@ -11,6 +11,7 @@ import { changeComponentType } from "#src/core/inference/change-component-type.t
 import { checkTraffic, type TrafficCheck, type TrafficProblem } from "#src/core/inference/check-traffic.ts";
 import { presetForName } from "#src/core/inference/names/preset-for-name.ts";
 import { type Proposal, proposeConnections } from "#src/core/inference/propose-connections.ts";
+import { typedShare } from "#src/core/inference/rules/weighted-calls.ts";
 import { isStore, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent } from "#src/core/util/format.ts";
@@ -136,18 +137,8 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
         fix: "Split the rate evenly",
         apply: setOn(edges, "calls", 1 / edges.length),
       };
-    case "percentages": {
-      const total = sumBy(edges, ({ values }) => Number(values.get("weight")));
-      const effect =
-        total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : "each is scaled down";
-      return {
-        message: `The percentages at ${name} add up to ${formatPercent(total)}, so ${effect}.`,
-        fix: "Make them add up to 100%",
-        apply: inOrder(
-          edges.map((each) => setOn([each], "weight", roundToDigits(Number(each.values.get("weight")) / total, 6))),
-        ),
-      };
-    }
+    case "percentages":
+      return describePercentages(node, edges);
     case "write-behind":
       return {
         message: `${name} is write-behind, but writes still wait for ${targets}, because ${nameOf(edge.source)} calls it directly.`,
@@ -192,6 +183,24 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
     default:
       return null;
   }
+}
+
+function describePercentages(node: SketchNode, edges: readonly SketchEdge[]): Description {
+  const total = sumBy(edges, (edge) => typedShare(edge) ?? 0);
+  const start = `The percentages at ${nameOf(node)} add up to ${formatPercent(total)}`;
+  const unmarked = edges.filter((edge) => typedShare(edge) === null).map(({ target }) => nameOf(target));
+  if (unmarked.length > 0)
+    return {
+      message: `${start} without ${formatNameList(unmarked)}, so they can't apply as typed.`,
+      fix: "Lower them",
+    };
+  const key = node.role === "cache" ? "calls" : "weight";
+  const excess = key === "weight" ? "each is scaled down" : "some requests make two calls";
+  return {
+    message: `${start}, so ${total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : excess}.`,
+    fix: "Make them add up to 100%",
+    apply: inOrder(edges.map((edge) => setOn([edge], key, roundToDigits(Number(typedShare(edge)) / total, 6)))),
+  };
 }
 
 function changeToPubSub(design: Design, { record: { id, product } }: SketchNode): CommandResult {

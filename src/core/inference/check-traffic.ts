@@ -1,15 +1,25 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
-import { getOrCreate, unique } from "#src/core/util/collections.ts";
+import { getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
 import { isChangeStream, startsJob } from "./rules/background-calls.ts";
 import { isFanOut } from "./rules/guess-from-labels.ts";
-import { carries, type Flow, isOrdinaryCall, listedOn, type Operation, operationsOn } from "./rules/node-traffic.ts";
+import {
+  carries,
+  type Flow,
+  isOrdinaryCall,
+  isOverhead,
+  listedOn,
+  type Operation,
+  operationsOn,
+} from "./rules/node-traffic.ts";
 import { competingServices } from "./rules/node-types.ts";
 import { isEntry, replicaReadsOfWriter } from "./rules/routing.ts";
-import { percentTolerance, percentTotal, routedTargets } from "./rules/weighted-calls.ts";
+import { serviceName } from "./rules/target-groups.ts";
+import { percentTolerance, percentTotal, routedTargets, typedShare } from "./rules/weighted-calls.ts";
 import {
   areInDifferentRegions,
   createSketch,
+  forwards,
   isReplication,
   isService,
   isStore,
@@ -145,10 +155,20 @@ function checkClientRate(node: SketchNode, flows: readonly Flow[]): TrafficProbl
 }
 
 function checkPercentages(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
-  for (const flow of flows.filter(({ journey }) => !node.listed.has(journey.id))) {
-    const targets = routedTargets(node).filter((edge) => carries(edge, flow));
+  const isProxy = node.role === "cache" && forwards(node);
+  const all = isProxy
+    ? node.outgoing.filter((edge) => isOrdinaryCall(edge) && isSync(edge) && !isOverhead(edge))
+    : routedTargets(node);
+  for (const flow of all.length < 2 ? [] : flows.filter(({ journey }) => !node.listed.has(journey.id))) {
+    const targets = all.filter((edge) => carries(edge, flow));
     const total = percentTotal(targets);
-    if (total !== null && Math.abs(total - 1) > percentTolerance) return problem("percentages", node, targets, [flow]);
+    if (total === null) continue;
+    const marked = targets.filter((edge) => typedShare(edge) !== null);
+    // A canary's percentages divide the requests of one service.
+    const isCanary = new Set(marked.map(({ target }) => serviceName(target.name))).size === 1;
+    const leavesNoRest =
+      marked.length < targets.length && sumBy(marked, (edge) => Number(typedShare(edge))) > 0.999 && !isCanary;
+    if (Math.abs(total - 1) > percentTolerance || leavesNoRest) return problem("percentages", node, targets, [flow]);
   }
   return [];
 }

@@ -140,17 +140,14 @@ export function hasStatedShare({ values, rules }: SketchEdge): boolean {
   return typeof calls === "number" && calls > 0 && calls <= 1 && (rules.get("calls") ?? "label") === "label";
 }
 
-/** Whether a guess would multiply a stated percentage. A change stream is the exception, because reads change nothing. */
-function reducesStatedShare(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
-  if (!hasStatedShare(edge) || rule === "change-stream") return false;
-  return key === "batch" ? rule !== "label" : key === "condition" && (value === "read" || value === "write");
-}
-
 /**
  * Sets a guessed value unless the setting already has one, so the first rule wins. Returns true if it set the value.
  */
 export function guess(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
-  if (!canGuess(edge, key) || reducesStatedShare(edge, key, value, rule)) return false;
+  if (!canGuess(edge, key)) return false;
+  // A filter would multiply a stated percentage. A change stream is the exception, because reads change nothing.
+  const isFilter = key === "condition" && (value === "read" || value === "write") && rule !== "change-stream";
+  if (isFilter && hasStatedShare(edge)) return false;
   if (edge.isListed && (key === "mode" ? value === "replication" : key === "condition" && value === "fallback"))
     return false;
   edge.values.set(key, value);

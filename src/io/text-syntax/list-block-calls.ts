@@ -221,15 +221,28 @@ function callsOfHop(block: Block, hop: Hop): readonly PlacedCall[] {
     const edge = exactCallers.has(source) ? undefined : design.edges.get(call.edge);
     const { of, ...carried } = edge === undefined ? {} : carriedFields(design, journey, edge);
     const cache = of !== undefined && fields.condition === undefined && { of };
+    const percentage = edge === undefined ? undefined : (fields.calls ?? carried.calls);
     return {
       ...call,
       at,
+      // A percentage is a share of all requests, so it replaces a route's default of reading a store on a miss.
+      ...(percentage !== undefined &&
+        percentage < 1 &&
+        isBesideCache(design, source, call.edge) && { condition: "always" }),
       ...carried,
       ...cache,
       ...fields,
       ...(share !== undefined && { calls: share * (fields.calls ?? 1) }),
     };
   });
+}
+
+function isBesideCache(design: Design, caller: string, edgeId: string): boolean {
+  const edges = routableEdges(design, caller);
+  const { source, target } = edges.find(({ edge }) => edge.id === edgeId) ?? {};
+  return (
+    source?.kind.role === "server" && target?.kind.category === "data" && edges.some(({ cache }) => cache !== null)
+  );
 }
 
 function typedFields({ design, journey, warn }: Block, hop: Hop): CallFields {

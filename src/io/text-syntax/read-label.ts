@@ -90,8 +90,11 @@ function isOption(option: object, before: string, after: string): boolean {
   if ("timeoutMs" in option || "retries" in option) return true;
   // Inference reads these from the label, because their meaning depends on the components: "replicate async".
   if ("mode" in option || ("condition" in option && /hit|miss/.test(String(option.condition)))) return false;
-  if ("fraction" in option || "calls" in option)
-    return !otherMeasure.test(`${before} ${after}`) && !/^(?:of|per)\b/i.test(after);
+  if ("fraction" in option || "calls" in option) {
+    // A factor can be the size of a batch, but a percentage can't.
+    const context = `${before} ${after}`.replace("fraction" in option ? /batch|bulk/gi : "", "");
+    return !otherMeasure.test(context) && !/^(?:of|per)\b/i.test(after);
+  }
   return after === "" && !/\b(?:not|non|mark\w*)\b/i.test(before);
 }
 

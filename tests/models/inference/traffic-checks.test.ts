@@ -100,6 +100,9 @@ describe("traffic warnings", () => {
   it.each<[check: string, text: string, change?: (design: Design) => Design]>([
     ["client-rate", `${both} -> menu, cart`, withoutEdgeGuesses],
     ["dead-end", `${both} -> lb -> api: on write`],
+    ["percentages", `${both} -> gateway -> projects 70%, search 10%`],
+    ["percentages", `${both} -> nginx -> projects 70%, search 60%`],
+    ["write-behind", `${both} -> api -> redis (strategy: write-behind), postgres`],
     ["unreached", `${both} -> api; mysql -> api`],
     ["unreached", `${both} -> api -> kafka; worker -> mysql`],
     ["dead-end", `${both} -> lb; api -> mysql`],

@@ -48,7 +48,7 @@ export function guessMisses({ node, flows, calls }: Visit): void {
   if (node.role === "router" || node.role === "broker") return;
   if (node.role === "cache") {
     // A stated hit rate says that the percentages divide the misses.
-    if (!hasUserHitRate(node))
+    if (!hasUserHitRate(node) && node.kind !== "reverse-proxy")
       for (const edge of calls.filter(hasStatedShare)) guess(edge, "condition", "always", "percentage");
     return;
   }

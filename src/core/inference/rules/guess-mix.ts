@@ -1,4 +1,12 @@
-import { clientsOf, depthsFrom, forwards, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
+import {
+  clientsOf,
+  depthsFrom,
+  forwards,
+  isConsumerKind,
+  isStore,
+  type SketchEdge,
+  type SketchNode,
+} from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { isChangeStream } from "./background-calls.ts";
 import { hasUserHitRate, holdsSeparateData } from "./cache-contents.ts";
@@ -31,10 +39,9 @@ export function guessMix(source: SketchNode): Mix {
     isPossibleCall(edge) && edge.target.role !== "broker" && hasAny(source.name, everyone);
   if (calls.some((edge) => isForWrites(edge) && !isOptional(edge)) && !hasDataToRead(source)) return "writes";
   if (hasAny(source.name, audiences)) return "reads";
-  // A device's writes often look something up in a cache.
-  const servesReads = calls.some((edge) => edge.target.kind !== "cache" && expectsReads(edge));
-  if (hasAny(source.name, devices) && !hasAny(source.name, personal) && !servesReads) return "writes";
-  if (isBuiltForReads || hasAny(source.name, everyone)) return "both";
+  if (isBuiltForReads) return "both";
+  if (hasAny(source.name, devices) && !hasAny(source.name, personal)) return "writes";
+  if (hasAny(source.name, everyone)) return "both";
   // A machine sends one type of request, so the side effects in the diagram belong to all of them.
   const isMachine =
     hasAny(source.name, machines) ||
@@ -120,6 +127,8 @@ function hasDataToRead(source: SketchNode): boolean {
 function expectsReads(edge: SketchEdge): boolean {
   const { source, target, values } = edge;
   if (target.kind === "cdn") return forwards(source);
+  // A worker's lookups are steps of its jobs.
+  if (isConsumerKind(source.kind)) return false;
   const isOrigin = (other: SketchEdge): boolean => isStore(other.target) || other.values.get("condition") === "miss";
   if (target.kind === "cache")
     return hasUserHitRate(target) || (!holdsSeparateData(edge) && source.outgoing.some(isOrigin));

@@ -22,13 +22,21 @@ export function routedTargets(node: SketchNode): readonly SketchEdge[] {
 /** Allows for rounded thirds, as in 33%, 33%, and 33%. */
 export const percentTolerance = 0.011;
 
-/** Returns the sum of a request's targets' weights if they're typed percentages, or null if they're only relative. */
+/** Returns the percentage that the user typed for one of a router's or proxy's targets, or null if there's none. */
+export function typedShare({ record, source, values, rules }: SketchEdge): number | null {
+  const key = source.role === "router" || source.kind === "queue" ? "weight" : "calls";
+  const value = values.get(key);
+  const isTyped = record.guessed !== undefined && record.from === undefined && (rules.get(key) ?? "label") === "label";
+  return isTyped && typeof value === "number" && value <= 1 ? value : null;
+}
+
+/** Returns the sum of the percentages of a request's targets. It's null if they have none, or only relative weights. */
 export function percentTotal(targets: readonly SketchEdge[]): number | null {
-  const isTyped = ({ record, values }: SketchEdge): boolean =>
-    record.guessed !== undefined && record.from === undefined && values.has("weight");
-  const weights = targets.filter(isTyped).map(({ values }) => Number(values.get("weight")));
-  const total = sum(weights);
-  return weights.length === targets.length && total > 0 && weights.every((weight) => weight < 1) ? total : null;
+  const shares = targets.flatMap((edge) => typedShare(edge) ?? []);
+  const isRelative = targets.some(({ values }) => Number(values.get("weight")) > 1) || shares.every(Number.isInteger);
+  if (isRelative) return null;
+  // Unmarked targets take the remainder, if there is one.
+  return shares.length < targets.length && sum(shares) < 0.999 ? 1 : sum(shares);
 }
 
 /** Whether a gateway makes this call before it routes a request, to authenticate it or to count it for a rate limit. */
@@ -61,7 +69,8 @@ export function hasUserShare(edge: SketchEdge): boolean {
     return typeof value === "number" && value < 1 && (rules.get(key) ?? "label") === "label" ? value : 0;
   };
   if (!forwards(edge.source)) return false;
-  if (shareOf(edge, "calls") > 0) return true;
+  const isProxy = edge.source.role === "cache";
+  if ((isProxy ? edge.source.outgoing : [edge]).some((each) => shareOf(each, "calls") > 0)) return true;
   const total = sumBy(edge.source.outgoing, (other) => shareOf(other));
   if (total === 0) return false;
   const targets = routedTargets(edge.source);

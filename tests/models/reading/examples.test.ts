@@ -1,0 +1,91 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { kindDirectory } from "#library/catalog.ts";
+import { editDesign } from "#src/api/edit-design.ts";
+import { renameNode } from "#src/core/design/commands/node-commands.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { callRates, idleReport } from "#tests/support/call-rates.ts";
+import { openSession } from "#tests/support/editor/session.ts";
+import { questionsOf } from "#tests/support/questions.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { nodeNamed, read } from "./read-sketch.ts";
+
+function stored(name: string) {
+  const file = readDesignFile(readFileSync(`tests/support/realistic/${name}.plimsoll.json`, "utf8"), kindDirectory);
+  return file.ok ? file.value : expect.unreachable();
+}
+
+test.each([
+  ["users reads 1000/s -> api -> redis: 30%; api -> postgres", "api", "postgres", 760],
+  ["users reads 1000/s -> api -> redis: optional 30%; api -> postgres", "api", "postgres", 760],
+  ["users reads 1000/s -> api -> redis, postgres; api -> nfs: media 5%", "api", "nfs", 50],
+  ["users 1000/s -> api -> postgres; api -> stripe: charge card 2%", "api", "stripe", 20],
+  ["users 1000/s -> api -> postgres => replica; api -> replica: 70%", "api", "replica", 700],
+  ["users reads 1000/s -> gateway -> projects 70%, search 10%", "gateway", "projects", 700],
+  ["users 1k/s -> api -> token cache 99%, auth db 50 ms", "api", "auth db", 10],
+  ["users reads 1000/s -> api -> redis 90%, session cache, postgres", "api", "postgres", 100],
+  ["users reads 1000/s -> cloudfront -> s3, api", "cloudfront", "api", 500],
+  ["tenant admins 1000/s -> gateway -> billing api -> plan cache, billing db, queue", "billing api", "queue", 100],
+  ["editors 5/s -> api -> postgres; readers 1000/s -> api -> redis", "api", "postgres", 205],
+])("in %s, %s calls %s %d times a second", (text, source, target, rate) => {
+  read([text]).expectRate(source, target, rate);
+});
+
+test.each(["api -> nfs: media 5%", "api -> nfs: 5% of pages"])("keeps the percentage of %s in a route", (line) => {
+  const block = ["journey View: reads 1000/s {", "users -> api -> redis", line, "api -> postgres", "}"];
+  read(block).expectRate("api", "nfs", 50);
+  read(block).expectRate("api", "postgres", 200);
+});
+
+test("counts a write's session check as a read", () => {
+  const design = sketchFrom("users writes 80/s -> api gateway -> auth service, api; auth service -> session redis x3");
+  const sessions = idleReport(design).nodes.find(({ id }) => id === "session-redis");
+  expect(design.edges.get("api-gateway-to-auth-service")?.settings).toEqual({ operation: "read" });
+  expect(sessions?.arrivalsPerSecond).toBeCloseTo(80e-4, 6);
+});
+
+describe("a stored design", () => {
+  test("keeps its traffic if a typed line adds a client", () => {
+    const before = stored("billing-10");
+    const text = "Customer backends 8k/s -> ALB -> API gateway -> Ingest API -> Dedupe redis, Usage kafka";
+    const { design } = editDesign(before, { text });
+    const rates = callRates(before);
+    const shared = [...before.edges.values()].find(({ source }) => source === "load-balancer")?.id ?? "";
+    expect(callRates(design)).toMatchObject({ ...rates, [shared]: 9390 });
+    read([text], design).expectRate("Ingest API", "Usage kafka", 8000);
+  });
+
+  test("keeps an earlier release's guesses if a component is renamed", () => {
+    const before = stored("analytics-guessed");
+    const { session, state } = openSession(before);
+    session.run("Rename", renameNode, { id: nodeNamed(before, "Daily counts").id, name: "Daily totals" });
+    expect(state().design.edges).toEqual(before.edges);
+    expect(state().notice).toBeNull();
+  });
+});
+
+test("leaves a journey where it was if a new journey changes the router's guesses", () => {
+  const before = sketchFrom("users reads 100/s -> gateway -> catalog service, checkout service");
+  const { design } = editDesign(before, { text: "users writes 10/s" });
+  read([], design).expectRate("gateway", "catalog service", 50);
+  read([], design).expectRate("gateway", "checkout service", 60);
+});
+
+test("undoes an edit from the notice of a changed guess", () => {
+  const before = sketchFrom("users reads 90/s writes 10/s -> api -> postgres, geo service");
+  const { session, state } = openSession(before);
+  session.run("Rename", renameNode, { id: "geo-service", name: "Payment service" });
+  expect(state().notice?.text).toBe("The guess for API → Payment service is now “writes only”.");
+  state().notice?.action?.run();
+  expect(state().design.edges).toEqual(before.edges);
+  expect(state().design.nodes.get("geo-service")?.name).toBe("Geo service");
+});
+
+test.each([
+  ["users reads 900/s writes 100/s -> gateway -> search service, order service", /Which service handles reads/],
+  ["drivers 300/s, riders 700/s -> gateway -> driver api, trip api", /How does Gateway split/],
+  ["sellers 50/s -> api -> mysql, kafka; buyers reads 9/s -> shop -> mysql", /Sellers/],
+  ["devices 1000/s -> api -> redis, postgres, kafka", /Devices/],
+])("asks where only a word would decide: %s", (text, question) => {
+  expect(questionsOf(sketchFrom(text)).map((each) => each.question)).toContainEqual(expect.stringMatching(question));
+});
