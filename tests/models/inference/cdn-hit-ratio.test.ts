@@ -42,7 +42,7 @@ test.each([
   expect(guess?.alternatives[0]?.values).toEqual({ hitRatio: 0 });
 });
 
-test("keeps a stated hit rate", () => {
+test("keeps a configured hit rate", () => {
   expect(readCdn("cloudfront 60% hit rate -> api")).toEqual({ originRate: 40, guess: undefined });
 });
 

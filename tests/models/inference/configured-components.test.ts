@@ -103,7 +103,7 @@ describe("a count is the number of machines", () => {
     expect(changed.ok && lastOf(changed.value).settings).toMatchObject({ instances: 1, shards: 3, standbys: 0 });
   });
 
-  test("stated shards aren't a replica set", () => {
+  test("configured shards aren't a replica set", () => {
     const { settings, guesses } = lastOf("api -> mongodb with 3 shards");
     expect([settings["shards"], guesses.map(({ type }) => type)]).toEqual([3, ["product"]]);
   });
