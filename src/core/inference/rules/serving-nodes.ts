@@ -59,8 +59,8 @@ const authorizing = tokenize("authorize authorizer authenticate authz authn jwt 
 
 /** Whether routers call the node to check each request, and not as one of their targets. */
 export function isAuthorizer({ role, name, record, incoming }: SketchNode): boolean {
-  const stated = userSettings(record)["authorizesRequests"];
-  if (stated !== undefined || record.guessed === undefined) return stated === true;
+  const configured = userSettings(record)["authorizesRequests"];
+  if (configured !== undefined || record.guessed === undefined) return configured === true;
   return (
     role === "server" &&
     incoming.length > 0 &&
