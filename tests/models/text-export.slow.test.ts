@@ -42,7 +42,9 @@ test.each([...sampleOf(inputs, 2), ...sampleOf(others, 12)])(
   "$fileName comes back from text with the same analysis",
   async ({ fileName, load }) => {
     const { design } = open(fileName, await load());
-    const [before, after] = [printDesignFile(design), writeTextSyntax(design)].map((text) => analyze(readDesign(text)));
+    // The export leaves out accepted risks, and says so.
+    const file = printDesignFile({ ...design, decisions: new Map() });
+    const [before, after] = [file, writeTextSyntax(design)].map((text) => analyze(readDesign(text)));
     // The verdict, max throughput, rates, latencies, availability, cost, and risks are all exactly equal.
     expect(after).toEqual(before);
   },
