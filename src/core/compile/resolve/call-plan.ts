@@ -1,6 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
-import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./cache-lookups.ts";
+import { type CacheOutcomes, endOfBranches, findLookups, type Lookup, runsWithoutLookup } from "./cache-lookups.ts";
 import { type CallGroup, groupByOrder } from "./call-group.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { mergeCopies, routeToCopy } from "./copies.ts";
@@ -244,8 +244,7 @@ function planLookups(
     );
     const step = withFallbacks(attempt, group, context);
     if (calls === 1) return step;
-    // A request that skips the cache needs the data as much as one that misses.
-    const skipped = { probability: 1 - calls, step: planForOutcome("miss") };
+    const skipped = { probability: 1 - calls, step: planSkip(lookup, branching, outcomes, context) };
     return { op: "choice", options: [{ probability: calls, step }, skipped] };
   }
   // The cache lookup runs in parallel with other calls, so the plan can't branch on its result until all finish. Choose
@@ -262,6 +261,18 @@ function planLookups(
     options: [option("hit", hitRatio ?? 0), option("miss", 1 - (hitRatio ?? 0))],
     cache: index,
   }));
+}
+
+/** A request that skips the cache needs the data as much as one that misses. */
+function planSkip(
+  { cacheId }: Lookup,
+  later: readonly CallGroup[],
+  known: CacheOutcomes,
+  context: PlanContext,
+): Program {
+  const runs = (edge: ResolvedEdge): boolean => edge.of !== cacheId || runsWithoutLookup(edge);
+  const groups = later.map((group) => ({ ...group, edges: group.edges.filter(runs) }));
+  return planGroups(groups, new Map([...known, [cacheId, "miss"]]), context);
 }
 
 type CacheEdge = ResolvedEdge & { readonly cache: ResolvedNode };
@@ -296,7 +307,8 @@ function planKeys(
   const trip = (keys: number): Program => atCache(edge, context, (at) => planLookupTrip(at, keys, forKeys, context));
   const calls = meanCalls(edge, context.journeyId);
   if (calls >= 1) return inParallel(calls, edge.concurrentCalls, (keys) => inRoundTrips(keys, edge.callsPerTrip, trip));
-  const skipped = { probability: 1 - calls, step: forKeys("miss", 1) };
+  const later = branching.map((group) => ({ ...group, edges: group.edges.filter((call) => dependents.has(call)) }));
+  const skipped = { probability: 1 - calls, step: planSkip({ edge, cacheId, dependents }, later, outcomes, context) };
   return { op: "choice", options: [{ probability: calls, step: trip(1) }, skipped] };
 }
 

@@ -1,5 +1,6 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
+import { runsWithoutLookup } from "./cache-lookups.ts";
 import { always, conditionFor, dependsOnCacheOutcome, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
@@ -34,13 +35,8 @@ export function withoutCaches(
     const lookups = siblings.filter(
       (other) => other.cache?.node.id === condition.of && (other.operation ?? other.condition) !== "write",
     );
-    return (
-      meanCalls(edge, id) *
-      Math.max(
-        1,
-        sumBy(lookups, (lookup) => meanCalls(lookup, id)),
-      )
-    );
+    const count = sumBy(lookups, (lookup) => meanCalls(lookup, id));
+    return meanCalls(edge, id) * Math.max(Number(runsWithoutLookup(edge)), count);
   });
   const defaultCondition = isCacheDown(edge) ? always : edge;
   const exceptions = [...edge.exceptions]
