@@ -139,6 +139,11 @@ function describe(design: Design, { check, node, edges, journeys, hasCopies }: T
       };
     case "percentages":
       return describePercentages(node, edges);
+    case "dead-letter-share":
+      return {
+        message: `${targets} gets only the messages that fail, so the percentage from ${name} doesn't set its traffic.`,
+        fix: "Put the percentage on a connection from the consumer",
+      };
     case "write-behind":
       return {
         message: `${name} is write-behind, but writes still wait for ${targets}, because ${nameOf(edge.source)} calls it directly.`,

@@ -20,6 +20,7 @@ import {
   areInDifferentRegions,
   createSketch,
   forwards,
+  hasStatedShare,
   isReplication,
   isService,
   isStore,
@@ -36,6 +37,8 @@ export type TrafficCheck =
   | "percentages"
   /** A write-behind cache has no connection to a store, so its callers still write over `edges`. */
   | "write-behind"
+  /** A queue sends only its failed messages over `edges`, whatever their percentage. */
+  | "dead-letter-share"
   /** Requests end at a client or router, and use none of its `edges`. */
   | "dead-end"
   /** A component gets no traffic, although the sources of `edges` do. Those behind it aren't listed. */
@@ -226,6 +229,10 @@ function checkIdle(node: SketchNode, traffic: Traffic): TrafficProblem[] {
 }
 
 function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
+  const shares = node.outgoing.filter(
+    (edge) => edge.target.kind === "dead-letter-queue" && hasStatedShare(edge) && !edge.values.has("condition"),
+  );
+  if (shares.length > 0) return problem("dead-letter-share", node, shares, flows);
   const services = unique(competingServices(node));
   if (services.length > 1) {
     const edges = node.outgoing.filter(({ target }) => isService(target));

@@ -265,6 +265,8 @@ describe("guessed types", () => {
     ["users 5/s -> api -> kafka -> zorp", "zorp", "worker"],
     ["users -> zorp", "zorp", "undecided"],
     ["users 5/s -> lb -> app -> mysql", "app", "service"],
+    ["web -> mysql", "web", "service"],
+    ["users 5/s -> lb -> ticket server -> mysql", "ticket server", "service"],
     ["browser 5/s -> app -> api -> app -> browser", "app", "service"],
     ["users 5/s -> api -> ledger -> ledger db", "ledger", "service"],
     ["field gateways 5/s -> kafka", "field gateways", "client"],

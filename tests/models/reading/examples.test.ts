@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
 import { editDesign } from "#src/api/edit-design.ts";
+import { trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
 import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { callRates, idleReport } from "#tests/support/call-rates.ts";
@@ -22,6 +23,7 @@ test.each([
   ["users 1000/s -> api -> postgres; api -> stripe: charge card 2%", "api", "stripe", 20],
   ["users 1000/s -> api -> postgres => replica; api -> replica: 70%", "api", "replica", 700],
   ["users reads 1000/s -> gateway -> projects 70%, search 10%", "gateway", "projects", 700],
+  ["users writes 1000/s -> sqs -> sender -> ses; sender ~> dead letter queue: 0.5%", "sender", "dead letter queue", 5],
   ["users 1k/s -> api -> token cache 99%, auth db 50 ms", "api", "auth db", 10],
   ["users reads 1000/s -> api -> redis 90%, session cache, postgres", "api", "postgres", 100],
   ["users reads 1000/s -> cloudfront -> s3, api", "cloudfront", "api", 500],
@@ -35,6 +37,12 @@ test.each(["api -> nfs: media 5%", "api -> nfs: 5% of pages"])("keeps the percen
   const block = ["journey View: reads 1000/s {", "users -> api -> redis", line, "api -> postgres", "}"];
   read(block).expectRate("api", "nfs", 50);
   read(block).expectRate("api", "postgres", 200);
+});
+
+test("warns that a percentage doesn't set what a queue dead-letters", () => {
+  const design = sketchFrom("users writes 1000/s -> sqs -> sender; sqs -> dead letter queue: 1%");
+  expect(trafficWarnings(design)).toMatchObject([{ check: "dead-letter-share" }]);
+  read([], design).expectRate("sqs", "sender", 1000);
 });
 
 test("counts a write's session check as a read", () => {

@@ -48,6 +48,7 @@ function isAggregate({ source, target, label }: SketchEdge): boolean {
     aggregates &&
     !isResult &&
     target.kind !== "search-index" &&
+    target.role !== "cache" &&
     !hasAny(label, perEvent) &&
     ![source.name, label, target.name].some((name) => hasAny(name, transforming)) &&
     (target.role === "store" || target.role === "broker" || !hasAny(target.name, perEvent))

@@ -39,7 +39,7 @@ interface Arrivals extends History {
   readonly flows: Set<Flow>;
 }
 
-const fresh: History = { isBatched: false, isAlert: false, isSampled: false };
+const fresh: History = { isBatched: false, isAlert: false, isSampled: false, isPicked: false };
 
 /**
  * Propagates journeys through the design and guesses each node's calls from the traffic that reaches it.
@@ -69,6 +69,7 @@ export function guessTraffic(
       isBatched: flows.some(isWrite) ? history.isBatched && wasBatched !== false : wasBatched === true,
       isAlert: history.isAlert && (earlier?.isAlert ?? true),
       isSampled: history.isSampled && (earlier?.isSampled ?? true),
+      isPicked: history.isPicked && (earlier?.isPicked ?? true),
     });
   };
   for (const [journey, flows] of flowsOf) {
@@ -82,6 +83,10 @@ export function guessTraffic(
     const paths = groupByPath(node, [...arrived.flows]).map((flows) => createVisit(node, flows, arrived));
     const visit = createVisit(node, [...arrived.flows], arrived);
     for (const path of paths) guessCalls(path);
+    // By default, a dead-letter queue gets only failed messages, which would override a stated percentage.
+    for (const edge of node.kind === "queue" ? [] : node.outgoing)
+      if (edge.target.kind === "dead-letter-queue" && hasStatedShare(edge))
+        guess(edge, "condition", "always", "percentage");
     guessSplits(visit);
     guessCallsPerRecord(visit);
     guessMisses(visit);
@@ -113,22 +118,13 @@ function isWrite({ operation }: Flow): boolean {
   return operation === "write";
 }
 
-function createVisit(node: SketchNode, flows: readonly Flow[], { isBatched, isAlert, isSampled }: History): Visit {
+function createVisit(node: SketchNode, flows: readonly Flow[], history: History): Visit {
   const isOnPath = ({ skippedBy }: SketchEdge): boolean => flows.some(({ journey }) => !skippedBy.has(journey.source));
   const calls = node.outgoing.filter((edge) => isOrdinaryCall(edge) && isOnPath(edge));
-  return {
-    isBatched,
-    isAlert,
-    isSampled,
-    node,
-    flows,
-    calls,
-    hasReads: !flows.every(isWrite),
-    hasWrites: flows.some(isWrite),
-  };
+  return { ...history, node, flows, calls, hasReads: !flows.every(isWrite), hasWrites: flows.some(isWrite) };
 }
 
-function historyAfter({ isBatched, isAlert, isSampled }: History, edge: SketchEdge): History {
+function historyAfter({ isBatched, isAlert, isSampled, isPicked }: History, edge: SketchEdge): History {
   const { values, target } = edge;
   const calls = values.get("calls");
   // Treat user-set percentages like guessed ones, so that confirming a guess changes nothing downstream.
@@ -137,6 +133,7 @@ function historyAfter({ isBatched, isAlert, isSampled }: History, edge: SketchEd
     isBatched: isBatched || Number(values.get("batch") ?? 1) > 1,
     isAlert: isAlert || ((isFraction || target.role === "broker" || forwards(edge.source)) && namesAlert(edge)),
     isSampled: isSampled || (isFraction && isTelemetrySink(target)),
+    isPicked: isPicked || (isFraction && hasStatedShare(edge) && edge.source.role === "server"),
   };
 }
 

@@ -24,12 +24,14 @@ export interface Flow {
 }
 
 /**
- * Whether traffic was already reduced upstream by batching, alerting, or sampling. Each applies at most once per path.
+ * Whether traffic was already reduced upstream by batching, alerting, sampling, or a service's stated percentage. Each
+ * applies at most once per path.
  */
 export interface History {
   readonly isBatched: boolean;
   readonly isAlert: boolean;
   readonly isSampled: boolean;
+  readonly isPicked: boolean;
 }
 
 export interface Visit extends History {

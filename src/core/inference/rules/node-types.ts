@@ -55,6 +55,7 @@ export function guessTypesByPosition(sketch: Sketch): void {
     }
   }
   for (const node of guessable) if (reached.has(node) && isExternalApi(node)) setType(node, "external-api");
+  for (const node of guessable) if (isEventBus(node)) setType(node, "pub-sub");
 }
 
 const guessableIn = ({ nodes }: Sketch): SketchNode[] =>
@@ -153,4 +154,17 @@ export function competingServices({ kind, record: stored, outgoing, listed }: Sk
     record.guessed !== undefined && ["weight", "targetGroup"].every((key) => userSettings(record)[key] === undefined);
   const consumers = outgoing.filter(({ target }) => isService(target));
   return consumers.every(isOpen) ? consumers.map(({ target }) => serviceName(target.name)) : [];
+}
+
+const events = tokenize("event topic bus exchange broker rabbitmq activemq");
+
+/** Different services each need every event, so a broker that can copy its messages does. */
+function isEventBus(node: SketchNode): boolean {
+  const services = competingServices(node);
+  return (
+    services.length > 1 &&
+    new Set(services).size === services.length &&
+    hasAny(node.name, events) &&
+    !node.name.has("sqs")
+  );
 }

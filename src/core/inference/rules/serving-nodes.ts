@@ -1,6 +1,15 @@
 import { userSettings } from "#src/core/design/guesses.ts";
 import { parseName } from "../names/parse-name.ts";
-import { depthsFrom, isCoordinator, isService, isStore, type SketchEdge, type SketchNode } from "../sketch.ts";
+import {
+  depthsFrom,
+  forwards,
+  isBackingKind,
+  isCoordinator,
+  isService,
+  isStore,
+  type SketchEdge,
+  type SketchNode,
+} from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 
 export function isProduct({ record }: SketchNode): boolean {
@@ -21,7 +30,12 @@ export function servesRequests(node: SketchNode): boolean {
       (source.role === "router" || source.kind === "reverse-proxy") &&
       !outgoing.some(({ target }) => target === source),
   );
-  if (role === "source") return !node.hasJourney && (isRouted || forwardsCalls(node));
+  // A browser can't open a connection to a database, cache, or broker.
+  const hasData = outgoing.some(({ target }) => isBackingKind(target.kind));
+  const isWebApp = hasData && /^(?:web|web ?app|app|front.?end)$/i.test(title);
+  if (role === "source") return !node.hasJourney && (isRouted || isWebApp || forwardsCalls(node));
+  if (isRouted && hasData && /\bservers?$/i.test(title) && !isService(node) && !forwards(node) && !isProduct(node))
+    return true;
   // Any cluster can have a master. A database's master has replicas, and no workers.
   if (/^(?:master|leader)\b[ \d]*$/i.test(title))
     return outgoing.length > 0 && outgoing.every(({ target }) => isService(target) || isCoordinator(target));

@@ -67,7 +67,7 @@ export function guessCheck({ node, flows, hasReads }: Visit, edge: SketchEdge): 
   if (
     isCheck &&
     isWritten &&
-    !edge.rules.has("calls") &&
+    !(Number(edge.values.get("calls")) < 1) &&
     edge.values.get("condition") !== "write" &&
     labeledOperation(edge) !== "write"
   )
@@ -77,6 +77,8 @@ export function guessCheck({ node, flows, hasReads }: Visit, edge: SketchEdge): 
 /** Returns true if a service has no data that some requests write and others read. */
 function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed(visit)) return false;
+  // A stated percentage already picked these requests, so a guessed mix doesn't divide them again.
+  if (visit.isPicked) return true;
   // An import can lack a service's data, so only a stream is taken to get every request.
   if (isPossibleCall(edge) && edge.target.kind !== "stream") return false;
   const others = visit.calls.filter(
@@ -154,18 +156,10 @@ const evaluating = tokenize("rule evaluator engine detector");
 function isAlert({ node, isAlert: isAlertPath }: Visit, edge: SketchEdge): boolean {
   const { role, name } = edge.target;
   if (isAlertPath || forwards(node) || role === "store" || role === "cache") return false;
-  if (role === "external") return hasAny(node.name, alerting) ? !deliversAlerts(node) : namesAlert(edge);
+  // An "alert worker" delivers the alerts that it gets, but "alert rules" decide which events are alerts.
+  if (role === "external") return hasAny(node.name, alerting) ? hasAny(node.name, evaluating) : namesAlert(edge);
   // Something must see every event to decide which ones are alerts, and a broker doesn't.
   return namesAlert(edge) && (node.role !== "broker" || isTelemetrySink(node)) && !hasAny(name, evaluating);
-}
-
-/** A service enqueues one job per alert. In contrast, a stream or a queue of raw readings has events to filter. */
-function deliversAlerts({ name, incoming }: SketchNode): boolean {
-  const createsJobs = ({ source }: SketchEdge): boolean => source.role === "server" && !hasAny(source.name, collecting);
-  return (
-    !hasAny(name, evaluating) &&
-    incoming.some(({ source }) => source.kind === "queue" && source.incoming.some(createsJobs))
-  );
 }
 
 export function namesAlert({ target, label }: SketchEdge): boolean {
@@ -198,7 +192,7 @@ const viewConsumers = tokenize("click clickstream pageview impression");
 export function isSideEffect(edge: SketchEdge): boolean {
   const { source, target, label } = edge;
   if (source.role === "broker" || isTelemetrySink(target)) return false;
-  if (/\b(?:every|each|all) (?:request|call|access)/.test([...label].join(" "))) return false;
+  if (/\b(?:every|each|all) (?:\w+ )?(?:request|call|access|read)/.test([...label].join(" "))) return false;
   if (target.role !== "broker") {
     return (
       writtenKinds.has(target.kind) ||
