@@ -55,6 +55,17 @@ describe("answers", () => {
     expect(new Set(first?.answers.map(({ result }) => result.passed)).size).toBe(2);
   }, 60_000);
 
+  it("keep a database's write cost in its assumed capacity", () => {
+    const design = sketchFrom("users reads 18000/s writes 2000/s -> api x40 -> postgres: always");
+    const [first] = expectAnswersHold(design, true);
+    expect(first).toMatchObject({ type: "capacity", nodes: ["postgresql"] });
+  }, 60_000);
+
+  it("settle the reading of a component", () => {
+    const questions = expectAnswersHold(sketchFrom("users writes 15000/s -> api x40 -> mongodb x3: always"));
+    expect(questions.map(({ answers }) => answers.at(-1)?.label)).toContain("3 shards");
+  });
+
   it.each([
     ['Say "hi"', "a -> b: 10%"],
     ["Twin", "twin"],

@@ -17,10 +17,10 @@ export function writeStatement(design: Design, statement: Statement, isTemplate:
     return [subject, ...rates].join(" ");
   }
   if (statement.type === "settings") {
-    const facts = Object.entries(statement.values).map(([key, value]) => {
+    const facts = Object.entries(statement.values).map(([key, value], index) => {
       if (key === "kind") return blank("type", String(value));
       if (key === "hitRatio") return `${percent(Number(value))} hit rate`;
-      return `${key}: ${blank("value", String(value))}`;
+      return `${key}: ${index === 0 ? blank("value", String(value)) : value}`;
     });
     return `${subject} (${facts.join(", ")})`;
   }

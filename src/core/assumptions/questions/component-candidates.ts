@@ -37,18 +37,27 @@ function settingsOption(node: string, label: string, values: Settings): Option {
 }
 
 function guessCandidate(
-  { design }: SolvedState,
+  state: SolvedState,
   estimator: ImpactEstimator,
   { guess, variants }: GuessTrials,
 ): Candidate | null {
   const { type, record, question, values, alternatives } = guess;
   if ("hitRatio" in values) return null;
-  const impact = Math.max(0, ...variants.map((variant) => estimator.ofVariant(variant)));
-  const rate = type === "rate" ? findSingleRate(design, record) : undefined;
+  const impact = Math.max(
+    Number(tryGuesses(state).changes[guessId(guess)] === true),
+    ...variants.map((variant) => estimator.ofVariant(variant)),
+  );
+  const rate = type === "rate" ? findSingleRate(state.design, record) : undefined;
   if (rate === undefined) {
     const options = [guess, ...alternatives.slice(0, 2)].map((each) => settingsOption(record, each.label, each.values));
-    const about = aboutNode(type === "type" ? type : "behavior", record);
-    return { ...about, id: guessId(guess), question, options, doubt: 0.1, impact };
+    return {
+      ...aboutNode(type === "type" ? type : "behavior", record),
+      id: guessId(guess),
+      question,
+      options,
+      doubt: 0.1,
+      impact,
+    };
   }
   const { journey, writeJourney, total } = rate;
   const assumed = writeJourney ? (writeJourney.ratePerSecond ?? 0) / total : Number(journey.operation === "write");
@@ -85,14 +94,13 @@ function hitRatioCandidate(
   const isCdn = kind.id === "cdn";
   // A proxy caches only if the user says so.
   if (missed === 0 || (assumed === 0 && !isCdn)) return null;
-  const ratios = unique([assumed, ...(isCdn ? [0] : []), 0.5, 0.95, 0.8]).slice(0, 3);
+  const ratios = unique([assumed, isCdn ? 0 : 0.8, 0.5, 0.95]).slice(0, 3);
   const impactAt = (ratio: number): number =>
     estimator.ofRates(
       misses.map((edge) => [edge.id, edge.callsPerSecond * Math.max(0, 1 + (requests * (assumed - ratio)) / missed)]),
     );
   return {
     ...aboutNode("hit-ratio", id),
-    edges: misses.map((edge) => edge.id),
     question: `What is the hit ratio of ${nodeName(design, id)}?`,
     options: ratios.map((hitRatio) => settingsOption(id, formatPercent(hitRatio), { hitRatio })),
     doubt: isCdn ? 0.6 : 0.4,
@@ -101,21 +109,23 @@ function hitRatioCandidate(
 }
 
 /** Asks only about the busiest component that isn't auto-sized. The likely ranges list the others. */
-function capacityCandidate({ design, report }: SolvedState, input: RankedInput): Candidate | null {
-  const { id, setting, basis, value, range } = input;
-  const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed !== undefined;
+function capacityCandidate(
+  { design, analysis, report }: SolvedState,
+  { id, setting, basis, value, range }: RankedInput,
+): Candidate | null {
   const node = maxBy(withReplicaLoads(report.nodes), (each) => (each.autoSized ? -1 : each.demandUtilization));
+  const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed;
   if (!isOpen || node?.id !== id || node.autoSized) return null;
-  const [low, high] = range;
-  const isClose = node.demandUtilization * value > low && node.demandUtilization * value < high;
+  // Setting a capacity drops the product's cost of a write, so the answer repeats it.
+  const writeWork = Number(analysis.compiled.resolved.nodeById.get(id)?.settings["writeWork"]);
   return {
     ...aboutNode("capacity", id),
-    question: `How many requests can one instance of ${nodeName(design, id)} handle?`,
-    options: [value, roundToDigits(low, 2), roundToDigits(high, 2)].map((capacityPerSecond) =>
-      settingsOption(id, formatRateOf(capacityPerSecond), { capacityPerSecond }),
+    question: `How many ${writeWork > 1 ? "reads" : "requests"} can one instance of ${nodeName(design, id)} handle?`,
+    options: [value, ...range.map((each) => roundToDigits(each, 2))].map((capacityPerSecond) =>
+      settingsOption(id, formatRateOf(capacityPerSecond), { capacityPerSecond, ...(writeWork > 1 && { writeWork }) }),
     ),
     // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
-    doubt: isClose ? 0.4 : 0.15,
-    impact: isClose ? 1 : 1 - low / value,
+    doubt: 0.3,
+    impact: 1 - range[0] / value,
   };
 }

@@ -30,10 +30,10 @@ export function findQuestions(
   syntax: AnswerSyntax,
 ): readonly Question[] {
   const budget = trialBudget(state, maxVariants, 2);
-  if (budget.remaining < 2) return [];
+  if (budget.isExhausted) return [];
   const estimator = new ImpactEstimator(state);
   const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
-    .filter(({ impact, options }) => impact >= minImpact && options.length > 1)
+    .filter(({ impact }) => impact >= minImpact)
     .sort(descending(priorityOf));
   const found: (Candidate & { readonly solved: Question })[] = [];
   for (const candidate of candidates) {

@@ -102,7 +102,6 @@ export class ImpactEstimator {
     const loads = report.nodes.map((node) => ({
       ...node,
       demandUtilization: node.demandUtilization * (node.autoSized ? 1 : 1 + growthOf(node)),
-      saturated: node.saturated && growthOf(node) >= 0,
     }));
     const extraCost = sumBy(report.nodes, (node) => (node.monthlyCost ?? 0) * growthOf(node));
     return impactOf(this.#state, this.#base, quickOutlook(loads, (this.#base.cost ?? 0) + extraCost, rates));

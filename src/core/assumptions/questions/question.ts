@@ -29,14 +29,6 @@ export interface AnswerSyntax {
   apply(text: string): Design | null;
 }
 
-export interface AnswerResult {
-  readonly passed: boolean;
-  readonly maxThroughputPerSecond: number | null;
-  readonly monthlyCost: number | null;
-  /** The connections that the question moves most. They're the same for all of its answers. */
-  readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
-}
-
 export interface Question {
   readonly id: string;
   readonly type: "mix" | "journey" | "split" | "share" | "batch" | "hit-ratio" | "type" | "behavior" | "capacity";
@@ -48,7 +40,13 @@ export interface Question {
     readonly label: string;
     readonly isAssumed: boolean;
     readonly text: string;
-    readonly result: AnswerResult;
+    readonly result: {
+      readonly passed: boolean;
+      readonly maxThroughputPerSecond: number | null;
+      readonly monthlyCost: number | null;
+      /** The connections that the question moves most. They're the same for all of its answers. */
+      readonly traffic: readonly { readonly edge: string; readonly callsPerSecond: number }[];
+    };
   }[];
   readonly template: string;
 }
