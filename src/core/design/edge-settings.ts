@@ -147,7 +147,7 @@ const settings = {
   }),
   of: sparseSetting(idSchema, {
     title: "Cache ID",
-    help: "The cache whose hit or miss triggers this call. It's inferred if the caller uses only one cache.",
+    help: "The cache whose hit or miss triggers this call. If it's set, the call counts per lookup. Otherwise it's the nearest cache, and a call on miss also runs if a request skips it.",
     source: byDefinition,
     advanced: true,
     group: "Calls",

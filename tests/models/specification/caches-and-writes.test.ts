@@ -70,7 +70,7 @@ describe("caches", () => {
     ).toEqual([0.8, 0.2]);
   });
 
-  it("runs neither hit nor miss connections if the cache isn't called", () => {
+  it("reads the database if a request skips the cache, unless the call names that cache", () => {
     const edges: readonly EdgeText[] = [
       toService,
       ["s", "cache", { calls: {} }],
@@ -78,7 +78,7 @@ describe("caches", () => {
     ];
     expect(arrivalRates(cacheDesign({}, "read", edges))).toEqual([0, 0]);
     const half: readonly EdgeText[] = [toService, ["s", "cache", { calls: 0.5 }], ["s", "db"]];
-    expect(arrivalRates(cacheDesign({}, "read", half))).toEqual([50, 10]);
+    expect(arrivalRates(cacheDesign({}, "read", half))).toEqual([50, 50 + 10]);
   });
 
   it("treats multiple lookups as independent, with one database call per miss", () => {

@@ -78,8 +78,9 @@ describe("a database behind a cache-aside cache", () => {
     expect([alone.conditionByJourney, alone.hitRatio]).toEqual([undefined, undefined]);
   });
 
-  it("follows an explicit condition regardless of which journeys use the cache", () => {
-    expectArrivals(design([pagesOnly, ["s", "db", { condition: "miss" }]]), { db: 20 + 10 });
+  it("gets the reads that skip the cache, unless its condition names that cache", () => {
+    expectArrivals(design([pagesOnly, ["s", "db", { condition: "miss" }]]), { db: 20 + 50 + 10 });
+    expectArrivals(design([pagesOnly, ["s", "db", { condition: "miss", of: "cache" }]]), { db: 20 + 10 });
     expectArrivals(design([pagesOnly, ["s", "db", { condition: "always" }]]), { db: 100 + 50 + 10 });
   });
 

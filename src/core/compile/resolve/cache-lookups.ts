@@ -49,8 +49,3 @@ export function endOfBranches(groups: readonly CallGroup[], start: number, outco
 function cacheReadBy({ cache, operation }: ResolvedEdge): string | null {
   return cache === null || operation === "write" ? null : cache.node.id;
 }
-
-/** Whether a call on miss also runs if the request skips the lookup. A route that states the miss counts per lookup. */
-export function runsWithoutLookup({ callIndex, conditionInferred }: ResolvedEdge): boolean {
-  return callIndex === undefined || conditionInferred;
-}

@@ -45,7 +45,7 @@ export function resolveConditions(
       const dependsOnCache = condition === "hit" || condition === "miss";
       const of = settings.of ?? (dependsOnCache ? (isCache ? source.node.id : lookups.nearest(callIndex)) : null);
       const { exceptions = noExceptions } =
-        condition === "miss" && !isCache && of !== null ? lookups.missesBefore(callIndex, of) : {};
+        condition === "miss" && !isCache && !settings.of ? lookups.missesBefore(callIndex, of) : {};
       return { condition, of, conditionInferred: false, exceptions };
     }
     const expected = target.expectations.incomingCondition;
@@ -83,13 +83,14 @@ export function edgesForJourney(edges: readonly ResolvedEdge[], journeyId: strin
 
 export function journeyCallOf(call: ResolvedEdge): JourneyCall {
   const { calls, operation, condition, of, conditionInferred, order, hasExplicitOrder } = call;
-  const { weight, hasShare, isAdmissionCheck, copyGroup, callIndex, path } = call;
+  const { countsPerLookup, weight, hasShare, isAdmissionCheck, copyGroup, callIndex, path } = call;
   return {
     calls,
     operation,
     condition,
     of,
     conditionInferred,
+    countsPerLookup,
     order,
     hasExplicitOrder,
     weight,
@@ -173,7 +174,7 @@ export class CacheAsideLookups {
    * Returns the "on cache miss" condition of a call, plus overrides for journeys that check a different cache or none.
    * @param stated The cache of a condition that the user set.
    */
-  missesBefore(callIndex: number, stated?: string | null): Omit<ResolvedCondition, "conditionInferred"> {
+  missesBefore(callIndex: number, stated: string | null = null): Omit<ResolvedCondition, "conditionInferred"> {
     const call = this.calls[callIndex];
     const nearest = stated ?? this.cacheCheckedBefore(callIndex, null);
     if (this.allReadersCheckAllCaches && call?.settings.of === undefined)

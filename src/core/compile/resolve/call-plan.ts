@@ -1,6 +1,6 @@
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { batchSize } from "./batches.ts";
-import { type CacheOutcomes, endOfBranches, findLookups, type Lookup, runsWithoutLookup } from "./cache-lookups.ts";
+import { type CacheOutcomes, endOfBranches, findLookups, type Lookup } from "./cache-lookups.ts";
 import { type CallGroup, groupByOrder } from "./call-group.ts";
 import { callerWaits } from "./caller-waits.ts";
 import { mergeCopies, routeToCopy } from "./copies.ts";
@@ -270,7 +270,7 @@ function planSkip(
   known: CacheOutcomes,
   context: PlanContext,
 ): Program {
-  const runs = (edge: ResolvedEdge): boolean => edge.of !== cacheId || runsWithoutLookup(edge);
+  const runs = (edge: ResolvedEdge): boolean => edge.of !== cacheId || !edge.countsPerLookup;
   const groups = later.map((group) => ({ ...group, edges: group.edges.filter(runs) }));
   return planGroups(groups, new Map([...known, [cacheId, "miss"]]), context);
 }

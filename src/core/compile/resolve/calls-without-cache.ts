@@ -1,6 +1,5 @@
 import type { Design, Journey } from "#src/core/design/document.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { runsWithoutLookup } from "./cache-lookups.ts";
 import { always, conditionFor, dependsOnCacheOutcome, edgesForJourney, journeyCallOf } from "./call-conditions.ts";
 import { meanCalls } from "./call-plan.ts";
 import type { CallCondition, ResolvedEdge } from "./resolved-design.ts";
@@ -36,7 +35,7 @@ export function withoutCaches(
       (other) => other.cache?.node.id === condition.of && (other.operation ?? other.condition) !== "write",
     );
     const count = sumBy(lookups, (lookup) => meanCalls(lookup, id));
-    return meanCalls(edge, id) * Math.max(Number(runsWithoutLookup(edge)), count);
+    return meanCalls(edge, id) * Math.max(edge.countsPerLookup ? 0 : 1, count);
   });
   const defaultCondition = isCacheDown(edge) ? always : edge;
   const exceptions = [...edge.exceptions]

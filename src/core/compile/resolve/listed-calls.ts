@@ -34,10 +34,8 @@ export function resolveListedCalls(
     const edge = edgeById.get(call.edge);
     if (edge === undefined) return [];
     const { calls = 1, operation = null, condition = "always", of = null, path } = call;
-    const conditionInferred = call.condition === undefined;
-    return [
-      { ...edge, callIndex, path, calls, operation, condition, of, conditionInferred, order, hasExplicitOrder: true },
-    ];
+    const cache = { condition, of, conditionInferred: call.condition === undefined, countsPerLookup: of !== null };
+    return [{ ...edge, callIndex, path, calls, operation, ...cache, order, hasExplicitOrder: true }];
   });
   const checked = source.expectations.admission === "asks" ? withAdmissionChecks(explicit, edges, targetsOf) : explicit;
   const routed = picksOneTarget(source)

@@ -3,6 +3,7 @@ import type { Role } from "#src/core/component-api/visit-context.ts";
 import { circuitBreakerDefaults } from "#src/core/design/circuit-breaker.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type EdgeSettings, edgeDefaults, edgeSettingsOf } from "#src/core/design/edge-settings.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import type { CircuitBreaker } from "#src/core/engine/model/analysis-model.ts";
 import { findAdmissionChecks } from "./admission-checks.ts";
 import { resolveConditions, type UnresolvedCall } from "./call-conditions.ts";
@@ -46,6 +47,7 @@ export function resolveEdgesOf(
       cache,
       mode,
       ...inferred,
+      countsPerLookup: settings.of !== undefined && !isGuessed(edge, "of"),
       order: settings.order ?? position,
       isAdmissionCheck: admissionChecks.includes(call),
       copyGroup: index,

@@ -72,6 +72,8 @@ export interface ResolvedEdge extends Omit<EdgeSettingsWithDefaults, InferredSet
   readonly cache: ResolvedNode | null;
   readonly mode: NonNullable<EdgeSettingsWithDefaults["mode"]>;
   readonly conditionInferred: boolean;
+  /** True if the user named the cache in `of`. Any other call on miss also runs if the request skips the lookup. */
+  readonly countsPerLookup: boolean;
   /** Inferred conditions by journey ID, for journeys that check a different cache first, or no cache. */
   readonly exceptions: ReadonlyMap<string, CallCondition>;
   readonly order: number;
@@ -114,6 +116,7 @@ export type JourneyCall = Pick<
   | "condition"
   | "of"
   | "conditionInferred"
+  | "countsPerLookup"
   | "order"
   | "hasExplicitOrder"
   | "weight"
