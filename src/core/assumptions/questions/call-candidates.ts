@@ -61,13 +61,16 @@ function isOpen(design: Design, edge: DesignEdge): boolean {
 /** How likely it is that only some of a service's requests call a component with this role. */
 const doubtByRole: Readonly<Record<string, number>> = { external: 0.9, broker: 0.6, server: 0.5, store: 0.7 };
 
+/** The doubt about a guess that removes nearly all of a call's traffic, as a batch or a sample does. */
+const reductionDoubt = 0.8;
+
 function shareDoubt(call: ResolvedEdge, siblings: readonly ResolvedEdge[]): number {
   const { source, target, primary } = call;
-  if (source.kind.role === "broker") return 0.25;
+  if (source.kind.role === "broker") return 0.1;
   // Most requests need a component's only call, and its first data store.
   const isMain =
     siblings.length === 1 || siblings.find((each) => each.primary.kind.role === "store")?.primary === primary;
-  return isMain || source.kind.role === "source" ? 0.1 : (doubtByRole[target.kind.role] ?? 0.1);
+  return isMain || source.kind.role === "source" ? 0.05 : (doubtByRole[target.kind.role] ?? 0.1);
 }
 
 function callOption(design: Design, { source, target }: DesignEdge, call: Omit<AnsweredCall, "target">): Option {
@@ -117,7 +120,7 @@ function shareCandidate(
   const isConsumer = source.kind.role === "broker" || ["worker", "stream-processor"].includes(source.kind.id);
   if (batch > 1 || (isConsumer && primary.kind.role === "store" && !isNarrowed)) {
     const sizes = [batch, 1, 100, 1000].map((size) => ({ batch: size }));
-    return ask(`How many records does ${caller} send to ${callee} per call?`, 0.4, sizes);
+    return ask(`How many records does ${caller} send to ${callee} per call?`, batch > 1 ? reductionDoubt : 0.3, sizes);
   }
   const assumed = calls === 1 ? { condition } : { condition, share: calls };
   // A condition alone would keep a guessed share.
@@ -128,13 +131,16 @@ function shareCandidate(
     const isShared = siblings.filter((other) => other.condition === "miss").length > 1;
     return ask(question, isShared ? 0.6 : 0.3, [assumed, always, { share: 0.1 }]);
   }
-  const isMixed = new Set(edgeUsesOf(design, edge).map(({ journey }) => journey.operation ?? "read")).size > 1;
+  const operations = new Set(edgeUsesOf(design, edge).map(({ journey }) => journey.operation ?? "read"));
   const answers = [
     assumed,
     always,
-    ...(isMixed ? [{ condition: "write", ...once }] : []),
+    ...(operations.size > 1 ? [{ condition: "write", ...once }] : []),
     { share: 0.1 },
     { share: 0.01 },
   ];
-  return ask(`How often does ${caller} call ${callee}?`, shareDoubt(call, siblings) / (isNarrowed ? 2 : 1), answers);
+  // If all requests are writes, most of them have the same side effects.
+  const doubt =
+    calls < 0.1 ? reductionDoubt : isNarrowed ? 0.5 : shareDoubt(call, siblings) / (operations.has("read") ? 1 : 2);
+  return ask(`How often does ${caller} call ${callee}?`, doubt, answers);
 }

@@ -45,7 +45,8 @@ export function findQuestions(
 }
 
 function priorityOf({ doubt, impact }: Candidate): number {
-  return doubt * impact;
+  // A long chain adds up to more than 100%, but it's still one decision.
+  return doubt * Math.min(1, impact);
 }
 
 /** Returns null if text can't state the assumed answer without changing the results. */

@@ -86,7 +86,7 @@ export function routingCandidates(
         ...(isSplit ? [option(`Split among ${used.length} services`, even)] : used.map(only)),
         ...others.map(only),
       ],
-      doubt: isSplit ? 1 : 0.25,
+      doubt: isSplit ? 1 : used[0]?.guessed?.["condition"] === "label" ? 0.05 : 0.25,
       impact: impactOf(others, (before) => before + rate),
     };
   });
