@@ -139,13 +139,10 @@ test.each([{}, { planningYears: 2, growthPerYear: 0.5 }])(
 );
 
 test.each([
-  ["ocr worker -> s3, postgres", "upload", 1],
-  ["thumbnail worker -> s3, thumbs (gcs)", "upload", 1],
-  ["thumbnail worker -> s3, postgres", undefined, 2],
-  ["worker -> s3", undefined, 2],
-])("a job reads an upload if its result goes elsewhere: %s", (job, rule, writes) => {
+  ["worker -> s3: download", 1],
+  ["worker -> s3", 2],
+])("stores an upload again only if a job writes it: %s", (job, writes) => {
   const design = sketch(`cams writes 10/s -> api -> s3: 1 MB uploads\napi -> queue -> ${job}`);
-  expect([...design.edges.values()].findLast(({ target }) => target.endsWith("s3"))?.guessed?.["operation"]).toBe(rule);
   expect(reportOf(design).data.growth.stores[0]?.bytesPerDay).toBeCloseTo(writes * 1e7 * 86_400, -3);
 });
 

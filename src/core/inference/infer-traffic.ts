@@ -32,7 +32,8 @@ export function inferTraffic(design: Design, keptMixes: ReadonlySet<string> = ne
   const mixes = new Map<SingleRate, Mix>();
   for (const rate of rates) {
     const source = sketch.nodes.get(rate.journey.source);
-    if (!keptMixes.has(rate.journey.source)) mixes.set(rate, source === undefined ? "reads" : guessMix(source));
+    if (!rate.isRouted && !keptMixes.has(rate.journey.source))
+      mixes.set(rate, source === undefined ? "reads" : guessMix(source));
   }
   const undo = rates.length === 0 ? null : checkpoint(sketch.edges);
   let journeys = withMixes(confirmed, mixes);

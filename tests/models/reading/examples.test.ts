@@ -18,6 +18,7 @@ function stored(name: string) {
 
 test.each([
   ["users reads 1000/s -> api -> redis: 30%; api -> postgres", "api", "postgres", 760],
+  ["users reads 1000/s -> api -> redis: 30%; api -> postgres: on miss", "api", "postgres", 760],
   ["users reads 1000/s -> api -> redis: optional 30%; api -> postgres", "api", "postgres", 760],
   ["users reads 1000/s -> api -> redis, postgres; api -> nfs: media 5%", "api", "nfs", 50],
   ["users 1000/s -> api -> postgres; api -> stripe: charge card 2%", "api", "stripe", 20],

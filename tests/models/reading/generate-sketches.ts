@@ -24,7 +24,7 @@ const dependencies = oneOf(
 );
 
 /** Labels that suggest an operation, a batch, or a mode. None is a setting in the text syntax. */
-export const labels = oneOf(
+const labels = oneOf(
   ...["", "lookup", "charge card", "media", "POST /orders", "GET /prices", "insert row", "send receipt"],
   ...["download file", "bulk export", "hourly rollup", "webhook"],
 );

@@ -37,16 +37,8 @@ const perEvent = tokenize("each every lookup enrich enrichment score scoring pre
 function isAggregate({ source, target, label }: SketchEdge): boolean {
   const aggregates =
     source.kind === "stream-processor" || (source.kind === "worker" && hasAny(source.name, aggregators));
-  // A processor that scores each event publishes a result for each.
-  const isResult =
-    aggregates &&
-    target.role === "broker" &&
-    source.outgoing.some(
-      (call) => call.target.role !== "store" && call.target.role !== "cache" && hasAny(call.target.name, perEvent),
-    );
   return (
     aggregates &&
-    !isResult &&
     target.kind !== "search-index" &&
     target.role !== "cache" &&
     !hasAny(label, perEvent) &&

@@ -19,6 +19,8 @@ export interface SingleRate {
   /** The write journey that an earlier inference split off from this rate, if any. */
   readonly writeJourney: Journey | null;
   readonly writeJourneyId: string;
+  /** True if one of the two journeys has a route. The mix is still a guess, but both journeys must stay. */
+  readonly isRouted: boolean;
 }
 
 /**
@@ -46,7 +48,8 @@ export function findSingleRates(design: Design): {
       ? [...writeJourneys].find(({ source }) => source === journey.source)
       : null;
     const isSecond = rates.some((rate) => rate.journey.source === journey.source);
-    if (writeJourney === undefined || isSecond || !hasPlainRate(journey) || routedSources.has(journey.source)) continue;
+    const isRouted = routedSources.has(journey.source);
+    if (writeJourney === undefined || isSecond || !hasPlainRate(journey) || (isRouted && !writeJourney)) continue;
     if (writeJourney === null ? !canSplit(design, journey, reserved.size) : !isIntact(journey, writeJourney)) continue;
     const writeJourneyId = writeJourney?.id ?? nextId(design, `${journey.source}-writes`, reserved);
     if (writeJourney === null) reserved.add(writeJourneyId);
@@ -55,7 +58,7 @@ export function findSingleRates(design: Design): {
       writeJourney === null
         ? (journey.ratePerSecond ?? 0)
         : rounded((journey.ratePerSecond ?? 0) + (writeJourney.ratePerSecond ?? 0));
-    rates.push({ journey, total, writeJourney, writeJourneyId });
+    rates.push({ journey, total, writeJourney, writeJourneyId, isRouted });
   }
   const inRates = new Set(rates.flatMap(({ journey, writeJourney }) => [journey, writeJourney]));
   const confirmed = all.map((journey) =>
@@ -95,7 +98,13 @@ function rounded(rate: number): number {
 
 export function withMixes(journeys: Table<Journey>, mixes: ReadonlyMap<SingleRate, Mix>): Table<Journey> {
   const result = new Map(journeys);
-  for (const [{ journey, total, writeJourney, writeJourneyId }, mix] of mixes) {
+  for (const [{ journey, total, writeJourney, writeJourneyId, isRouted }, mix] of mixes) {
+    if (isRouted && writeJourney !== null) {
+      if (mix === "both") continue;
+      result.set(journey.id, { ...journey, ratePerSecond: mix === "reads" ? total : 0 });
+      result.set(writeJourneyId, { ...writeJourney, ratePerSecond: mix === "writes" ? total : 0 });
+      continue;
+    }
     const { operation: _, ...reads } = journey;
     const guessed = { operation: singleRateRule };
     if (mix !== "both") {

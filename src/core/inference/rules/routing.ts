@@ -1,7 +1,7 @@
 import { targetGroupKey } from "#src/core/component-api/target-groups.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { appendTo, descending, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { appendTo, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { EdgeRule } from "../rule-ids.ts";
 import {
@@ -155,10 +155,7 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
 }
 
 /** Returns the services whose names best match the journey's name. Returns an empty array if all services tie. */
-export function servicesNamedBy(
-  { name = "" }: Pick<Journey, "name">,
-  services: readonly SketchEdge[],
-): readonly SketchEdge[] {
+function servicesNamedBy({ name = "" }: Pick<Journey, "name">, services: readonly SketchEdge[]): readonly SketchEdge[] {
   // Ignore generated names such as "Users: reads", which don't refer to a user service.
   const wanted = /: (?:reads|writes)$/.test(name)
     ? []
@@ -196,23 +193,15 @@ function guessByServiceName(visit: Visit, services: readonly SketchEdge[]): void
     if (operation !== null && services.some((other) => operationOf(other) !== operation))
       restrict(visit, edge, operation, "service-name");
   }
-  // If a label says where a router's writes go, its other services get the reads.
+  // A reader's sibling may serve other reads. So only a label, or a lone writer, settles that the others get no writes.
   const writing = services.filter(
-    ({ values, rules }) => values.get("condition") === "write" && rules.get("condition") === "label",
+    ({ values, rules }) =>
+      values.get("condition") === "write" && (rules.get("condition") === "label" || services.length === 2),
   );
   if (forwards(visit.node) && writing.length > 0)
     for (const edge of services)
       if (writing.every(({ target }) => baseName(target.name) !== baseName(edge.target.name)))
         restrict(visit, edge, "read", "service-name");
-  // A reader's sibling may serve other reads, so a name settles only where the writes go.
-  const [first, second] = services.toSorted(descending((edge) => Number(isUndecided(edge))));
-  if (
-    forwards(visit.node) &&
-    services.length === 2 &&
-    first !== undefined &&
-    second?.values.get("condition") === "write"
-  )
-    restrict(visit, first, "read", "service-name");
 }
 
 /**

@@ -3,7 +3,7 @@ import { edgeRolesOf, forwards, isTelemetrySink, type SketchEdge, type SketchNod
 import { isAuthorizer } from "./serving-nodes.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
-export function weightedCalls({ role, kind, record, outgoing }: SketchNode): readonly SketchEdge[] {
+function weightedCalls({ role, kind, record, outgoing }: SketchNode): readonly SketchEdge[] {
   if ((role !== "router" && kind !== "queue") || (record.settings?.["passesTo"] ?? "one") !== "one") return [];
   const calls = outgoing.filter(({ target, values }) => {
     if (values.get("condition") === "fallback" || target.kind === "dead-letter-queue") return false;

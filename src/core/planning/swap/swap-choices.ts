@@ -13,11 +13,11 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode, Problem } from "#src/core/design/document.ts";
 import { quote } from "#src/core/design/file/validation-error.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { onlyCloudOf } from "#src/core/inference/only-cloud.ts";
 import { canReplace, findProduct, kindOfProduct, type Replacement } from "#src/core/inference/product-names.ts";
 import { descending, unique } from "#src/core/util/collections.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { onlyCloudOf } from "./only-cloud.ts";
 
 export interface SwapChoice {
   /** The name of the product or machine, as shown and as stored in a question. */
