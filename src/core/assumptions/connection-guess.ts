@@ -48,7 +48,7 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
   path: ({ source }) => `the lines that you typed give the clients of ${source} different paths`,
   earlier: ({ source }) => `the earlier journeys at ${source} keep their services if you add another`,
   check: ({ target }) => `checking a token or session in ${target} doesn't change it`,
-  remainder: ({ source }) => `the percentages at ${source} add up to less than 100%`,
+  remainder: ({ source }) => `the percentages at ${source} don't add up to 100%`,
   primary: ({ source, target }) => `${source} also calls a read replica of ${target}`,
   replica: ({ source, target }) => `${source} handles only writes, and ${target} accepts only reads`,
   "separate-cache": ({ source, target }) =>

@@ -98,7 +98,7 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
       return rule === "schedule"
         ? "scheduled"
         : rule === "remainder"
-          ? "the rest isn't routed"
+          ? "total isn't 100%"
           : formatCalls(design, value);
     case "weight":
       return value === 1 && rule === "split" ? "even split" : formatPercent(Number(value));

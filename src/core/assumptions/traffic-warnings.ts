@@ -200,9 +200,8 @@ function describePercentages(node: SketchNode, edges: readonly SketchEdge[]): De
       fix: "Lower them",
     };
   const key = node.role === "cache" ? "calls" : "weight";
-  const excess = key === "weight" ? "each is scaled down" : "some requests make two calls";
   return {
-    message: `${start}, so ${total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : excess}.`,
+    message: `${start}, so ${total < 1 ? `the other ${formatPercent(1 - total)} of its requests end there` : "some of its requests make two calls"}.`,
     fix: "Make them add up to 100%",
     apply: inOrder(edges.map((edge) => setOn([edge], key, roundToDigits(Number(typedShare(edge)) / total, 6)))),
   };

@@ -70,7 +70,7 @@ function shareDoubt(call: ResolvedEdge, siblings: readonly ResolvedEdge[]): numb
   // Most requests need a component's only call, and its first data store.
   const isMain =
     siblings.length === 1 || siblings.find((each) => each.primary.kind.role === "store")?.primary === primary;
-  return isMain || source.kind.role === "source" ? 0.05 : (doubtByRole[target.kind.role] ?? 0.1);
+  return isMain || source.kind.role === "source" ? 0 : (doubtByRole[target.kind.role] ?? 0.1);
 }
 
 function callOption(design: Design, { source, target }: DesignEdge, call: Omit<AnsweredCall, "target">): Option {

@@ -33,7 +33,7 @@ export function findQuestions(
   if (budget.isExhausted) return [];
   const estimator = new ImpactEstimator(state);
   const candidates = [...componentCandidates(state, estimator, inputs), ...callCandidates(state, estimator)]
-    .filter(({ impact }) => impact >= minImpact)
+    .filter(({ impact, doubt }) => impact >= minImpact && doubt > 0)
     .sort(descending(priorityOf));
   const found: (Candidate & { readonly solved: Question })[] = [];
   for (const candidate of candidates) {

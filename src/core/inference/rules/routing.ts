@@ -30,7 +30,7 @@ import {
   type Visit,
 } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
-import { hasUserShare, percentTolerance, percentTotal, routedTargets } from "./weighted-calls.ts";
+import { hasUserShare, percentTolerance, percentTotal, routedTargets, typedShare } from "./weighted-calls.ts";
 
 /** Guesses which requests take which connection for a node that has several outgoing calls. */
 export function guessRouting(visit: Visit, hasKeywords: boolean): void {
@@ -324,17 +324,13 @@ function guessWeights({ node, flows }: Visit): void {
   }
 }
 
-/** Weights are relative, so percentages that total less than 100% keep their values only if the rest makes no call. */
+/** Weights are relative, so percentages that don't total 100% keep their values only if the calls have that total. */
 function guessUnroutedShare(targets: readonly SketchEdge[], flows: readonly Flow[]): void {
-  const totals = flows.map((flow) => [flow, percentTotal(targets.filter((edge) => carries(edge, flow))) ?? 1] as const);
-  const short = new Map(totals.filter(([, total]) => total < 1 - percentTolerance));
-  for (const edge of targets) {
-    const carried = flows.filter((flow) => carries(edge, flow));
-    if (carried.some((flow) => short.has(flow)))
-      guessCounts(
-        edge,
-        carried.map((flow) => [flow, roundToDigits(short.get(flow) ?? 1, 12)]),
-        "remainder",
-      );
-  }
+  const totalOf = (flow: Flow): number => {
+    const carriers = targets.filter((edge) => carries(edge, flow));
+    const total = carriers.every((edge) => typedShare(edge) !== null) ? percentTotal(carriers) : null;
+    return total !== null && Math.abs(total - 1) > percentTolerance ? roundToDigits(total, 12) : 1;
+  };
+  const totals = flows.map((flow) => [flow, totalOf(flow)] as const);
+  for (const edge of targets) guessCounts(edge, totals.filter(([flow]) => carries(edge, flow)), "remainder");
 }
