@@ -32,10 +32,17 @@ export function updateGuesses(before: Design, edited: Design): Design {
   const affected = [...after.edges.values()].filter((edge) => isAffected("edges", edge));
   // The shares of a router's or client's targets are only valid together.
   const routers = new Set(affected.flatMap(({ source }) => (isForwarder(after, source) ? source : [])));
+  // A command can run inference itself, and then its record no longer has the stored guesses.
+  const isStored = (table: "nodes" | "edges", { id }: DesignNode | DesignEdge): boolean =>
+    sameJson(guessedValues(before[table].get(id) ?? {}), guessedValues(edited[table].get(id) ?? {}));
   return {
     ...after,
-    nodes: keep(after.nodes, edited.nodes, (node) => !isAffected("nodes", node)),
-    edges: keep(after.edges, edited.edges, (edge) => !routers.has(edge.source) && !isAffected("edges", edge)),
+    nodes: keep(after.nodes, edited.nodes, (node) => !isAffected("nodes", node) && isStored("nodes", node)),
+    edges: keep(
+      after.edges,
+      edited.edges,
+      (edge) => !routers.has(edge.source) && !isAffected("edges", edge) && isStored("edges", edge),
+    ),
   };
 }
 

@@ -54,7 +54,13 @@ export function createEditController(options: EditControllerOptions): EditContro
   let rejectionOf: ((change: Change) => string | null) | null = null;
   let fieldEditCount = 0;
   /** The input field being edited. After a text-only edit, such as a rename, analysis text is refreshed on blur. */
-  let fieldEdit: { readonly field: string; readonly number: number; hasTextChanges: boolean } | null = null;
+  let fieldEdit: {
+    readonly field: string;
+    readonly number: number;
+    hasTextChanges: boolean;
+    changedGuesses: readonly string[];
+  } | null = null;
+  const undoAction = { label: "Undo", run: undo };
 
   function selection(): Selection {
     const { selectedNodes, selectedEdges } = getState();
@@ -69,8 +75,11 @@ export function createEditController(options: EditControllerOptions): EditContro
     isUndo = false,
   ): void {
     const scope = changesTraits(difference) ? "metrics" : changeScopeOf(difference);
-    setState(({ revision, whatIfEffects }) => ({
+    if (isUndo && fieldEdit !== null) fieldEdit.changedGuesses = [];
+    setState(({ revision, whatIfEffects, notice }) => ({
       design,
+      // That notice's button would now undo another edit.
+      notice: notice?.action === undoAction && source === "user" ? null : notice,
       revision: revision + 1,
       whatIfEffects: pruneWhatIfEffects(design, whatIfEffects),
       ...historyState(history.steps()),
@@ -125,29 +134,35 @@ export function createEditController(options: EditControllerOptions): EditContro
     if (isEmpty(edit)) return null;
     const rejection = rejectionOf?.(edit) ?? null;
     if (rejection !== null) return { message: rejection };
-    const inferred = affectsTraffic(edit) ? finishEdit(before, outcome.value) : outcome.value;
+    const atMs = clock.nowMs();
+    const previousStep = history.findMergeableStep(mergeKey, atMs);
+    const stepStart = previousStep && applyOwnChange(before, invertChange(previousStep.change));
+    // A half-typed name must leave no trace in the guesses, so each keystroke renames the design from before the first.
+    const origin = stepStart !== null && isRename(edit, stepStart) ? stepStart : before;
+    const edited = origin === before ? outcome.value : applyChange(origin, edit);
+    const inferred = affectsTraffic(edit) ? finishEdit(origin, edited) : edited;
     const difference = inferred === outcome.value ? edit : diffDesigns(before, inferred);
     if (isEmpty(difference)) return null;
-    const atMs = clock.nowMs();
     const design = applyChange(before, difference);
-    const previousStep = history.findMergeableStep(mergeKey, atMs);
-    if (previousStep === null) {
+    if (previousStep === null || stepStart === null) {
       history.push({ label, change: difference, mergeKey, atMs, selectionBefore: selection() });
     } else {
-      const mergedChange = diffDesigns(applyOwnChange(before, invertChange(previousStep.change)), design);
+      const mergedChange = diffDesigns(stepStart, design);
       if (isEmpty(mergedChange)) history.dropNewest();
       else history.replaceNewest({ ...previousStep, change: mergedChange, mergeKey, atMs });
     }
     commitChange(design, difference, "user");
-    const [changed, ...others] = describeChangedGuesses(before, outcome.value, inferred);
-    if (changed !== undefined) {
-      const more =
-        others.length === 0 ? "" : ` ${formatQuantity(others.length, "other guess", "other guesses")} changed too.`;
-      // After a later edit, this button would undo that one.
-      const run = (): void => void (getState().design === design && undo());
-      notify("info", changed + more, { label: "Undo", run });
-    }
+    const changedGuesses = describeChangedGuesses(origin, edited, inferred);
+    if (fieldEdit === null) reportGuesses(changedGuesses);
+    else if (changedGuesses.length > 0 || origin !== before) fieldEdit.changedGuesses = changedGuesses;
     return null;
+  }
+
+  function reportGuesses([first, ...others]: readonly string[]): void {
+    if (first === undefined) return;
+    const more =
+      others.length === 0 ? "" : ` ${formatQuantity(others.length, "other guess", "other guesses")} changed too.`;
+    notify("info", first + more, undoAction);
   }
 
   /**
@@ -193,8 +208,9 @@ export function createEditController(options: EditControllerOptions): EditContro
 
   function leaveField(field: string): void {
     if (fieldEdit?.field !== field) return;
-    const { hasTextChanges } = fieldEdit;
+    const { hasTextChanges, changedGuesses } = fieldEdit;
     fieldEdit = null;
+    reportGuesses(changedGuesses);
     if (hasTextChanges) onInvalidate("text");
   }
 
@@ -235,7 +251,7 @@ export function createEditController(options: EditControllerOptions): EditContro
       if (fieldEdit?.field === field) return;
       if (fieldEdit !== null) leaveField(fieldEdit.field);
       fieldEditCount += 1;
-      fieldEdit = { field, number: fieldEditCount, hasTextChanges: false };
+      fieldEdit = { field, number: fieldEditCount, hasTextChanges: false, changedGuesses: [] };
     },
     leaveField,
     checkpointField() {
@@ -247,11 +263,22 @@ export function createEditController(options: EditControllerOptions): EditContro
         const design = [invertChange(step.change), saved?.change ?? {}].reduce(applyOwnChange, getState().design);
         if (saved === null) history.dropNewest();
         else history.replaceNewest(saved);
+        if (fieldEdit !== null) fieldEdit.changedGuesses = [];
         commitChange(design, diffDesigns(getState().design, design), "user");
         return true;
       };
     },
   };
+}
+
+/** Whether a change only renames one item that a design has. */
+function isRename(change: Change, design: Design): boolean {
+  const [isRenamed = false, ...others] = (["nodes", "edges", "journeys"] as const).flatMap((table) =>
+    (change[table]?.records ?? []).map(
+      ({ before, after }) => after && before?.name !== after.name && design[table].has(after.id),
+    ),
+  );
+  return isRenamed && others.length === 0;
 }
 
 function affectsTraffic({ nodes, edges, journeys }: Change): boolean {
