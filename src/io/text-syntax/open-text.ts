@@ -12,7 +12,7 @@ import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
 import { withoutProse } from "./detect-sketch.ts";
 import { parseTextSyntax } from "./parse-text-syntax.ts";
-import type { ParseWarning } from "./parsed-text.ts";
+import type { ParsedText, ParseWarning } from "./parsed-text.ts";
 import { planText } from "./plan-text.ts";
 
 /** Opens a sketch that was detected by its content, and so can have sentences around it. */
@@ -25,10 +25,28 @@ export function openDetectedText(name: string, source: string): DesignReadResult
   return { ...read, notes: [{ path: "$", message, line, column: 1 }, ...(read.notes ?? [])] };
 }
 
+/** A block without a rate, such as an answer to a question, edits a journey that the earlier lines define. */
+const routeEdit = /^[ \t]*journey "[^"\n]{1,400}" \{/m;
+
 /** Reads every line as text syntax. The file name becomes the design's name. */
 export function openText(name: string, text: string, isWholeDesign = true): DesignReadResult {
-  const parsed = parseTextSyntax(text);
-  const design = emptyDesign(parsed.declarations?.name.slice(0, limits.labelLength) ?? titleFromFileName(name));
+  const open = (source: string): DesignReadResult => {
+    const parsed = parseTextSyntax(source);
+    const title = parsed.declarations?.name.slice(0, limits.labelLength) ?? titleFromFileName(name);
+    return applyText(emptyDesign(title), parsed, source, isWholeDesign);
+  };
+  const start = text.search(routeEdit);
+  if (start <= 0) return open(text);
+  const first = open(text.slice(0, start));
+  // Blanks keep the line numbers of warnings.
+  const rest = text.slice(0, start).replace(/[^\n]/g, "") + text.slice(start);
+  const parsed = first.ok ? parseTextSyntax(rest, first.value) : null;
+  if (!first.ok || !parsed?.journeys?.length) return open(text);
+  const edited = applyText(first.value, parsed, rest, isWholeDesign);
+  return edited.ok ? { ...edited, notes: [...(first.notes ?? []), ...(edited.notes ?? [])] } : edited;
+}
+
+function applyText(design: Design, parsed: ParsedText, text: string, isWholeDesign: boolean): DesignReadResult {
   const plan = planText(parsed, { design, maxNodes: limits.nodes, isWholeDesign });
   if (plan.error !== null) {
     const { at, message, ...problem } = plan.error;

@@ -3,7 +3,7 @@ import { isGuessed } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { edgesOffPath } from "#src/core/inference/rules/client-paths.ts";
-import { createSketch, depthsFrom, type SketchEdge } from "#src/core/inference/sketch.ts";
+import { createSketch, depthsFrom, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
 import { appendTo, groupBy, unique } from "#src/core/util/collections.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedArrow, ParsedText } from "./parsed-text.ts";
@@ -32,25 +32,26 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
     mentions.get(`${record.source} ${record.target}`) ?? [];
   const addedAt = (edge: SketchEdge): number =>
     draft.before.edges.has(edge.record.id) ? -1 : (mentionsOf(edge)[0]?.at ?? Number.POSITIVE_INFINITY);
+  const names = (edge: SketchEdge, id: string): boolean => mentionsOf(edge).some((link) => link.clients.includes(id));
   const earlierClients = new Set([...draft.before.journeys.values()].map(({ source }) => source));
-  const byClient = new Map<string, Link[]>();
-  for (const link of links) for (const client of link.clients) appendTo(byClient, client, link);
-  for (const [client, own] of byClient) {
-    for (const [callerId, [first]] of groupBy(own, ({ caller }) => caller)) {
-      const caller = nodes.get(callerId);
-      if (caller === undefined || first === undefined) continue;
-      const isEarlier = (edge: SketchEdge): boolean => addedAt(edge) < first.at;
-      const names = (edge: SketchEdge, id: string): boolean =>
-        mentionsOf(edge).some((link) => link.clients.includes(id));
-      const path = caller.outgoing.filter((edge) => names(edge, client));
+  const visits = new Set<string>();
+  for (const { clients: own, caller: callerId, at } of new Map(
+    links.map((link) => [`${link.caller} ${link.at}`, link]),
+  ).values()) {
+    const caller = nodes.get(callerId);
+    if (caller === undefined) continue;
+    const isEarlier = (edge: SketchEdge): boolean => addedAt(edge) < at;
+    for (const client of own) {
+      const isFirst = !earlierClients.has(client) && !visits.has(`${client} ${callerId}`);
+      visits.add(`${client} ${callerId}`);
+      const path = caller.outgoing.filter((edge) => mentionsOf(edge).some((link) => link.at === at));
+      for (const edge of path) rejoin(draft, edge.record.id, client);
       const { skipped, exclusive } = edgesOffPath(caller, path, caller.outgoing.filter(isEarlier));
       if (skipped.length + exclusive.length === 0) continue;
-      const others = [...clients].filter((id) => {
-        const node = nodes.get(id);
-        return id !== client && node !== undefined && depthsFrom([node], isEarlier).has(caller);
-      });
+      const reaches = (node: SketchNode | undefined): boolean => !!node && depthsFrom([node], isEarlier).has(caller);
+      const others = [...clients].filter((id) => id !== client && reaches(nodes.get(id)));
       if (others.length === 0) continue;
-      if (!earlierClients.has(client)) for (const edge of skipped) skip(draft, edge.record.id, [client]);
+      for (const edge of skipped) if (isFirst && !names(edge, client)) skip(draft, edge.record.id, [client]);
       for (const edge of exclusive)
         skip(
           draft,
@@ -59,6 +60,17 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
         );
     }
   }
+}
+
+/** Puts a client back on a connection that an earlier line took it off. */
+function rejoin(draft: Draft, id: string, client: string): void {
+  const edge = draft.edges.get(id);
+  const calls = edge?.settings?.["calls"];
+  if (edge?.guessed?.["calls"] !== "path" || !isPlainRecord(calls)) return;
+  const skipping = Object.keys(calls).filter((key) => calls[key] === 0 && draft.journeys.get(key)?.source === client);
+  if (skipping.length === 0) return;
+  const counts = { ...calls, ...Object.fromEntries(skipping.map((key) => [key, 1])) };
+  draft.edges.set(id, { ...edge, settings: { ...edge.settings, calls: counts } });
 }
 
 /** Takes the journeys of some clients off a connection, unless the user set its calls. */

@@ -31,7 +31,7 @@ const shop = `design "Shop" {
 
   Users -> API [no guesses]
   API -> Orders DB: timeout 2s [guess path: calls per request: {"Browse": 3, "Buy": 0}]
-  API ~> Mailer [guess earlier-rule: x0.4]
+  API ~> Mailer [guess earlier-rule: 40% of requests]
 
   journey Browse: from Users, reads, 900/s, p99 < 200ms [no guesses]
   journey Buy: from Users, writes, 1M/day peak { [no guesses]
@@ -188,7 +188,7 @@ describe("an edited export", () => {
     ],
     [shop.replace("    API -> Mailer", "    API -> Mailer -> API"), 18, "This call can't be read."],
     [shop.replace("  Mailer (", "  A (region, in B)\n  B (region, in A)\n  Mailer ("), 9, expect.any(String)],
-    [shop.replace("x0.4]", "x0.4"), 13, "This guess can't be read."],
+    [shop.replace("40% of requests]", "40% of requests"), 13, "This guess can't be read."],
     [shop.replace("(service, x4) [no guesses]", "(servise)\n    - x4"), 5, expect.stringContaining("declares nothing")],
   ])("gives an error with its line", (text, line, message) => {
     expect(openText("a", text)).toMatchObject({ ok: false, problem: [{ line, message }] });

@@ -10,6 +10,7 @@ import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { designFields } from "../facts/design-facts.ts";
 import { findField, type PairField, readValue } from "../facts/setting-pairs.ts";
+import { toRatio } from "../facts/value-patterns.ts";
 import { readAmounts } from "../read-amounts.ts";
 import { formatMs, formatPercent, formatRate, formatSize, writeSlos } from "../write-amounts.ts";
 
@@ -147,6 +148,8 @@ export function readFact(item: string, fields: readonly PairField[]): readonly [
     if (latencyTargets !== undefined) return ["latencyTargets", latencyTargets.map((target) => ({ ...target }))];
     if (/^(?:read|write)s$/.test(item)) return ["operation", item.slice(0, -1)];
   }
+  const share = /^([\d.]{1,20})% of requests$/.exec(item)?.[1];
+  if (share !== undefined) return read(named("calls"), String(toRatio(share)));
   if (item === "routes only") return read(named("calls"), "{}");
   if (item.startsWith('"')) return read(named("label"), item);
   if (titled(item)?.input === "switch") return read(titled(item), "true");
@@ -181,6 +184,7 @@ function writeValue(value: JsonValue, unit: string): readonly string[] {
 
 function writePhrases(path: string, value: JsonValue): readonly string[] {
   if (path === "operation") return [`${value}s`];
+  if (/^(?:settings\.)?calls$/.test(path) && Number(value) < 1) return [`${formatPercent(Number(value))} of requests`];
   if (path === "label") return [writeJson(value)];
   if (path === "latencyTargets") return [writeSlos(fromFacts(new Map([[path, value]]))).join(" ")];
   if (path !== "ratePerSecond") return isPlainRecord(value) ? ["routes only"] : [];
