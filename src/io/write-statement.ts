@@ -25,9 +25,10 @@ export function writeStatement(design: Design, statement: Statement, isTemplate:
     return `${subject} (${facts.join(", ")})`;
   }
   const { journey, calls } = statement;
-  const writeCall = ({ target, condition, share, isCount, batch }: AnsweredCall): string => {
+  const writeCall = ({ target, condition, operation, share, isCount, batch }: AnsweredCall): string => {
     const options = [
       condition && (condition === "always" ? condition : `on ${condition}`),
+      operation && `as ${operation}`,
       share !== undefined && (isCount ? `x${blank("fraction", formatDecimal(share))}` : percent(share)),
       batch && `batch ${blank("size", String(batch))}`,
     ].filter(Boolean);

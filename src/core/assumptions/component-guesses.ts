@@ -21,9 +21,11 @@ export function componentGuesses(design: Design, node: DesignNode): readonly Gue
   if (node.guessed["kind"] === "position") guesses.push(typeGuess(design, node, kind));
   // Exclude an auto-sized instance count, so that confirming a preset doesn't make the count fixed.
   const isSized = (key: string): boolean => key === "instances" && isAutoSized(node, kind);
+  // Programs know a CDN's hit ratio by the guess type "worker".
+  const typeOf = (key: string): string | undefined => node.guessed?.[key]?.replace(/^origin$/, "worker");
   for (const type of ["product", "tokens", "replica", "failover", "worker"] as const) {
     const values = Object.fromEntries(
-      Object.entries(node.settings ?? {}).filter(([key]) => node.guessed?.[key] === type && !isSized(key)),
+      Object.entries(node.settings ?? {}).filter(([key]) => typeOf(key) === type && !isSized(key)),
     );
     if (Object.keys(values).length === 0) continue;
     if (

@@ -142,6 +142,7 @@ function peersOf(design: Design, edge: DesignEdge): readonly DesignEdge[] {
 /** Returns the fraction of a router's requests that a connection's weight gives it. */
 export function weightFractionOf(design: Design, edge: DesignEdge): number {
   const weightOf = ({ settings }: DesignEdge): number => Number(settings?.["weight"] ?? 1);
+  if (edge.guessed?.["calls"] === "remainder") return weightOf(edge);
   return weightOf(edge) / sumBy([edge, ...peersOf(design, edge)], weightOf);
 }
 

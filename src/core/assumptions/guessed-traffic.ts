@@ -1,12 +1,14 @@
 import type { Design, DesignEdge, JsonValue } from "#src/core/design/document.ts";
 import { cacheMissRule } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import type { RouteCall } from "#src/core/design/route.ts";
 import type { EdgeRule } from "#src/core/inference/rule-ids.ts";
 import { routedEdgeOf } from "#src/core/metrics/edge-uses.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
+import { joinWithAnd } from "#src/core/util/intl-text.ts";
 
 export type TrafficRule = Exclude<EdgeRule, "push" | "targets">;
 
@@ -95,11 +97,9 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
     case "condition":
       return conditionLabels[String(value)] ?? String(value);
     case "calls":
-      return rule === "schedule"
-        ? "scheduled"
-        : rule === "remainder"
-          ? "total isn't 100%"
-          : formatCalls(design, value);
+      if (rule === "path" && isPlainRecord(value)) return formatPath(design, value);
+      if (rule === "remainder") return "total isn't 100%";
+      return rule === "schedule" ? "scheduled" : formatCalls(design, value);
     case "weight":
       return value === 1 && rule === "split" ? "even split" : formatPercent(Number(value));
     case "batch":
@@ -113,6 +113,15 @@ function formatValue(design: Design, { key, value, rule }: GuessedValue): string
     default:
       return `as ${String(value)}s`;
   }
+}
+
+/** Names the clients on a typed path, unless only some of a client's journeys use it. */
+function formatPath(design: Design, counts: Readonly<Record<string, unknown>>): string {
+  const journeys = [...design.journeys.values()];
+  const clients = unique(journeys.flatMap(({ id, source }) => (counts[id] ? source : [])));
+  const isWhole =
+    clients.length > 0 && journeys.every(({ id, source }) => !clients.includes(source) || counts[id] === 1);
+  return isWhole ? `${joinWithAnd(nodeNames(design, clients))} only` : formatCalls(design, counts as JsonValue);
 }
 
 export function formatBatch(size: number): string {

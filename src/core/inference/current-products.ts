@@ -39,7 +39,7 @@ function withProductGuessesOf(node: DesignNode, current: DesignNode): DesignNode
     Object.fromEntries([
       ...Object.entries(fresh).filter(([key]) => current.guessed?.[key] === "product" || isAdded(key)),
       ...Object.entries(old).filter(
-        ([key]) => node.guessed?.[key] !== "product" || current.guessed?.[key] === "worker",
+        ([key]) => node.guessed?.[key] !== "product" || /^(?:worker|origin)$/.test(current.guessed?.[key] ?? ""),
       ),
     ]);
   const settings = merge(node.settings, current.settings);

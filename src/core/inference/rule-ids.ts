@@ -1,7 +1,7 @@
 // IDs of the inference rules that `guessed` can reference. Designs store these IDs, and docs/inference.md describes
 // each rule.
 
-export type NodeRule = "name" | "position" | "product" | "tokens" | "worker" | "replica" | "failover";
+export type NodeRule = "name" | "position" | "product" | "tokens" | "worker" | "origin" | "replica" | "failover";
 
 export type EdgeRule =
   | "label"

@@ -40,16 +40,13 @@ export function resolvePercentage(amounts: Amounts, kind: string): Amounts & { r
 /** A setting and its value. The key is undefined if the component type has no matching setting. */
 type Assignment = readonly [key: string | undefined, value: JsonValue | undefined, title: string];
 
-/** Two members can't outvote a failure, so a pair means two independent instances. */
-function memberCounts(count: number): Settings {
-  return count === 2 ? { instances: 2, members: 1 } : { instances: 1, members: count };
-}
-
 /** Returns what `x3` counts: members of a consensus group or of a replica set, or else instances. */
 function countedUnit(amounts: Amounts, node: DesignNode, preset: Settings | null): "members" | "replica-set" | null {
   const states = (pattern: RegExp): boolean => amounts.facts?.some(({ key }) => pattern.test(key)) === true;
   if (amounts.instances === undefined || states(/^(?:members|standbys|shards|replicas)/i)) return null;
   const settings = { ...presetForNode(node), ...preset, ...userSettings(node) };
+  // Two members can't outvote a failure, so a pair of HSMs or registries isn't one majority group.
+  if (amounts.instances === 2 && !/^(?:consensus|document)-store$/.test(node.kind)) return null;
   if (Number(kindDirectory.numberOf(node.kind, preset ?? presetForNode(node) ?? {}, "members")) > 1) return "members";
   const hasTopology = (amounts.shards ?? amounts.partitions ?? amounts.standbys ?? amounts.replicas) !== undefined;
   const isSharded = Number(settings["shards"]) > 1 || "instances" in userSettings(node);
@@ -120,7 +117,7 @@ export function withAmounts(
   if (unit !== null)
     typed.push({
       at: component.at,
-      values: unit === "members" ? memberCounts(instances) : { standbys: instances - 1 },
+      values: unit === "members" ? { instances: 1, members: instances } : { standbys: instances - 1 },
     });
   for (const [key, value, title] of assignmentsOf(
     resolvePercentage(unit === null ? component : uncounted, kind),

@@ -265,6 +265,7 @@ describe("guessed types", () => {
     ["users 5/s -> api -> kafka -> zorp", "zorp", "worker"],
     ["users -> zorp", "zorp", "undecided"],
     ["users 5/s -> lb -> app -> mysql", "app", "service"],
+    ["clinic portal 5/s -> api gateway -> api", "clinic portal", "client"],
     ["web -> mysql", "web", "service"],
     ["users 5/s -> lb -> ticket server -> mysql", "ticket server", "service"],
     ["browser 5/s -> app -> api -> app -> browser", "app", "service"],

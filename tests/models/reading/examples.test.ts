@@ -7,7 +7,7 @@ import { renameNode } from "#src/core/design/commands/node-commands.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { callRates, idleReport } from "#tests/support/call-rates.ts";
 import { openSession } from "#tests/support/editor/session.ts";
-import { questionsOf } from "#tests/support/questions.ts";
+import { expectAnswersHold, questionsOf } from "#tests/support/questions.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { nodeNamed, read } from "./read-sketch.ts";
 
@@ -98,4 +98,50 @@ test.each([
   ["devices 1000/s -> api -> redis, postgres, kafka", /Devices/],
 ])("asks where only a word would decide: %s", (text, question) => {
   expect(questionsOf(sketchFrom(text)).map((each) => each.question)).toContainEqual(expect.stringMatching(question));
+});
+
+test("asks whether a write's cache lookup saves its database call", () => {
+  const text = "sensors writes 2000/s -> kafka -> worker -> redis 95% hit rate, rules db";
+  const [question] = expectAnswersHold(sketchFrom(text));
+  read([text, question?.answers[1]?.text ?? ""]).expectRate("worker", "rules db", 100);
+});
+
+describe("clients that share a gateway", () => {
+  const lines = ["wearables writes 2000/s -> gateway -> vitals ingest", "staff 400/s -> gateway -> scheduling"];
+
+  test.each([
+    [["staff -> gateway -> orders", "pumps 50/s -> gateway -> dosing"], { orders: 200, dosing: 50, scheduling: 200 }],
+    [["pumps 50/s -> gateway -> dosing", "staff -> gateway -> orders"], { orders: 200, dosing: 50, scheduling: 200 }],
+    [["staff -> gateway -> vitals ingest"], { "vitals ingest": 2040, scheduling: 360 }],
+  ])("get the same paths if %j is pasted or typed", (more, rates) => {
+    const typed = more.reduce((design, text) => editDesign(design, { text }).design, read(lines).design);
+    for (const { expectRate } of [read([...lines, ...more]), read(more, typed)])
+      for (const [target, rate] of Object.entries(rates)) expectRate("gateway", target, rate);
+  });
+
+  test("keep their paths while a service's name is typed", () => {
+    const before = read(lines).design;
+    const { session, state } = openSession(before);
+    const name = "Telemetry API";
+    session.enterField("name");
+    for (let length = 1; length <= name.length; length += 1)
+      session.run("Rename", renameNode, { id: "vitals-ingest", name: name.slice(0, length) });
+    session.leaveField("name");
+    expect(callRates(state().design)).toEqual(callRates(before));
+    expect(state().design.nodes.get("vitals-ingest")?.kind).toBe("service");
+    expect(state().notice).toBeNull();
+  });
+
+  test("can get a route from an answer at the end of their file", () => {
+    const { expectRate } = read([...lines, 'journey "Staff: reads" { "Staff" -> "Vitals ingest" }']);
+    expectRate(null, "gateway", 2400);
+    expectRate("gateway", "vitals ingest", 2400);
+  });
+});
+
+test("withdraws the offer to undo after the next edit", () => {
+  const { session, state } = openSession(sketchFrom("users reads 90/s writes 10/s -> api -> postgres, geo service"));
+  session.run("Rename", renameNode, { id: "geo-service", name: "Payment service" });
+  session.run("Rename", renameNode, { id: "api", name: "Shop API" });
+  expect(state().notice).toBeNull();
 });

@@ -117,6 +117,12 @@ function shareCandidate(
     };
   };
   const isNarrowed = calls !== 1 || condition !== "always";
+  // A write that reads a cache can also fetch the misses, instead of storing its data.
+  const lookup = siblings.find((each) => each.edge.guessed?.["operation"] === "lookup" && each.cache !== null);
+  if (lookup !== undefined && primary.kind.role === "store" && call.operation === null && batch === 1) {
+    const question = `Does a hit in ${nodeName(design, lookup.edge.target)} save the call from ${caller} to ${callee}?`;
+    return ask(question, 0.8, [{ condition: "always" }, { condition: "miss", operation: "read" }]);
+  }
   const isConsumer = source.kind.role === "broker" || ["worker", "stream-processor"].includes(source.kind.id);
   if (batch > 1 || (isConsumer && primary.kind.role === "store" && !isNarrowed)) {
     const sizes = [batch, 1, 100, 1000].map((size) => ({ batch: size }));

@@ -3,6 +3,7 @@ import type { Design, Settings } from "#src/core/design/document.ts";
 export interface AnsweredCall {
   readonly target: string;
   readonly condition?: string;
+  readonly operation?: "read";
   readonly share?: number;
   /** Set if a percentage would be a routing weight, so that the share must be a call count. */
   readonly isCount?: boolean;

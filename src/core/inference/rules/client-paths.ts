@@ -47,7 +47,7 @@ export function groupByPath(node: SketchNode, flows: readonly Flow[]): readonly 
   const clients = unique(flows.map(({ journey }) => journey.source));
   // After a deletion, a path must not leave a connection unused or a client without any.
   for (const { skippedBy } of limited) if (clients.every((client) => skippedBy.has(client))) skippedBy.clear();
-  const main = node.outgoing.filter((edge) => isOrdinaryCall(edge) && !isOverhead(edge));
+  const main = node.outgoing.filter((edge) => isOrdinaryCall(edge) && (limited.includes(edge) || !isOverhead(edge)));
   for (const client of clients)
     if (main.every(({ skippedBy }) => skippedBy.has(client)))
       for (const { skippedBy } of main) skippedBy.delete(client);

@@ -56,7 +56,7 @@ function withGuesses(
     for (const [key] of absent) guessed[key] = rule;
     return true;
   };
-  if (kind === "cdn") fill(behavior, "worker");
+  if (kind === "cdn") fill(behavior, "origin");
   const preset = { ...guessFromName({ ...record, kind }), ...deployment };
   if (!fill(preset, "product")) {
     // Apply the preset one setting at a time, because a value can conflict with the user's settings, such as three

@@ -103,7 +103,12 @@ function sendsOnly(node: SketchNode): boolean {
   if (node.incoming.length > 0) return false;
   if (node.role === "external" || isTelemetrySink(node)) return true;
   if (node.role === "broker" && node.outgoing.some(({ target }) => isConsumerKind(target.kind))) return false;
-  return /[^su]s$/.test(node.record.name ?? "") && node.kind !== "task-scheduler" && !isProduct(node);
+  // A "portal" in front of a gateway is a client too.
+  const isInFront =
+    node.kind === "service" &&
+    node.outgoing.length > 0 &&
+    node.outgoing.every(({ target }) => /^(?:api-gateway|load-balancer|cdn)$/.test(target.kind));
+  return (isInFront || /[^su]s$/.test(node.record.name ?? "")) && node.kind !== "task-scheduler" && !isProduct(node);
 }
 
 /** A "read DB" that a consumer fills isn't a replica, and Citus or Vitess with no shards behind it isn't a router. */

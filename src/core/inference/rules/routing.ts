@@ -332,5 +332,10 @@ function guessUnroutedShare(targets: readonly SketchEdge[], flows: readonly Flow
     return total !== null && Math.abs(total - 1) > percentTolerance ? roundToDigits(total, 12) : 1;
   };
   const totals = flows.map((flow) => [flow, totalOf(flow)] as const);
-  for (const edge of targets) guessCounts(edge, totals.filter(([flow]) => carries(edge, flow)), "remainder");
+  for (const edge of targets)
+    guessCounts(
+      edge,
+      totals.filter(([flow]) => carries(edge, flow)),
+      "remainder",
+    );
 }
