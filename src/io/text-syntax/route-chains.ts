@@ -1,10 +1,11 @@
-import type { DesignEdge } from "#src/core/design/document.ts";
-import { isGuessed } from "#src/core/design/guesses.ts";
+import type { DesignEdge, Journey, JsonValue } from "#src/core/design/document.ts";
+import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { edgesOffPath } from "#src/core/inference/rules/client-paths.ts";
-import { createSketch, depthsFrom, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
-import { appendTo, groupBy, unique } from "#src/core/util/collections.ts";
+import { createSketch, type SketchEdge, type SketchNode } from "#src/core/inference/sketch.ts";
+import { appendTo, getOrCreate, groupBy, unique } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import type { Draft } from "./design-draft.ts";
 import type { ParsedArrow, ParsedText } from "./parsed-text.ts";
 
@@ -32,69 +33,52 @@ export function routeChains(parsed: ParsedText, ids: readonly string[], draft: D
     mentions.get(`${record.source} ${record.target}`) ?? [];
   const addedAt = (edge: SketchEdge): number =>
     draft.before.edges.has(edge.record.id) ? -1 : (mentionsOf(edge)[0]?.at ?? Number.POSITIVE_INFINITY);
-  const names = (edge: SketchEdge, id: string): boolean => mentionsOf(edge).some((link) => link.clients.includes(id));
   const earlierClients = new Set([...draft.before.journeys.values()].map(({ source }) => source));
   const visits = new Set<string>();
-  for (const { clients: own, caller: callerId, at } of new Map(
-    links.map((link) => [`${link.caller} ${link.at}`, link]),
-  ).values()) {
+  const changes = new Map<SketchEdge, Set<string>>();
+  const skippersOf = (edge: SketchEdge): Set<string> => getOrCreate(changes, edge, () => new Set(edge.skippedBy));
+  const steps = new Map(links.map((link) => [`${link.caller} ${link.at}`, link]));
+  for (const { clients: own, caller: callerId, at } of steps.values()) {
     const caller = nodes.get(callerId);
-    if (caller === undefined) continue;
+    if (caller === undefined || own.length === 0) continue;
     const isEarlier = (edge: SketchEdge): boolean => addedAt(edge) < at;
+    const path = caller.outgoing.filter((edge) => mentionsOf(edge).some((link) => link.at === at));
+    const { skipped, exclusive } = edgesOffPath(caller, path, caller.outgoing.filter(isEarlier));
+    const callersOf = ({ incoming }: SketchNode): SketchNode[] =>
+      incoming.filter(isEarlier).map(({ source }) => source);
+    const upstream = skipped.length + exclusive.length === 0 ? [] : [...reachableFrom([caller], callersOf)];
+    const others = upstream.map(({ record }) => record.id).filter((id) => clients.has(id) && !own.includes(id));
     for (const client of own) {
       const isFirst = !earlierClients.has(client) && !visits.has(`${client} ${callerId}`);
       visits.add(`${client} ${callerId}`);
-      const path = caller.outgoing.filter((edge) => mentionsOf(edge).some((link) => link.at === at));
-      for (const edge of path) rejoin(draft, edge.record.id, client);
-      const { skipped, exclusive } = edgesOffPath(caller, path, caller.outgoing.filter(isEarlier));
-      if (skipped.length + exclusive.length === 0) continue;
-      const reaches = (node: SketchNode | undefined): boolean => !!node && depthsFrom([node], isEarlier).has(caller);
-      const others = [...clients].filter((id) => id !== client && reaches(nodes.get(id)));
-      if (others.length === 0) continue;
-      for (const edge of skipped) if (isFirst && !names(edge, client)) skip(draft, edge.record.id, [client]);
-      for (const edge of exclusive)
-        skip(
-          draft,
-          edge.record.id,
-          others.filter((id) => !names(edge, id)),
-        );
+      if (isFirst && others.length > 0) for (const edge of skipped) skippersOf(edge).add(client);
+      for (const edge of path) if (changes.has(edge) || edge.skippedBy.has(client)) skippersOf(edge).delete(client);
     }
+    for (const edge of exclusive) for (const id of others) skippersOf(edge).add(id);
   }
-}
-
-/** Puts a client back on a connection that an earlier line took it off. */
-function rejoin(draft: Draft, id: string, client: string): void {
-  const edge = draft.edges.get(id);
-  const calls = edge?.settings?.["calls"];
-  if (edge?.guessed?.["calls"] !== "path" || !isPlainRecord(calls)) return;
-  const skipping = Object.keys(calls).filter((key) => calls[key] === 0 && draft.journeys.get(key)?.source === client);
-  if (skipping.length === 0) return;
-  const counts = { ...calls, ...Object.fromEntries(skipping.map((key) => [key, 1])) };
-  draft.edges.set(id, { ...edge, settings: { ...edge.settings, calls: counts } });
+  for (const [{ record }, skippers] of changes) {
+    const edge = draft.edges.get(record.id);
+    if (edge !== undefined) draft.edges.set(edge.id, withoutClients(edge, skippers, [...draft.journeys.values()]));
+  }
 }
 
 /** Takes the journeys of some clients off a connection, unless the user set its calls. */
-function skip(draft: Draft, id: string, clients: readonly string[]): void {
-  const edge = draft.edges.get(id);
-  if (edge === undefined || clients.length === 0) return;
-  const journeys = [...draft.journeys.values()];
-  const { calls = 1 } = edge.settings ?? {};
-  const countOf = (journey: string): number => Number(isPlainRecord(calls) ? (calls[journey] ?? 0) : calls);
-  const set = (counts: readonly (readonly [string, number])[], fields?: Pick<DesignEdge, "guessed">): void =>
-    void draft.edges.set(id, { ...edge, settings: { ...edge.settings, calls: Object.fromEntries(counts) }, ...fields });
-  const skipping = journeys.filter(({ source }) => clients.includes(source));
-  if (edge.guessed === undefined) {
+function withoutClients(edge: DesignEdge, clients: ReadonlySet<string>, journeys: readonly Journey[]): DesignEdge {
+  const { settings = {}, guessed } = edge;
+  const { calls = 1 } = settings;
+  const withCalls = (counts: readonly (readonly [string, JsonValue])[]): DesignEdge => ({
+    ...edge,
+    settings: { ...settings, calls: Object.fromEntries(counts) },
+  });
+  if (guessed === undefined) {
     // Without inference, the calls must name the journeys that stay.
-    if (!isPlainRecord(calls))
-      set(journeys.filter((each) => !skipping.includes(each)).map((each) => [each.id, countOf(each.id)]));
-  } else if (isGuessed(edge, "calls") || edge.settings?.["calls"] === undefined) {
-    const earlier = isPlainRecord(calls) ? Object.keys(calls) : journeys.map((each) => each.id);
-    const counts = [
-      ...earlier.map((each) => [each, countOf(each)] as const),
-      ...skipping.map((each) => [each.id, 0] as const),
-    ];
-    set(counts, { guessed: { ...edge.guessed, calls: "path" } });
+    const staying = journeys.filter(({ source }) => !clients.has(source));
+    return isPlainRecord(calls) || clients.size === 0 ? edge : withCalls(staying.map(({ id }) => [id, calls]));
   }
+  if ("calls" in userSettings(edge) || (clients.size === 0 && guessed["calls"] !== "path")) return edge;
+  // Inference reads only the zeros, and guesses the other counts again.
+  const counts = journeys.map(({ id, source }) => [id, clients.has(source) ? 0 : 1] as const);
+  return { ...withCalls(counts), guessed: { ...guessed, calls: "path" } };
 }
 
 function linksOf({ arrows }: ParsedText, ids: readonly string[], clients: ReadonlySet<string>): readonly Link[] {
