@@ -201,9 +201,13 @@ class DesignWriter {
   }
 }
 
-/** Breaks a long line at spaces, with a backslash before each break. */
+function splitIfLong(item: string): readonly string[] {
+  return item.length <= maxLineLength / 2 ? [item] : item.split(/(?<=\S) (?=\S)/);
+}
+
+/** Breaks a long line between items, or else at spaces, with a backslash before each break. */
 function wrap(line: string): string {
-  const segments = line.length <= maxLineLength ? [line] : line.split(/(?<=\S) (?=\S)/);
+  const segments = line.length <= maxLineLength ? [line] : line.split(/(?<=[,\]]) (?=\S)/).flatMap(splitIfLong);
   const lines = segments.splice(0, 1);
   for (const segment of segments) {
     const joined = `${lines.at(-1)} ${segment}`;
