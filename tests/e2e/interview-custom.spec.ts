@@ -52,7 +52,9 @@ test("an interviewer starts with their own prompt in four actions", async ({ pag
   await quickAdd(candidate, "Users -> lb -> api -> postgres");
   await expect.poll(() => utilization(page, "PostgreSQL")).toBeGreaterThan(100);
   await finishInterview(page);
-  expect(await copyForAiReview(page)).toMatch(/Parking garage.*journey Park a car: from Users, writes.*PostgreSQL needs 3.6×/s);
+  expect(await copyForAiReview(page)).toMatch(
+    /Parking garage.*journey Park a car: from Users, writes.*PostgreSQL needs 3.6×/s,
+  );
 });
 
 test("a remote candidate defines the journeys of a prompt", { tag: "@prove" }, async ({ page, browser }) => {

@@ -212,8 +212,7 @@ it("doesn't offer a DNS resolver as a journey's service", async () => {
 describe("a target for writes", () => {
   it("gets no reads after the writes bypass its gateway", () => {
     const design = shop("app -> lb -> orders, api gateway\napi gateway -> menu, billing");
-    expect(ratesOf(design)["billing"]).toBeGreaterThan(0);
-    expect(ratesOf(send(design, "buy", "orders"))).toMatchObject({ billing: 0 });
+    expect(ratesOf(send(design, "buy", "orders"))).toMatchObject({ orders: 10, billing: 0 });
   });
 
   it("gets no reads after a new journey is named for another service", () => {

@@ -41,7 +41,6 @@ const reasons: Readonly<Record<TrafficRule, (facts: Facts) => string>> = {
       : value === "write"
         ? `${source} has another entry point for reads, so ${target} takes the uploads and writes`
         : `a CDN serves only the static content, and ${source} still needs ${target} for the rest`,
-  purge: ({ source }) => `a service writes to ${source} only to purge it`,
   lookup: ({ source }) => `${source} looks up data in a cache, and fetches it on a miss`,
   recomputed: ({ source, target }) => `${target} has a hit rate, so ${source} can respond without it`,
   uniform: ({ source }) => `${source} has no data that some requests write and others read`,

@@ -13,7 +13,7 @@ import {
   operationsOn,
 } from "./rules/node-traffic.ts";
 import { competingServices } from "./rules/node-types.ts";
-import { isEntry, replicaReadsOfWriter } from "./rules/routing.ts";
+import { leadsToBackend, replicaReadsOfWriter } from "./rules/routing.ts";
 import { serviceName } from "./rules/target-groups.ts";
 import { percentTolerance, percentTotal, routedTargets, typedShare } from "./rules/weighted-calls.ts";
 import {
@@ -144,7 +144,7 @@ function checkClientRate(node: SketchNode, flows: readonly Flow[]): TrafficProbl
   if (node.role !== "source") return [];
   const entries = node.outgoing.filter(
     (edge) =>
-      (isService(edge.target) || isEntry(edge.target)) &&
+      leadsToBackend(edge) &&
       isOrdinaryCall(edge) &&
       !isFanOut(edge) &&
       !edge.values.has("calls") &&

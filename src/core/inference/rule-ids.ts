@@ -14,7 +14,6 @@ export type EdgeRule =
   | "schedule"
   | "percentage"
   | "entry"
-  | "purge"
   | "lookup"
   | "uniform"
   | "path"

@@ -25,8 +25,22 @@ const ratesOf = ({ journeys }: Design) => [...journeys.values()].map(({ ratePerS
 describe("inference with routes", () => {
   const shop = sketchFrom(`${both} -> gateway -> menu, cart`);
 
-  it("doesn't move other journeys if a route picks a service", () => {
-    expect(list(shop, "write", "gateway", { edge: "gateway-to-cart" }).edges).toBe(shop.edges);
+  it("keeps other journeys away from the service that a route picks", () => {
+    const { edges } = list(shop, "write", "gateway", { edge: "gateway-to-cart" });
+    expect(edges.get("gateway-to-cart")?.settings).toEqual({ calls: { "users-writes": 1 } });
+  });
+
+  it("keeps a journey on the branch that its own route needs", () => {
+    const sketch = sketchFrom(`${both} -> gateway -> menu, cart\ncart -> pricing -> mysql`);
+    const edited = list(sketch, "read", "pricing", { edge: "pricing-to-mysql", calls: 2 });
+    const { edges } = list(edited, "write", "gateway", { edge: "gateway-to-cart" });
+    expect(edges.get("gateway-to-cart")).toEqual(sketch.edges.get("gateway-to-cart"));
+  });
+
+  it("moves nothing if a route repeats the guess", () => {
+    expect(list(shop, "write", "gateway", { edge: "gateway-to-menu" }, { edge: "gateway-to-cart" }).edges).toBe(
+      shop.edges,
+    );
   });
 
   it("guesses downstream from the listed operation", () => {

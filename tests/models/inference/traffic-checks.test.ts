@@ -54,7 +54,6 @@ describe("a plausible reading", () => {
     ["sensors 100/s -> worker -> redis 90%, mysql", "worker-to-mysql", 100],
     ["sensors 100/s -> worker -> redis 90%, geocoder: on miss", "worker-to-geocoder", 10],
     ["users 100/s -> api -> redis 90%, geocoder", "api-to-geocoder", 10],
-    ["users reads 100/s -> cdn 90% -> api; authors writes 5/s -> cms -> cdn", "cdn-to-api", 10],
     ["users 30/s, partners 70/s -> gateway -> user api, trip api", "gateway-to-trip-api", 50],
     [`${both} -> gateway -> menu api, stock api, cart api: POST /items`, "gateway-to-cart-api", 10],
     ["users 100/s -> gateway -> votes 60%, polls 40%; votes -> kafka; polls -> mysql", "votes-to-kafka", 60],

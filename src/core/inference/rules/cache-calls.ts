@@ -2,29 +2,12 @@ import { catalog } from "#library/catalog.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import {
-  clientsOf,
-  guess,
-  hasStatedShare,
-  isService,
-  isSync,
-  type SketchEdge,
-  type SketchNode,
-  takesQueries,
-} from "../sketch.ts";
+import { guess, hasStatedShare, isService, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
 import { hasAny } from "../tokens.ts";
 import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
-import { isPossibleCall } from "./imported-calls.ts";
-import { guessJourneys, isOverhead, isUndecided, operationsOn, type Visit } from "./node-traffic.ts";
+import { isOverhead, isUndecided, operationsOn, type Visit } from "./node-traffic.ts";
 import { isSideEffect } from "./side-calls.ts";
-
-/** Guesses how a component uses its caches, before the other rules decide which requests make each call. */
-export function guessCacheUse(visit: Visit): void {
-  if (visit.node.kind === "cdn") guessPurges(visit);
-  const [cache, other] = visit.calls.filter(({ target }) => target.role === "cache");
-  if (visit.node.role === "server" && cache?.target.kind === "cache" && other === undefined) guessLookup(visit, cache);
-}
 
 interface CalledNode extends Callee {
   readonly node: SketchNode;
@@ -87,7 +70,9 @@ function isOnMiss({ values }: SketchEdge): boolean {
 const sinkKinds: ReadonlySet<string> = new Set(["search-index", "data-warehouse", "time-series-database"]);
 
 /** A hit rate or a call on miss must have an effect: something reads the cache, and a hit saves a call. */
-function guessLookup({ calls, hasReads }: Visit, lookup: SketchEdge): void {
+export function guessLookup({ node, calls, hasReads }: Visit): void {
+  const [lookup, second] = calls.filter(({ target }) => target.role === "cache");
+  if (node.role !== "server" || lookup?.target.kind !== "cache" || second !== undefined) return;
   const cache = lookup.target;
   const misses = calls.filter(isOnMiss);
   if (misses.length === 0 && !hasUserHitRate(cache)) return;
@@ -120,13 +105,4 @@ function guessLookup({ calls, hasReads }: Visit, lookup: SketchEdge): void {
   if (origin === undefined || other !== undefined || calls.indexOf(origin) < calls.indexOf(lookup)) return;
   guess(origin, "condition", "miss", "lookup");
   if (!hasReads) guess(origin, "operation", "read", "lookup");
-}
-
-/** A CDN passes on its clients' writes. A write from a service is a purge, which ends there. */
-function guessPurges({ node, flows, calls }: Visit): void {
-  // An imported diagram often has a box for the website between the client and the CDN.
-  if (node.incoming.every((edge) => isPossibleCall(edge) && edge.source.kind === "web-server")) return;
-  const clients = clientsOf(node).map(({ record }) => record.id);
-  const passed = flows.filter(({ journey, operation }) => operation === "read" || clients.includes(journey.source));
-  if (passed.length > 0 && passed.length < flows.length) for (const edge of calls) guessJourneys(edge, passed, "purge");
 }

@@ -1,6 +1,8 @@
 import { isPlainRecord } from "#src/core/design/json-value.ts";
-import { retract, type SketchEdge } from "../sketch.ts";
-import { carries, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import { forwards, retract, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { leadsTo } from "./keyword-matching.ts";
+import { carries, type Flow, limitToJourneys, listedOn, type Visit } from "./node-traffic.ts";
+import { leadsToBackend, servicesNamedBy } from "./routing.ts";
 import { routedCalls, serviceName } from "./target-groups.ts";
 import { hasUserShare } from "./weighted-calls.ts";
 
@@ -20,6 +22,43 @@ export function guessAroundUserCalls({ node, flows, calls }: Visit): void {
       return services.length === 0 || services.includes(serviceOf(edge));
     });
     if (users.length < carried.length && !hasUserShare(edge)) limitToJourneys(edge, users, "route");
+  }
+}
+
+/**
+ * If a route sends a journey to one service of a router, guesses that the other journeys use the other services. A
+ * route that only repeats the guess adds no information, so it moves nothing.
+ */
+export function guessAroundRoutes({ node, flows, calls }: Visit): void {
+  if (node.listed.size === 0 || !forwards(node)) return;
+  const backends = calls.filter((edge) => leadsToBackend(edge) && !hasUserShare(edge));
+  const taken = new Set<string>();
+  for (const flow of flows) {
+    const [service, other] = new Set(backends.filter((edge) => listedOn(edge, flow)?.length).map(serviceOf));
+    if (service === undefined || other !== undefined) continue;
+    if (backends.some((edge) => carries(edge, flow) && serviceOf(edge) !== service)) taken.add(service);
+  }
+  if (taken.size === 0) return;
+  const choose = (flow: Flow): readonly SketchEdge[] => {
+    const usable = backends.filter((edge) => carries(edge, flow));
+    if (node.listed.has(flow.journey.id)) return usable;
+    const named = servicesNamedBy(flow.journey, usable);
+    const free = usable.filter((edge) => !taken.has(serviceOf(edge)) || named.includes(edge));
+    // A journey keeps the branch that it needs to reach a caller on its own route.
+    const isCutOff = (caller: SketchNode): boolean =>
+      caller.listed.has(flow.journey.id) && !free.some((edge) => leadsTo(edge, flow, (other) => other === caller));
+    const kept = usable.filter((edge) => free.includes(edge) || leadsTo(edge, flow, isCutOff));
+    // If every service is taken, the journey stays where it was.
+    const previous = usable.filter(({ record: { settings, guessed } }) => {
+      const counts = settings?.["calls"];
+      return guessed?.["calls"] !== "route" || (isPlainRecord(counts) && Object.hasOwn(counts, flow.journey.id));
+    });
+    return free.length > 0 ? kept : previous.length > 0 ? previous : usable;
+  };
+  const chosen = new Map(flows.map((flow) => [flow, choose(flow)]));
+  for (const edge of backends) {
+    const users = flows.filter((flow) => chosen.get(flow)?.includes(edge));
+    if (flows.some((flow) => carries(edge, flow) && !users.includes(flow))) limitToJourneys(edge, users, "route");
   }
 }
 

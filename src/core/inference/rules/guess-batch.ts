@@ -27,7 +27,6 @@ function isKinesisLoader({ source, target }: SketchEdge): boolean {
   return from === "kinesis" && to === "lambda" && target.outgoing.every((call) => isStore(call.target));
 }
 
-const aggregators = tokenize("aggregator aggregation rollup");
 const transforming = tokenize(
   "enrich enricher enriched enrichment join joiner joined transform clean cleaned raw router",
 );
@@ -35,10 +34,8 @@ const perEvent = tokenize("each every lookup enrich enrichment score scoring pre
 
 /** Returns true if the edge carries aggregated output. A stream processor's per-event lookups aren't aggregated. */
 function isAggregate({ source, target, label }: SketchEdge): boolean {
-  const aggregates =
-    source.kind === "stream-processor" || (source.kind === "worker" && hasAny(source.name, aggregators));
   return (
-    aggregates &&
+    source.kind === "stream-processor" &&
     target.kind !== "search-index" &&
     target.role !== "cache" &&
     !hasAny(label, perEvent) &&

@@ -15,7 +15,7 @@ import {
 import { guessBackgroundCall } from "./background-calls.ts";
 import { guessMisses } from "./cache-calls.ts";
 import { groupByPath, storePaths } from "./client-paths.ts";
-import { dropOverriddenGuesses, guessAroundUserCalls } from "./guess-around-routes.ts";
+import { dropOverriddenGuesses, guessAroundRoutes, guessAroundUserCalls } from "./guess-around-routes.ts";
 import { guessBatch } from "./guess-batch.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
 import { guessCallsPerRecord, guessOccasionalCalls } from "./imported-calls.ts";
@@ -148,6 +148,7 @@ function guessCalls(visit: Visit): void {
   for (const edge of visit.calls) guessSideCall(visit, edge);
   reopenDeadEnds(visit);
   if (isByKeywords) guessByKeywords(visit);
+  guessAroundRoutes(visit);
   guessAroundUserCalls(visit);
   for (const edge of visit.calls) {
     guessCheck(visit, edge);

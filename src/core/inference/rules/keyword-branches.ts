@@ -24,7 +24,7 @@ import {
   weightsFrom,
 } from "./keyword-matching.ts";
 import { carries, type Flow, type Visit } from "./node-traffic.ts";
-import { isEntry, operationInName } from "./routing.ts";
+import { isEntry, leadsToBackend, operationInName } from "./routing.ts";
 
 /** Returns true if the edge is one of the routes that a request chooses from, as opposed to a check on every request. */
 export function isBranch({ node, calls, flows }: Visit, edge: SketchEdge): boolean {
@@ -102,7 +102,7 @@ function findOtherHalf(flow: Flow, [best, ...others]: readonly SketchEdge[]): re
     .filter(
       (edge) =>
         operationInName(edge.target) !== "read" &&
-        (isService(edge.target) || isEntry(edge.target)) &&
+        leadsToBackend(edge) &&
         leadsTo(edge, flow, hasFiles ? isDatabase : isFileStore),
     )
     .slice(0, 1);

@@ -16,7 +16,7 @@ import {
   type SketchNode,
 } from "../sketch.ts";
 import { baseName, hasAny, stem, type Tokens, tokenize } from "../tokens.ts";
-import { guessCacheUse } from "./cache-calls.ts";
+import { guessLookup } from "./cache-calls.ts";
 import { hasUserHitRate } from "./cache-contents.ts";
 import { isFanOut } from "./guess-from-labels.ts";
 import { isFacadeCall, isPossibleCall, isRequestType } from "./imported-calls.ts";
@@ -39,7 +39,7 @@ export function guessRouting(visit: Visit, hasKeywords: boolean): void {
     guessPrimaries(visit);
   }
   for (const edge of replicaReadsOfWriter(visit.node, visit.flows)) guess(edge, "operation", "read", "replica");
-  guessCacheUse(visit);
+  guessLookup(visit);
   const services = visit.calls.filter(({ target }) => isService(target) || (forwards(visit.node) && isEntry(target)));
   if (hasKeywords || services.length < 2 || services.some(hasUserShare)) return;
   guessByJourneyName(visit, services);
@@ -55,9 +55,12 @@ export function isEntry({ role, kind }: SketchNode): boolean {
   );
 }
 
+/** Whether a router or client can pass a request on to the edge's target. */
+export const leadsToBackend = ({ target }: SketchEdge): boolean => isService(target) || isEntry(target);
+
 function guessEntries(visit: Visit): void {
   const { node, calls, hasWrites } = visit;
-  const backends = calls.filter(({ target }) => isService(target) || isEntry(target));
+  const backends = calls.filter(leadsToBackend);
   if (backends.length === 0 || !forwards(node)) return;
   const [cdns, buckets] = ["cdn", "object-storage"].map((kind) => calls.filter(({ target }) => target.kind === kind));
   if (node.role !== "source") {
@@ -128,20 +131,9 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
   const unmatched = flows.filter(({ journey }) => !matches.get(journey)?.some((edge) => named.includes(edge)));
   const matched = (edge: SketchEdge): readonly Flow[] =>
     flows.filter(({ journey }) => matches.get(journey)?.includes(edge));
-  for (const edge of named) {
-    // If a journey's name matches no service and no other service takes it, route it like other journeys with its
-    // operation. Failing that, send it to every service.
-    const joins = (flow: Flow): boolean => {
-      const sameOperation = named.filter((other) =>
-        matched(other).some(({ operation }) => operation === flow.operation),
-      );
-      return sameOperation.length === 0 || sameOperation.includes(edge);
-    };
-    const unmatchedFlows = others.some((other) => unmatched.every((flow) => carries(other, flow)))
-      ? []
-      : unmatched.filter(joins);
-    guessJourneys(edge, [...matched(edge), ...unmatchedFlows], "journey-name");
-  }
+  // A journey whose name matches no service uses the services that no journey names, or else all of them.
+  const hasOthers = others.some((other) => unmatched.every((flow) => carries(other, flow)));
+  for (const edge of named) guessJourneys(edge, [...matched(edge), ...(hasOthers ? [] : unmatched)], "journey-name");
   if (!forwards(node) || unmatched.length === 0) return;
   // Later rules skip an edge that lists its journeys, so a service for only reads or only writes is limited here.
   const fits = (edge: SketchEdge, flow: Flow): boolean =>
@@ -155,7 +147,10 @@ function guessByJourneyName({ node, flows }: Visit, services: readonly SketchEdg
 }
 
 /** Returns the services whose names best match the journey's name. Returns an empty array if all services tie. */
-function servicesNamedBy({ name = "" }: Pick<Journey, "name">, services: readonly SketchEdge[]): readonly SketchEdge[] {
+export function servicesNamedBy(
+  { name = "" }: Pick<Journey, "name">,
+  services: readonly SketchEdge[],
+): readonly SketchEdge[] {
   // Ignore generated names such as "Users: reads", which don't refer to a user service.
   const wanted = /: (?:reads|writes)$/.test(name)
     ? []
@@ -243,13 +238,9 @@ function groupKey(edge: SketchEdge): string | null {
   if (isFanOut(edge)) return null;
   if (target.kind === "shard" || target.name.has("shard")) return `shard ${baseName(target.name)}`;
   if (target.role === "replica") return `replica ${target.incoming.find(isReplication)?.source.record.id ?? ""}`;
-  if (
-    forwards(source) &&
-    source.role !== "source" &&
-    (isService(target) || isEntry(target) || target.kind === "object-storage")
-  )
+  if (source.role === "source" && leadsToBackend(edge)) return "entry";
+  if (forwards(source) && source.role !== "source" && (leadsToBackend(edge) || target.kind === "object-storage"))
     return "origin";
-  if (source.role === "source" && (isService(target) || isEntry(target))) return "entry";
   if (source.role === "source" && target.kind === "dns" && isPossibleCall(edge) && target.outgoing.length > 0) {
     // If the client also calls what the name resolves to, the line to DNS is only a lookup.
     const behind = depthsFrom([target], (next) => forwards(next.source));

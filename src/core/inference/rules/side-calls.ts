@@ -187,7 +187,6 @@ const writtenKinds: ReadonlySet<string> = new Set([
 const writtenServices = tokenize(
   "payment pay fraud billing invoice invoicing notification notifier notify email mail mailer sms push",
 );
-const viewConsumers = tokenize("click clickstream pageview impression");
 
 export function isSideEffect(edge: SketchEdge): boolean {
   const { source, target, label } = edge;
@@ -200,9 +199,7 @@ export function isSideEffect(edge: SketchEdge): boolean {
       ((isService(target) || target.role === "external") && hasAny(target.name, writtenServices))
     );
   }
-  const countsViews =
-    target.outgoing.length > 0 && target.outgoing.every((next) => hasAny(next.target.name, viewConsumers));
-  return !countsViews && !hasAny(target.name, everyRequest) && !hasAny(label, everyRequest);
+  return !hasAny(target.name, everyRequest) && !hasAny(label, everyRequest);
 }
 
 const identity = tokenize("idp sso oauth oidc identity");
