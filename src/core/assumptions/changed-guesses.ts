@@ -53,7 +53,7 @@ function effectOn(edge: DesignEdge, { id, operation = "read" }: Journey): JsonVa
     mode = null,
     drawnOnly = false,
   } = guessedValues(edge);
-  // A remainder only keeps the router's stated percentages as they are.
+  // A remainder only keeps the router's explicit percentages as they are.
   const count = edge.guessed?.["calls"] === "remainder" ? 1 : isPlainRecord(calls) ? Number(calls[id] ?? 0) : calls;
   if (count === 0 || condition === (operation === "read" ? "write" : "read")) return null;
   return [count, condition === "miss" && operation === "read", weight, batch, mode, drawnOnly];

@@ -49,7 +49,7 @@ export function storesBehind<Node extends Callee>(target: Node, targetsOf: Targe
 }
 
 /**
- * Whether a caller's cache stands in front of this target: it's a data store, but not a search index or bucket beside
+ * Whether a caller's cache is in front of this target: it's a data store, but not a search index or bucket beside
  * another store that the caller reads.
  */
 export function isBehindCache<Node extends Callee>(

@@ -20,7 +20,7 @@ import {
   areInDifferentRegions,
   createSketch,
   forwards,
-  hasStatedShare,
+  hasExplicitShare,
   isReplication,
   isService,
   isStore,
@@ -230,7 +230,7 @@ function checkIdle(node: SketchNode, traffic: Traffic): TrafficProblem[] {
 
 function checkData(node: SketchNode, flows: readonly Flow[]): TrafficProblem[] {
   const shares = node.outgoing.filter(
-    (edge) => edge.target.kind === "dead-letter-queue" && hasStatedShare(edge) && !edge.values.has("condition"),
+    (edge) => edge.target.kind === "dead-letter-queue" && hasExplicitShare(edge) && !edge.values.has("condition"),
   );
   if (shares.length > 0) return problem("dead-letter-share", node, shares, flows);
   const services = unique(competingServices(node));

@@ -15,9 +15,9 @@ import { createSketch, guess, retract, type SketchEdge } from "./sketch.ts";
 /**
  * Recomputes all inferred settings. It changes only unset or guessed values, and only in records that have `guessed`.
  * Unchanged records, and an unchanged design, keep their object identity. After an edit, use `updateGuesses`.
- * @param keptMixes IDs of the clients whose guessed read and write mix stays as it is
+ * @param fixedMixes IDs of the clients whose guessed read and write mix stays as it is
  */
-export function inferTraffic(design: Design, keptMixes: ReadonlySet<string> = new Set()): Design {
+export function inferTraffic(design: Design, fixedMixes: ReadonlySet<string> = new Set()): Design {
   if (!allowsGuesses(design)) return design;
   const { journeys: confirmed, rates } = findSingleRates(design);
   const sketch = createSketch(design, [...confirmed.values()]);
@@ -32,7 +32,7 @@ export function inferTraffic(design: Design, keptMixes: ReadonlySet<string> = ne
   const mixes = new Map<SingleRate, Mix>();
   for (const rate of rates) {
     const source = sketch.nodes.get(rate.journey.source);
-    if (!rate.isRouted && !keptMixes.has(rate.journey.source))
+    if (!rate.isRouted && !fixedMixes.has(rate.journey.source))
       mixes.set(rate, source === undefined ? "reads" : guessMix(source));
   }
   const undo = rates.length === 0 ? null : checkpoint(sketch.edges);

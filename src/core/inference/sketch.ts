@@ -135,7 +135,7 @@ export function canGuess({ record, values }: SketchEdge, key: string): boolean {
 }
 
 /** Whether the user gave the percentage of the caller's requests that make this call, as a setting or in its label. */
-export function hasStatedShare({ values, rules }: SketchEdge): boolean {
+export function hasExplicitShare({ values, rules }: SketchEdge): boolean {
   const calls = values.get("calls");
   return typeof calls === "number" && calls > 0 && calls <= 1 && (rules.get("calls") ?? "label") === "label";
 }
@@ -145,9 +145,9 @@ export function hasStatedShare({ values, rules }: SketchEdge): boolean {
  */
 export function guess(edge: SketchEdge, key: string, value: JsonValue, rule: EdgeRule): boolean {
   if (!canGuess(edge, key)) return false;
-  // A filter would multiply a stated percentage. A change stream is the exception, because reads change nothing.
+  // A filter would multiply an explicit percentage. A change stream is the exception, because reads change nothing.
   const isFilter = key === "condition" && (value === "read" || value === "write") && rule !== "change-stream";
-  if (isFilter && hasStatedShare(edge)) return false;
+  if (isFilter && hasExplicitShare(edge)) return false;
   if (edge.isListed && (key === "mode" ? value === "replication" : key === "condition" && value === "fallback"))
     return false;
   edge.values.set(key, value);

@@ -52,12 +52,12 @@ function mixOf({ journeys }: Design, client: string): string {
     .join();
 }
 
-/** Stated values that an outdated guess would multiply or contradict. */
+/** Explicit values that an outdated guess would multiply or contradict. */
 const shareKeys = ["calls", "weight", "condition", "hitRatio"];
 
 function readingOf(record: Guessable): JsonValue {
-  const stated = userSettings(record);
-  return [guessedValues(record), shareKeys.map((key) => stated[key] ?? null)];
+  const explicit = userSettings(record);
+  return [guessedValues(record), shareKeys.map((key) => explicit[key] ?? null)];
 }
 
 function isForwarder({ nodes }: Design, id: string): boolean {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { read } from "./read-sketch.ts";
 
-// Each sketch has model-labelled ranges of calls per second: 2% if the rate follows from stated facts, and otherwise 2×.
+// Each sketch has model-labelled ranges of calls per second: 2% if the rate follows from explicit values, and otherwise 2×.
 const folder = "tests/models/reading/sketches";
 
 const knownMisses: Readonly<Record<string, readonly string[]>> = {

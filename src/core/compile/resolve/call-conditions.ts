@@ -172,11 +172,11 @@ export class CacheAsideLookups {
 
   /**
    * Returns the "on cache miss" condition of a call, plus overrides for journeys that check a different cache or none.
-   * @param stated The cache of a condition that the user set.
+   * @param explicit The cache of a condition that the user set.
    */
-  missesBefore(callIndex: number, stated: string | null = null): Omit<ResolvedCondition, "conditionInferred"> {
+  missesBefore(callIndex: number, explicit: string | null = null): Omit<ResolvedCondition, "conditionInferred"> {
     const call = this.calls[callIndex];
-    const nearest = stated ?? this.cacheCheckedBefore(callIndex, null);
+    const nearest = explicit ?? this.cacheCheckedBefore(callIndex, null);
     if (this.allReadersCheckAllCaches && call?.settings.of === undefined)
       return { ...missOf(nearest), exceptions: noExceptions };
     const checked = this.readers.flatMap((id) =>
@@ -184,7 +184,7 @@ export class CacheAsideLookups {
     );
     const [first] = checked;
     const usual =
-      stated ?? (first === undefined || checked.some(([, cache]) => cache === nearest) ? nearest : first[1]);
+      explicit ?? (first === undefined || checked.some(([, cache]) => cache === nearest) ? nearest : first[1]);
     const others = checked.filter(([, cache]) => cache !== usual).map(([id, cache]) => [id, missOf(cache)] as const);
     return { ...missOf(usual), exceptions: others.length === 0 ? noExceptions : new Map(others) };
   }

@@ -2,7 +2,15 @@ import { catalog } from "#library/catalog.ts";
 import { type Callee, cacheBehind, isBehindCache, isCacheAside } from "#src/core/component-api/cache-aside.ts";
 import { cacheMissRule, userSettings } from "#src/core/design/guesses.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { guess, hasStatedShare, isService, isSync, type SketchEdge, type SketchNode, takesQueries } from "../sketch.ts";
+import {
+  guess,
+  hasExplicitShare,
+  isService,
+  isSync,
+  type SketchEdge,
+  type SketchNode,
+  takesQueries,
+} from "../sketch.ts";
 import { hasAny } from "../tokens.ts";
 import { hasUserHitRate, holdsSeparateData, separateData } from "./cache-contents.ts";
 import { labeledOperation } from "./guess-from-labels.ts";
@@ -30,9 +38,9 @@ const targetsOf = ({ node }: CalledNode): readonly CalledNode[] => node.outgoing
 export function guessMisses({ node, flows, calls }: Visit): void {
   if (node.role === "router" || node.role === "broker") return;
   if (node.role === "cache") {
-    // A stated hit rate says that the percentages divide the misses.
+    // An explicit hit rate says that the percentages divide the misses.
     if (!hasUserHitRate(node) && node.kind !== "reverse-proxy")
-      for (const edge of calls.filter(hasStatedShare)) guess(edge, "condition", "always", "percentage");
+      for (const edge of calls.filter(hasExplicitShare)) guess(edge, "condition", "always", "percentage");
     return;
   }
   const reads = calls.filter((edge) => isSync(edge) && flows.some((flow) => operationsOn(edge, flow).includes("read")));
@@ -41,15 +49,15 @@ export function guessMisses({ node, flows, calls }: Visit): void {
     return cache !== null && isSync(edge) && isCacheAside(cache, targetsOf);
   });
   const readLookups = lookups.filter((edge) => reads.includes(edge));
-  const hasStatedMiss = calls.some(isOnMiss);
-  const holdsCopies = (edge: SketchEdge): boolean => !holdsSeparateData(edge, hasStatedMiss);
+  const hasExplicitMiss = calls.some(isOnMiss);
+  const holdsCopies = (edge: SketchEdge): boolean => !holdsSeparateData(edge, hasExplicitMiss);
   if (lookups.length === 0 || (readLookups.length === 0 && lookups.some(holdsCopies))) return;
   const saving = readLookups.filter(holdsCopies);
   const findReadTargets = (): readonly CalledNode[] => reads.map(({ target }) => calleeOf(target));
   for (const edge of reads.length > 0 ? reads : calls.filter(isSync)) {
     if (!isBehindCache(calleeOf(edge.target), targetsOf, findReadTargets)) continue;
     const cache = saving.findLast((other) => calls.indexOf(other) < calls.indexOf(edge)) ?? saving[0];
-    if (hasStatedShare(edge)) guess(edge, "condition", "always", "percentage");
+    if (hasExplicitShare(edge)) guess(edge, "condition", "always", "percentage");
     else if (cache === undefined && !hasAny(edge.target.name, separateData))
       guess(edge, "condition", "always", "separate-cache");
     else if (readLookups.length > 0 && guess(edge, "condition", "miss", cacheMissRule)) {

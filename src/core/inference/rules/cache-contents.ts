@@ -6,11 +6,11 @@ export const separateData: Tokens = tokenize(
   "session presence lock limit limiter ratelimit dedup dedupe idempotency leaderboard counter token quota hold",
 );
 
-/** Whether a cache has its own data, and not copies of a database's. A stated hit rate outranks its name. */
-export function holdsSeparateData({ target, label, record }: SketchEdge, hasStatedMiss = false): boolean {
+/** Whether a cache has its own data, and not copies of a database's. An explicit hit rate outranks its name. */
+export function holdsSeparateData({ target, label, record }: SketchEdge, hasExplicitMiss = false): boolean {
   if (hasUserHitRate(target)) return false;
   // Every request calls a cache by default, so "always" means that requests require it.
-  const isRequired = !hasStatedMiss && userSettings(record)["condition"] === "always";
+  const isRequired = !hasExplicitMiss && userSettings(record)["condition"] === "always";
   return isRequired || hasAny(target.name, separateData) || hasAny(label, separateData);
 }
 

@@ -1,4 +1,4 @@
-import { guess, hasStatedShare, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { guess, hasExplicitShare, isStore, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { hasAny, tokenize } from "../tokens.ts";
 import { jobs } from "./background-calls.ts";
 import { defaultBatchSize, isLabeledBatch } from "./guess-from-labels.ts";
@@ -12,7 +12,7 @@ const lambdaBatchSize = 100;
 
 export function guessBatch(visit: Visit, edge: SketchEdge): void {
   const writes = visit.flows.some((flow) => operationsOn(edge, flow).includes("write"));
-  if (!writes || visit.isBatched || hasStatedShare(edge)) return;
+  if (!writes || visit.isBatched || hasExplicitShare(edge)) return;
   if (isLabeledBatch(edge)) guess(edge, "batch", defaultBatchSize, "label");
   else if (visit.isAlert || namesAlert(edge)) return;
   else if (isBulkLoad(edge)) guess(edge, "batch", defaultBatchSize, "bulk");

@@ -2,7 +2,7 @@ import type { Journey } from "#src/core/design/document.ts";
 import {
   forwards,
   guess,
-  hasStatedShare,
+  hasExplicitShare,
   isReplication,
   isStore,
   isTelemetrySink,
@@ -83,9 +83,9 @@ export function guessTraffic(
     const paths = groupByPath(node, [...arrived.flows]).map((flows) => createVisit(node, flows, arrived));
     const visit = createVisit(node, [...arrived.flows], arrived);
     for (const path of paths) guessCalls(path);
-    // By default, a dead-letter queue gets only failed messages, which would override a stated percentage.
+    // By default, a dead-letter queue gets only failed messages, which would override an explicit percentage.
     for (const edge of node.kind === "queue" ? [] : node.outgoing)
-      if (edge.target.kind === "dead-letter-queue" && hasStatedShare(edge))
+      if (edge.target.kind === "dead-letter-queue" && hasExplicitShare(edge))
         guess(edge, "condition", "always", "percentage");
     guessSplits(visit);
     guessCallsPerRecord(visit);
@@ -133,7 +133,7 @@ function historyAfter({ isBatched, isAlert, isSampled, isPicked }: History, edge
     isBatched: isBatched || Number(values.get("batch") ?? 1) > 1,
     isAlert: isAlert || ((isFraction || target.role === "broker" || forwards(edge.source)) && namesAlert(edge)),
     isSampled: isSampled || (isFraction && isTelemetrySink(target)),
-    isPicked: isPicked || (isFraction && hasStatedShare(edge) && edge.source.role === "server"),
+    isPicked: isPicked || (isFraction && hasExplicitShare(edge) && edge.source.role === "server"),
   };
 }
 
@@ -167,10 +167,10 @@ function reopenStranded({ node, flows, calls }: Visit): void {
 }
 
 function guessLabeledOperation(visit: Visit, edge: SketchEdge): void {
-  const operation = edge.target.role === "replica" && hasStatedShare(edge) ? "read" : labeledOperation(edge);
+  const operation = edge.target.role === "replica" && hasExplicitShare(edge) ? "read" : labeledOperation(edge);
   if (operation === null || (edge.target.role === "cache" && edge.target.kind !== "cdn")) return;
   const isOnlyOther = operation === "read" ? !visit.hasReads : !visit.hasWrites;
-  if (hasStatedShare(edge) && !edge.values.has("condition")) {
+  if (hasExplicitShare(edge) && !edge.values.has("condition")) {
     // The percentage already picks the requests, so the label says only what the call does.
     if (visit.flows.some((flow) => flow.operation !== operation)) guess(edge, "operation", operation, "percentage");
     return;

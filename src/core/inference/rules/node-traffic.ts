@@ -24,7 +24,7 @@ export interface Flow {
 }
 
 /**
- * Whether traffic was already reduced upstream by batching, alerting, sampling, or a service's stated percentage. Each
+ * Whether traffic was already reduced upstream by batching, alerting, sampling, or a service's explicit percentage. Each
  * applies at most once per path.
  */
 export interface History {

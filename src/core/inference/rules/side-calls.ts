@@ -4,7 +4,7 @@ import {
   depthsFrom,
   forwards,
   guess,
-  hasStatedShare,
+  hasExplicitShare,
   isCoordinator,
   isService,
   isStore,
@@ -49,7 +49,7 @@ export function guessSideCall(visit: Visit, edge: SketchEdge): void {
 const isMixGuessed = ({ flows }: Visit): boolean => flows.every(({ journey }) => isGuessed(journey, "ratePerSecond"));
 
 function guessSideEffect(visit: Visit, edge: SketchEdge): void {
-  if (hasStatedShare(edge)) {
+  if (hasExplicitShare(edge)) {
     // The percentage picks the requests that have the side effect.
     if (visit.hasReads && !forwards(visit.node)) guess(edge, "operation", "write", "percentage");
   } else if (hasOneRequestType(visit, edge)) guess(edge, "condition", "always", "uniform");
@@ -77,7 +77,7 @@ export function guessCheck({ node, flows, hasReads }: Visit, edge: SketchEdge): 
 /** Returns true if a service has no data that some requests write and others read. */
 function hasOneRequestType(visit: Visit, edge: SketchEdge): boolean {
   if (visit.node.role !== "server" || !visit.hasReads || !isMixGuessed(visit)) return false;
-  // A stated percentage already picked these requests, so a guessed mix doesn't divide them again.
+  // An explicit percentage already picked these requests, so a guessed mix doesn't divide them again.
   if (visit.isPicked) return true;
   // An import can lack a service's data, so only a stream is taken to get every request.
   if (isPossibleCall(edge) && edge.target.kind !== "stream") return false;
