@@ -134,11 +134,13 @@ export function canGuess({ record, values }: SketchEdge, key: string): boolean {
   return record.guessed !== undefined && !values.has(key) && record.ranges?.[key] === undefined;
 }
 
-/** Whether the user gave the percentage of the caller's requests that make this call, as a setting or in its label. */
-export function hasExplicitShare({ values, rules }: SketchEdge): boolean {
-  const calls = values.get("calls");
-  return typeof calls === "number" && calls > 0 && calls <= 1 && (rules.get("calls") ?? "label") === "label";
+/** Returns the percentage that the user gave a connection, as a setting or in its label. Null if there's none. */
+export function explicitShare({ values, rules }: SketchEdge, key: string): number | null {
+  const value = values.get(key);
+  return typeof value === "number" && value <= 1 && (rules.get(key) ?? "label") === "label" ? value : null;
 }
+
+export const hasExplicitShare = (edge: SketchEdge): boolean => Boolean(explicitShare(edge, "calls"));
 
 /**
  * Sets a guessed value unless the setting already has one, so the first rule wins. Returns true if it set the value.

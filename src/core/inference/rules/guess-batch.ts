@@ -34,14 +34,10 @@ const perEvent = tokenize("each every lookup enrich enrichment score scoring pre
 
 /** Returns true if the edge carries aggregated output. A stream processor's per-event lookups aren't aggregated. */
 function isAggregate({ source, target, label }: SketchEdge): boolean {
-  return (
-    source.kind === "stream-processor" &&
-    target.kind !== "search-index" &&
-    target.role !== "cache" &&
-    !hasAny(label, perEvent) &&
-    ![source.name, label, target.name].some((name) => hasAny(name, transforming)) &&
-    (target.role === "store" || target.role === "broker" || !hasAny(target.name, perEvent))
-  );
+  if (source.kind !== "stream-processor" || target.kind === "search-index") return false;
+  const isPerEvent =
+    hasAny(label, perEvent) || [source.name, label, target.name].some((name) => hasAny(name, transforming));
+  return !isPerEvent && (target.role === "store" || target.role === "broker");
 }
 
 const archives = tokenize("archive lake lakehouse datalake backup cold glacier parquet iceberg hdfs log");

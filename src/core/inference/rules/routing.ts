@@ -157,18 +157,12 @@ export function servicesNamedBy(
     : [...tokenize(name)].filter((token) => !genericTokens.has(token));
   if (wanted.length === 0) return [];
   const countMatches = (tokens: Tokens): number =>
-    wanted.filter((token) => [...tokens].some((other) => sharesRoot(token, other))).length;
+    wanted.filter((token) => [...tokens].some((other) => stem(token) === stem(other))).length;
   const scores = services.map(({ target, label }) => Math.max(countMatches(target.name), countMatches(label)));
   const best = Math.max(...scores);
   return best === 0 || scores.every((score) => score === best)
     ? []
     : services.filter((_, index) => scores[index] === best);
-}
-
-/** Also matches the endings that `stem` leaves, as in "editor" and "shipping". */
-function sharesRoot(first: string, second: string): boolean {
-  const rootOf = (token: string): string => stem(token).replace(/(?<=.{4})or$|(?<=(.))\1$/, "");
-  return rootOf(first) === rootOf(second);
 }
 
 const readers = tokenize(

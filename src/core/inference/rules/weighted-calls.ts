@@ -1,5 +1,5 @@
 import { sum, sumBy } from "#src/core/util/collections.ts";
-import { edgeRolesOf, forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
+import { edgeRolesOf, explicitShare, forwards, isTelemetrySink, type SketchEdge, type SketchNode } from "../sketch.ts";
 import { isAuthorizer } from "./serving-nodes.ts";
 
 /** Returns the calls that divide the requests of a router or queue by `weight`, whatever their targets' types. */
@@ -23,11 +23,10 @@ export function routedTargets(node: SketchNode): readonly SketchEdge[] {
 export const percentTolerance = 0.011;
 
 /** Returns the percentage that the user typed for one of a router's or proxy's targets, or null if there's none. */
-export function typedShare({ record, source, values, rules }: SketchEdge): number | null {
-  const key = source.role === "router" || source.kind === "queue" ? "weight" : "calls";
-  const value = values.get(key);
-  const isTyped = record.guessed !== undefined && record.from === undefined && (rules.get(key) ?? "label") === "label";
-  return isTyped && typeof value === "number" && value <= 1 ? value : null;
+export function typedShare(edge: SketchEdge): number | null {
+  const { record, source } = edge;
+  if (record.guessed === undefined || record.from !== undefined) return null;
+  return explicitShare(edge, source.role === "router" || source.kind === "queue" ? "weight" : "calls");
 }
 
 /** Returns the sum of the percentages of a request's targets. It's null if they have none, or only relative weights. */
@@ -64,10 +63,8 @@ export function competingCalls(edge: SketchEdge): readonly SketchEdge[] {
  * those targets to some requests would change every share.
  */
 export function hasUserShare(edge: SketchEdge): boolean {
-  const shareOf = ({ values, rules }: SketchEdge, key = "weight"): number => {
-    const value = values.get(key);
-    return typeof value === "number" && value < 1 && (rules.get(key) ?? "label") === "label" ? value : 0;
-  };
+  const shareOf = (each: SketchEdge, key = "weight"): number =>
+    each.values.get(key) === 1 ? 0 : (explicitShare(each, key) ?? 0);
   if (!forwards(edge.source)) return false;
   const isProxy = edge.source.role === "cache";
   if ((isProxy ? edge.source.outgoing : [edge]).some((each) => shareOf(each, "calls") > 0)) return true;
