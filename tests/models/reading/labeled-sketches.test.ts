@@ -9,7 +9,7 @@ const knownMisses: Readonly<Record<string, readonly string[]>> = {
   // The author's mix has 2% writes. It's one of the sketch's questions.
   "hotel-booking": ["hotel details service -> mongodb"],
   // The author means that the requests that skip Redis skip MySQL too.
-  "job-board": ["jobs api -> mysql"],
+  "job-search": ["jobs api -> mysql"],
   // The cache holds prices, and not positions. It's one of the sketch's questions.
   "stock-brokerage": ["portfolio service -> positions db"],
 };
