@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { answerSwap } from "#src/core/advice/questions/answer-swap.ts";
+import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { compareDesigns } from "#src/core/comparison/compare-designs.ts";
 import { compareGuarantees } from "#src/core/comparison/guarantees/compare-guarantees.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
@@ -242,4 +243,11 @@ test("changing a broker's type leaves a worker's speed as a guess if the guess s
   const design = shop("orders (kafka) -> worker");
   const changed = unwrap(changeComponentType(design, { id: nodeOf(design).id, kind: "pub-sub" }));
   expect(changed.nodes.get("worker")).toBe(design.nodes.get("worker"));
+});
+
+test("doesn't list redelivery as resolved if the same writes go to another type of store", () => {
+  const design = sketchFrom("users writes 500/s -> api -> sqs -> worker -> orders rds");
+  const risks = fullReportAt(solve(design).analysis, catalog, 1).risks.map(({ title }) => title);
+  expect(risks).toContainEqual(expect.stringMatching(/^A redelivered message repeats calls/));
+  expect(JSON.stringify(answer(design, "DynamoDB").lists)).not.toContain("redelivered");
 });

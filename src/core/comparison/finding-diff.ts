@@ -13,6 +13,7 @@ import { unique } from "#src/core/util/collections.ts";
 import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
+import { sameJson } from "#src/core/util/same-json.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeChanges } from "./compare-designs.ts";
 
@@ -63,7 +64,7 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     : current;
   const [added, resolved] = [
     risksNotIn(previous, current).filter((risk) => !isListedIn(before, risk)),
-    risksNotIn(remaining, previous).filter((risk) => !isListedIn(after, risk)),
+    risksNotIn(remaining, previous).filter((risk) => !isListedIn(after, risk) && !stillRepeats(risk, before, after)),
   ];
   const remainderOf = (risk: Risk) =>
     openRisks(after.report.risks).find((other) => risksMissingFrom([risk], [other]).length === 0);
@@ -89,6 +90,17 @@ export function diffFindings(before: EvaluatedState, after: EvaluatedState, cata
     masked: resolved.filter(isMasked),
     unchangedCount,
   };
+}
+
+/** These rules assume that only a SQL write is unsafe to repeat, but the same write repeats in any type of store. */
+function stillRepeats({ rule, edges }: Risk, { design: before }: EvaluatedState, { design }: EvaluatedState): boolean {
+  return (
+    ["structure.repeated-side-effect", "structure.retried-write"].includes(rule) &&
+    edges.every((id) => sameJson(before.edges.get(id)?.settings, design.edges.get(id)?.settings)) &&
+    [...design.nodes.values()].some(
+      ({ id, kind }) => before.nodes.get(id)?.kind === "relational-database" && kind !== "relational-database",
+    )
+  );
 }
 
 /** A single point of failure is new or resolved even if its rule reports a lesser risk on the other side. */
