@@ -84,6 +84,7 @@ test("a cache failure shows its impact in the table and on the canvas, and can b
   await openSection(page, "Single points of failure");
   await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveText([/Region eu-west/]);
   const blastRadius = await openOutages(page);
+  await expect(blastRadius.getByLabel("Search outages")).toBeFocused();
   await expect(blastRadius.getByRole("row", { name: /^Region eu-west/ })).toContainText("Outage", { timeout: 30_000 });
   const harmless = blastRadius.getByRole("row", { name: /Tolerated/ });
   await expect(harmless).toHaveCount(0);

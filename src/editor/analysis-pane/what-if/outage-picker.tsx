@@ -32,10 +32,12 @@ type Scope = (typeof scopes)[number]["value"];
 
 interface OutagePickerProps {
   readonly onPick: (effect: ScenarioEffect) => void;
+  readonly onClose: () => void;
 }
 
 /** Ranks the outages of components, zones, and connections by impact, to choose what fails. */
-export function OutagePicker({ onPick }: OutagePickerProps) {
+export function OutagePicker({ onPick, onClose }: OutagePickerProps) {
+  const [search, setSearch] = useState("");
   const design = useSession((state) => state.design);
   const hasJourneys = useSession((state) => (state.report?.journeys.length ?? 0) > 0);
   const failure = useSession((state) => state.whatIf.failure);
@@ -43,6 +45,13 @@ export function OutagePicker({ onPick }: OutagePickerProps) {
   if (!hasJourneys) return <PaneNote>Outages are analyzed once the design has traffic.</PaneNote>;
   return (
     <div className={tables["stack"]}>
+      <SearchField
+        label="Search outages"
+        placeholder="Search by name"
+        value={search}
+        onChange={setSearch}
+        inputProps={{ onKeyDown: ({ key }) => key === "Escape" && search === "" && onClose() }}
+      />
       <DesignZones />
       {hasZones(design) ? null : (
         <PaneNote>Zone outages aren't modeled. Choose a zone count to spread every component evenly.</PaneNote>
@@ -53,7 +62,7 @@ export function OutagePicker({ onPick }: OutagePickerProps) {
         <PaneNote>Analyzing one outage at a time.</PaneNote>
       ) : (
         <div className={classNames(tables["group"], !isCurrent && tables["stale"])}>
-          <OutageResults design={design} whatIf={whatIf} onPick={onPick} isComplete={isComplete} />
+          <OutageResults {...{ design, whatIf, search, onPick, isComplete }} />
         </div>
       )}
     </div>
@@ -90,15 +99,15 @@ function AnalysisProgress() {
   );
 }
 
-interface OutageResultsProps extends OutagePickerProps {
+interface OutageResultsProps extends Pick<OutagePickerProps, "onPick"> {
+  readonly search: string;
   readonly design: Design;
   readonly whatIf: WhatIf;
   readonly isComplete: boolean;
 }
 
-function OutageResults({ design, whatIf, onPick, isComplete }: OutageResultsProps) {
+function OutageResults({ design, whatIf, search, onPick, isComplete }: OutageResultsProps) {
   const [scope, setScope] = useState<Scope>("least");
-  const [search, setSearch] = useState("");
   const [isExpanded, setExpanded] = useState(false);
   const session = useSessionCommands();
   const shown = whatIf.consequences.filter(({ loss: outage }) =>
@@ -128,9 +137,6 @@ function OutageResults({ design, whatIf, onPick, isComplete }: OutageResultsProp
           )}
           onChange={setScope}
         />
-        {shown.length > 12 ? (
-          <SearchField label="Search outages" placeholder="Search by name" value={search} onChange={setSearch} />
-        ) : null}
         <Table
           caption="Impact of each outage"
           columns={whatIfColumns(design, whatIf)}

@@ -75,10 +75,13 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
   useEffect(() => {
     // Wait for a closing menu or dialog to restore the focus.
     const frame = requestAnimationFrame(() =>
-      setTimeout(() => document.activeElement?.closest(`.${styles["sheet"]}`) ?? focusQuestion()),
+      setTimeout(() => {
+        if (open.isPickingOutage) document.querySelector<HTMLElement>('[aria-label="Search outages"]')?.focus();
+        if (!document.activeElement?.closest(`.${styles["sheet"]}`)) focusQuestion();
+      }),
     );
     return () => cancelAnimationFrame(frame);
-  }, []);
+  }, [open.isPickingOutage]);
 
   function save(over: Scenario | undefined): void {
     const id = over?.id ?? nextId(design, "scenario");
@@ -179,6 +182,7 @@ export function WhatIfPanel({ open }: { readonly open: OpenQuestion }): ReactNod
       ) : null}
       {open.isPickingOutage ? (
         <OutagePicker
+          onClose={closePicker}
           onPick={(picked) => {
             change({ type: "failure", effects: [{ ...picked, ...definedFields({ forMs: effect?.forMs }) }] });
             closePicker();
