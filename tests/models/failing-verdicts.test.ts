@@ -111,8 +111,20 @@ it.each([
 });
 
 it("passes within SendGrid's quota, and if a gateway rejects requests on purpose", () => {
-  expect(viewsOf(sketchFrom("users writes 400/s -> sendgrid")).banner).toMatchObject({ label: "Pass" });
-  expect(viewsOf(single("api-gateway", { unauthorizedRatio: 0.8 })).banner).toMatchObject({ label: "Pass" });
+  expect(viewsOf(sketchFrom("users writes 400/s -> sendgrid")).report.verdict.passed).toBe(true);
+  expect(viewsOf(single("api-gateway", { unauthorizedRatio: 0.8 })).banner).toMatchObject({ label: "Load checked" });
+});
+
+it("shows Pass and check marks only if there's an SLO or a budget", () => {
+  const design = sketchFrom("users 1k/s -> api x8");
+  const { banner, tiles } = viewsOf(design);
+  expect(banner).toMatchObject({ label: "Load checked", text: expect.stringMatching(/^No overload at .*1,000\sreq/) });
+  expect(Object.values(tiles).map(({ status }) => status)).not.toContain("met");
+  for (const requirements of [{ monthlyBudget: 1e6 }, { availabilityTarget: 0.9 }])
+    expect(viewsOf({ ...design, requirements })).toMatchObject({
+      banner: { label: "Pass" },
+      tiles: { throughput: { status: "met" } },
+    });
 });
 
 describe("coverage", () => {

@@ -113,7 +113,7 @@ describe("retries", () => {
     const rare = at(600);
     expect(rare.risk?.severity).toBe("medium");
     expect(rare.risk?.impact).toMatch(/years/);
-    expect(rare.headline).toMatch(/^Stable/);
+    expect(rare.headline).toMatch(/^No overload/);
   });
 
   it("aren't a critical risk if the capacity is only a default, even with an availability SLO", () => {

@@ -115,6 +115,11 @@ export function isCollapseAssumed(design: Design, report: HeadlineReport): boole
   return collapse !== undefined && hasAssumedLimit(design, report, collapse.node);
 }
 
+/** Only an SLO or a budget can be passed. Without one, a healthy design gets no "Pass" label or check mark. */
+export function passingStatus({ slos }: Verdict): "met" | "info" {
+  return slos.length > 0 ? "met" : "info";
+}
+
 /**
  * Rates the verdict for display. Only "met" earns a check mark. A failure that depends only on an assumed capacity is
  * a reason to check that capacity, so it's "near".
@@ -123,7 +128,8 @@ export function verdictStatus(design: Design, report: HeadlineReport): "met" | "
   const { verdict, loadLimit, load, nodes } = report;
   if (verdict.passed) {
     if (verdict.coverage.isPartial) return "info";
-    return nodes.some(isThrottled) || (verdict.slos.length === 0 && (loadLimit?.load ?? load) < load) ? "near" : "met";
+    const status = passingStatus(verdict);
+    return nodes.some(isThrottled) || (status === "info" && (loadLimit?.load ?? load) < load) ? "near" : status;
   }
   if (verdict.unboundedLoopEdge !== undefined) return "missed";
   if (verdict.overloaded) return isOverloadAssumed(design, report) ? "near" : "missed";
@@ -277,8 +283,8 @@ function formatResult(design: Design, report: HeadlineReport, atLoad: string): s
   if (report.verdict.slos.length > 0) return `${formatVerdict(design, report)} ${atLoad}.`;
   // Don't call a design stable above a rate limit or quota. Its queues don't grow, but it rejects requests.
   const ratio = (report.loadLimit?.load ?? Number.POSITIVE_INFINITY) / report.load;
-  const state = ratio < 1 ? `${ratio > 0.995 ? "At" : "Above"} max throughput` : "Stable";
-  return `${state} ${atLoad}, with no SLOs set.`;
+  const state = ratio < 1 ? `${ratio > 0.995 ? "At" : "Above"} max throughput` : "No overload";
+  return `${state} ${atLoad}, with no SLO or budget to check.`;
 }
 
 /** Returns `formatOutcome` followed by max throughput. */

@@ -47,12 +47,12 @@ const twoJourneys = singleService(400, [
 
 describe("max throughput", () => {
   test.each([
-    [145, 1, "145 req/s | met | 45% headroom at peak"],
+    [145, 1, "145 req/s | info | 45% headroom at peak"],
     [105, 1, "105 req/s | near | 5% headroom at peak"],
     [80, 1, "80 req/s | missed | Overloaded at peak"],
-    [400, 2, "400 req/s | met | 100% headroom at 2×"],
+    [400, 2, "400 req/s | info | 100% headroom at 2×"],
     [400, 5, "400 req/s | missed | Overloaded at 5×"],
-    [2500, 1, "2,500 req/s | met | 25× the peak load"],
+    [2500, 1, "2,500 req/s | info | 25× the peak load"],
   ])("is the capacity of %d req/s, compared with %d× of a 100 req/s peak", (capacity, load, expected) => {
     expect(tileOf("throughput", withRate(capacity, 100), load)).toBe(expected);
   });
@@ -278,10 +278,10 @@ describe("significant digits", () => {
   const journeys = [{ ratePerSecond: 5400 }];
 
   test("max throughput has three if the capacity is set, and two if it has a range or is a default", () => {
-    expect(tileOf("throughput", singleService(7872, journeys))).toBe("7,870 req/s | met | 45% headroom at peak");
+    expect(tileOf("throughput", singleService(7872, journeys))).toBe("7,870 req/s | info | 45% headroom at peak");
     const ranges = { capacityPerSecond: [6000, 9000] };
     expect(tileOf("throughput", singleService(7872, journeys, { ranges }))).toBe(
-      "7,800 req/s | met | 45% headroom at peak",
+      "7,800 req/s | info | 45% headroom at peak",
     );
     expect(analyzeFile(singleService(7872, journeys, { settings: {} })).report.limitDigits).toBe(2);
   });

@@ -28,6 +28,7 @@ import {
   formatSlo,
   formatSloValues,
   isOverloadAssumed,
+  passingStatus,
   sortWorstFirst,
 } from "./format-verdict.ts";
 import {
@@ -75,9 +76,9 @@ export function headlineTiles(design: Design, report: HeadlineReport, selectedJo
   // A check mark would vouch for a number that leaves out failed requests or idle components.
   const isIncomplete = coverage.isPartial || failing !== undefined || overloaded;
   const qualify = (tile: MetricTile): MetricTile =>
-    isIncomplete && tile.status === "met" ? { ...tile, status: "info" } : tile;
+    tile.status === "met" ? { ...tile, status: isIncomplete ? "info" : passingStatus(report.verdict) } : tile;
   return {
-    throughput,
+    throughput: qualify(throughput),
     latency: qualify(withAccuracy(latencyTile(design, report, slowest, overloadStatus), slowest)),
     availability: qualify(availabilityTile(design, report, leastAvailable, overloadStatus)),
     cost: qualify(cost),

@@ -163,7 +163,7 @@ export function formatOutlook(slo: SloResult, likely: LikelyRanges | null): stri
 export function describeLoadInRange(report: HeadlineReport, likely: LikelyRanges | null): string {
   const [range, rate] = [likely?.maxPerSecond, peakRateOf(report) * report.load];
   return range && !isExact("maxPerSecond", range) && range[0] < rate && rate <= (maxThroughputOf(report) ?? 0)
-    ? "The current load is inside the likely range of max throughput, so the design may not handle it."
+    ? "The verdict uses the estimated max throughput. The current load is inside its likely range, so the design may not handle it."
     : "";
 }
 
@@ -199,7 +199,7 @@ export function withLikelyRanges(
 
   const throughput = withRange(tiles.throughput, "maxPerSecond", likely.maxPerSecond, maxThroughputOf(report));
   const warning = describeLoadInRange(report, likely);
-  const status = throughput.status === "met" ? "near" : throughput.status;
+  const status = throughput.status === "missed" ? "missed" : "near";
   return {
     throughput: warning ? { ...throughput, status, description: `${warning} ${throughput.description}` } : throughput,
     latency: withOutlook(

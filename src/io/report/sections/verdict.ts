@@ -118,11 +118,12 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report">)
   if (formatTraffic(report) === "" || report.isUnsolved === true)
     return { type: "verdict", tone: "info", label: "No verdict", text: verdictOf(context), detail: "" };
   const tone = verdictStatus(design, report);
+  const info = report.verdict.passed && !report.verdict.coverage.isPartial ? "Load checked" : "No verdict";
   const omitted = report.omitted === undefined ? "" : formatOmissions(design, report.omitted);
   return {
     type: "verdict",
     tone,
-    label: { met: "Pass", near: "At risk", missed: "Fail", info: "No verdict" }[tone],
+    label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
     text: formatOutcome(design, report, formatLoad(report)),
     detail: [describeGuessedRoutes(design, report), describeFirstLimit(context), omitted].filter(Boolean).join(" "),
     ...singlePointWarning(context),
