@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { longestAnswerMs } from "#src/core/component-api/gateway-timeout.ts";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
@@ -89,6 +90,7 @@ export const settings = v.intersect([
       ...managedField,
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export type ApiGatewaySettings = v.InferOutput<typeof settings>;

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { noCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -37,6 +38,7 @@ const settings = v.intersect([
   }),
   v.object({ policy: routingPolicy("hash"), virtualNodes, ...healthCheckSettings(kubernetesProbes) }),
   hashedKeysSettings("the nodes"),
+  minInstancesSetting,
 ]);
 
 export default defineKind({

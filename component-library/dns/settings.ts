@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { healthCheckSettings } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
 import { virtualNodes } from "#src/core/component-api/virtual-nodes.ts";
@@ -107,6 +108,7 @@ export const settings = v.intersect([
     }),
   }),
   resolverSettings,
+  minInstancesSetting,
 ]);
 
 export type DnsSettings = v.InferOutput<typeof settings>;

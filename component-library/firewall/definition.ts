@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { capacityOf, machineOrManagedCost, requestsOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -45,6 +46,7 @@ const settings = v.intersect([
     }),
     ...healthCheckSettings(kubernetesProbes),
   }),
+  minInstancesSetting,
 ]);
 
 export default defineKind({

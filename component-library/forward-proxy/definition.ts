@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
@@ -42,6 +43,7 @@ const settings = v.intersect([
       ),
     },
   }),
+  minInstancesSetting,
 ]);
 
 export default defineKind({

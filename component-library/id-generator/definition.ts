@@ -1,3 +1,5 @@
+import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -7,24 +9,27 @@ import { servingOf } from "#src/core/component-api/serving-settings.ts";
 import { parallelReliability, serveThenCall } from "#src/core/component-api/visit-programs.ts";
 import { defined, estimate, published } from "#src/core/design/setting-builders.ts";
 
-const settings = machineSettings(1, {
-  concurrency: 1,
-  capacityPerSecond: 1000000,
-  latencyMs: 0.1,
-  mtbfHours: 4380,
-  mttrMinutes: 5,
-  sources: {
-    capacity: published(
-      "Snowflake's bit layout allows 4,096 IDs per millisecond per worker. The default assumes 1,000,000 IDs/s.",
-      "vendor",
-      "2010",
-    ),
-    latency: estimate("0.1 ms to increment a counter and shift bits."),
-    failure: estimate(
-      "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
-    ),
-  },
-});
+const settings = v.intersect([
+  machineSettings(1, {
+    concurrency: 1,
+    capacityPerSecond: 1000000,
+    latencyMs: 0.1,
+    mtbfHours: 4380,
+    mttrMinutes: 5,
+    sources: {
+      capacity: published(
+        "Snowflake's bit layout allows 4,096 IDs per millisecond per worker. The default assumes 1,000,000 IDs/s.",
+        "vendor",
+        "2010",
+      ),
+      latency: estimate("0.1 ms to increment a counter and shift bits."),
+      failure: estimate(
+        "Each instance crashes twice a year (MTBF 4,380 h), and an orchestrator replaces it in 5 minutes.",
+      ),
+    },
+  }),
+  minInstancesSetting,
+]);
 
 export default defineKind({
   id: "id-generator",

@@ -41,7 +41,7 @@ export const singleBalancerRule: FailureRule<LoadBalancerSettings> = {
       detection: `Traffic at ${name} drops below ${formatRateOf(lost / 2)} while clients are still sending.`,
       response: "Point the service's DNS record to another load balancer.",
       prevention: "Add a second instance with a shared IP address, or use DNS failover.",
-      fix: { title: `Run two instances of ${name}`, edit: { nodeSettings: { [node.id]: { instances: 2 } } } },
+      ...setInstancesFix(node, 2),
     };
   },
 };

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { longestAnswerMs } from "#src/core/component-api/gateway-timeout.ts";
 import { healthCheckSettings } from "#src/core/component-api/health-checks.ts";
 import { machineOrServiceSettings } from "#src/core/component-api/machine-settings.ts";
@@ -115,6 +116,7 @@ export const settings = v.intersect([
       ),
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export type LoadBalancerSettings = v.InferOutput<typeof settings>;

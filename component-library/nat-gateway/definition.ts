@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { hoursOf, trafficOf } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -53,6 +54,7 @@ const settings = v.intersect([
       group: "Ports",
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export type NatGatewaySettings = v.InferOutput<typeof settings>;

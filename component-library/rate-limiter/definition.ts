@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatRateLimit, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -63,6 +64,7 @@ const settings = v.intersect([
     windowMs: rateLimitSettings.entries.windowMs,
     ...healthCheckSettings(kubernetesProbes),
   }),
+  minInstancesSetting,
 ]);
 
 export type RateLimiterSettings = v.InferOutput<typeof settings>;

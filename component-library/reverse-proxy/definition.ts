@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { contentOf, contentSettings, hitRatioOf } from "#src/core/component-api/cached-content.ts";
 import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
@@ -67,6 +68,7 @@ export const settings = v.intersect([
     ...upstreamSettings,
     ...healthCheckSettings({ healthCheckIntervalMs: 0, failedChecks: 1, passedChecks: 1, source: byDefinition }),
   }),
+  minInstancesSetting,
 ]);
 
 export default defineKind({

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { estimate, quantity } from "#src/core/design/setting-builders.ts";
 
@@ -27,6 +28,7 @@ export const settings = v.intersect([
       group: "Saga",
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export type SagaOrchestratorSettings = v.InferOutput<typeof settings>;

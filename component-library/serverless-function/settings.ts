@@ -1,5 +1,6 @@
 import * as v from "valibot";
 import { authorizesRequests } from "#src/core/component-api/authorizer.ts";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { managedField, managedServiceSetting, unitSetting } from "#src/core/component-api/managed-service.ts";
 import { servingSettings } from "#src/core/component-api/serving-settings.ts";
 import {
@@ -238,7 +239,7 @@ const serviceSettings = v.object({
 
 /** If `coldRatio` isn't set, it's computed from `requestsPerSecond`, or else uses the default. */
 export const settings = v.pipe(
-  v.intersect([serving, coldStarts, limitSettings, memorySettings, serviceSettings]),
+  v.intersect([serving, coldStarts, limitSettings, memorySettings, serviceSettings, minInstancesSetting]),
   v.transform((input) => ({
     ...input,
     requestsPerCopyPerSecond:

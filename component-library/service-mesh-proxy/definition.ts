@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { formatUnits, joinClauses } from "#src/core/component-api/captions.ts";
 import { machineCost } from "#src/core/component-api/cost.ts";
 import { defineKind } from "#src/core/component-api/define-kind.ts";
@@ -61,6 +62,7 @@ const settings = v.intersect([
       ),
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export default defineKind({

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { hashedKeysSettings } from "#src/core/component-api/hashed-keys.ts";
 import { healthCheckSettings, kubernetesProbes } from "#src/core/component-api/health-checks.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
@@ -88,6 +89,7 @@ export const settings = v.intersect([
     }),
   }),
   hashedKeysSettings("the shards"),
+  minInstancesSetting,
 ]);
 
 export type ShardRouterSettings = v.InferOutput<typeof settings>;

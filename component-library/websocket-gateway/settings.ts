@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { minInstancesSetting } from "#src/core/component-api/autoscaling.ts";
 import { machineSettings } from "#src/core/component-api/machine-settings.ts";
 import { byDefinition, estimate, optionalQuantity, published, quantity } from "#src/core/design/setting-builders.ts";
 
@@ -73,6 +74,7 @@ export const settings = v.intersect([
       advanced: true,
     }),
   }),
+  minInstancesSetting,
 ]);
 
 export type WebsocketGatewaySettings = v.InferOutput<typeof settings>;

@@ -83,7 +83,7 @@ test("raises an autoscaling maximum and starts the instances early", () => {
   });
   expect(titlesOf(verified(design, spike(8)))).toEqual([
     "Raise the autoscaling maximum of API from 4 to 16",
-    "Scale API from 2 to 16 instances ahead of time",
+    "Scale API from 2 to at least 16 instances ahead of time",
   ]);
 });
 

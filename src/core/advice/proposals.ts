@@ -1,6 +1,9 @@
+import { catalog } from "#library/catalog.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
+import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
-import type { Design } from "#src/core/design/document.ts";
+import type { Design, Settings } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { sortByCostEffectiveness } from "#src/core/metrics/availability-text.ts";
@@ -80,7 +83,8 @@ function instanceChanges(report: AnalysisReport, plan: InstancePlan | null): rea
       fix,
       nodes: [node = ""],
     } of openRisks(report.risks).filter(isOverload)) {
-      const [from, to] = [itemById(report.nodes, node)?.instances ?? 1, fix?.edit.nodeSettings?.[node]?.["instances"]];
+      const from = itemById(report.nodes, node)?.instances ?? 1;
+      const { minInstances, instances: to = minInstances } = fix?.edit.nodeSettings?.[node] ?? {};
       const hasUnits = itemById(report.nodes, node)?.resources?.[0]?.quotaType !== undefined;
       if (typeof to === "number" && !hasUnits) counts.set(node, { node, from, to });
     }
@@ -97,20 +101,27 @@ function scaleOutProposal(
   changes: readonly InstanceChange[],
 ): readonly Proposal[] {
   if (changes.length === 0) return [];
-  const counts = changes.map(
-    ({ node, to }, index) => `${formatCount(to)} ${index === 0 ? "instances " : ""}of ${nodeName(design, node)}`,
-  );
+  const nodeSettings = Object.fromEntries(changes.map(({ node, to }) => [node, settingsForCount(design, node, to)]));
+  const counts = Object.entries(nodeSettings).map(([node, settings], index) => {
+    const count = formatInstanceSettings(settings);
+    return `${index === 0 ? count : count.replace(" instances", "")} of ${nodeName(design, node)}`;
+  });
   const added = changes.reduce((sum, { from, to }) => sum + to - from, 0);
   const names = changes.map(({ node }) => nodeName(design, node));
   const title =
     changes.length <= 3
       ? `Run ${formatNameList(counts)}`
       : `Add ${formatCount(added)} instances to ${formatNameList(names, 2)}`;
-  const nodeSettings = Object.fromEntries(changes.map(({ node, to }) => [node, { instances: to }]));
   const risks = openRisks(report.risks).filter(
     (risk) => isOverload(risk) && Object.hasOwn(nodeSettings, risk.nodes[0] ?? ""),
   );
   return [{ title, topic: topicOf({ nodeSettings }, "utilization"), edits: [{ nodeSettings }], risks }];
+}
+
+function settingsForCount(design: Design, id: string, count: number): Settings {
+  const node = design.nodes.get(id);
+  const kind = catalog.get(node?.kind ?? "");
+  return node && kind ? instanceCountSettings(node, kind, count) : { instances: count };
 }
 
 /** A placeholder for the component names in a title. No rule's text contains it. */
@@ -149,7 +160,9 @@ function fixProposals(design: Design, risks: readonly Risk[]): readonly Proposal
 }
 
 function topicOf({ nodeSettings, edgeSettings, newNodes = [] }: DesignEdit, goal = ""): string {
-  const settings = Object.values({ ...nodeSettings, ...edgeSettings }).flatMap((values) => Object.keys(values));
+  const settings = Object.values({ ...nodeSettings, ...edgeSettings }).flatMap((values) =>
+    Object.keys(values).map((key) => (key === "minInstances" ? "instances" : key)),
+  );
   return [goal, ...new Set([...settings, ...newNodes.map(({ kind }) => kind)].sort())].join(" ");
 }
 
@@ -178,11 +191,12 @@ function redundancyProposals(design: Design, { outages }: AnalysisReport): reado
     .filter(({ downtimeSavedMinutesPerYear }) => downtimeSavedMinutesPerYear >= minMinutes)
     .map(({ node, setting, count }) => {
       const name = nodeName(design, node);
+      const settings = setting === "standbys" ? { standbys: count } : settingsForCount(design, node, count);
       const title =
         setting === "standbys"
           ? `Add ${count === 1 ? "a" : "another"} standby to ${name}`
-          : `Run ${formatCount(count)} instances of ${name}`;
-      const edit = { nodeSettings: { [node]: { [setting]: count } } };
+          : `Run ${formatInstanceSettings(settings)} of ${name}`;
+      const edit = { nodeSettings: { [node]: settings } };
       return { title, topic: topicOf(edit, "downtime"), edits: [edit], risks: [] };
     });
 }

@@ -78,7 +78,7 @@ export function machineCount(node: DesignNode, kind: ComponentKind, instances: n
   if (kind.isContainer || !startsWithCount.test(kind.caption(node.settings))) return 1;
   const settings = kind.resolve(machineSettingsOf(node));
   const count = (name: string): number | null => (typeof settings[name] === "number" ? settings[name] : null);
-  const active = count("members") ?? count("minInstances") ?? count("instances") ?? 1;
+  const active = count("members") ?? kind.serving(node.settings)?.autoscaling?.minInstances ?? count("instances") ?? 1;
   return (count("shards") ?? 1) * (active + (count("replicasPerShard") ?? 0) + (count("standbys") ?? 0));
 }
 

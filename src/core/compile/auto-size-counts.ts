@@ -34,7 +34,7 @@ interface SizingTarget {
 }
 
 /**
- * Returns the fewest instances that meet the sizing policy at peak load.
+ * Returns the fewest instances that meet the sizing policy at peak load, and each node's minimum.
  * It ignores upstream bottlenecks, so that an overloaded caller doesn't hide downstream demand.
  */
 export function autoSizeCounts(
@@ -135,7 +135,11 @@ function utilizationOf(station: Station, busy: number): number {
   return (busy * busiestOverMean(station)) / sustainedServers(station);
 }
 
-function computeInstanceCount(target: SizingTarget, { model }: PreparedModel, busy: readonly number[]): number {
+function computeInstanceCount(target: SizingTarget, prepared: PreparedModel, busy: readonly number[]): number {
+  return Math.max(Number(target.node.settings["minInstances"] ?? 1), countForLoad(target, prepared, busy));
+}
+
+function countForLoad(target: SizingTarget, { model }: PreparedModel, busy: readonly number[]): number {
   const { node, station, pools, limitLoad, maxInstances, fleet, stationWith } = target;
   const load = Math.max(
     utilizationOf(stationWith(1), busy[station] ?? 0),

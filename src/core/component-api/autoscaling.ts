@@ -12,6 +12,21 @@ interface ScalingSettings {
   readonly startUpMs: number;
 }
 
+/** For types whose count can be auto-sized. */
+export const minInstancesSetting = v.object({
+  minInstances: optionalQuantity({
+    title: "Min instances",
+    unit: "count",
+    minimum: 1,
+    maximum: 100_000,
+    integer: true,
+    help: "Lower bound for an auto-sized count, or for autoscaling, where it defaults to the instance count. A fixed count ignores it.",
+    source: byDefinition,
+    group,
+    advanced: true,
+  }),
+});
+
 /** Autoscaling is off unless `maxInstances` is set. */
 export const autoscalingSettings = v.pipe(
   v.object({
@@ -26,17 +41,7 @@ export const autoscalingSettings = v.pipe(
       group,
       advanced: true,
     }),
-    minInstances: optionalQuantity({
-      title: "Min instances",
-      unit: "count",
-      minimum: 1,
-      maximum: 100_000,
-      integer: true,
-      help: "Lower bound for autoscaling. Defaults to the instance count.",
-      source: byDefinition,
-      group,
-      advanced: true,
-    }),
+    ...minInstancesSetting.entries,
     targetUtilization: quantity({
       title: "Target utilization",
       unit: "ratio",

@@ -1,9 +1,11 @@
 import { Maximize2, Minimize2 } from "lucide-react";
 import type { JSX } from "react";
-import { catalog } from "#library/catalog.ts";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
 import { zoneCountOf } from "#src/core/compile/resolve/zone-placement.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
 import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/shard-diagram.ts";
@@ -105,6 +107,10 @@ function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Eleme
     Math.ceil(useSession(({ report }) => report?.nodes.find(({ id }) => id === node.id)?.[field] ?? 0) / shards);
   const atTarget = useCount("instancesNeeded");
   const needed = useCount("instancesRecommended");
+  const scale = (): void => {
+    const edit = { nodeSettings: { [node.id]: instanceCountSettings(node, kind, needed) } };
+    session.runOrNotify(`Scale ${node.name ?? node.id}`, applyEdit, { edit, kinds: kindDirectory });
+  };
   const { instances: _, ...otherValues } = form.values;
   const layout = names.length > 1 ? "stacked" : undefined;
   const isDatabase = names.includes("shards");
@@ -141,8 +147,9 @@ function Counts({ design, node, kind, form, names }: NodeInputsProps): JSX.Eleme
       {instances !== null && names.includes("instances") && !isDatabase && needed > instances.count && !isReadOnly ? (
         <p className={styles["remark"]}>
           {atTarget > instances.count ? "Above the utilization target." : "Overloaded if one instance fails."}
-          <button type="button" className={styles["link"]} onClick={() => instances.set(needed)}>
-            Scale to {formatCount(needed)}
+          <button type="button" className={styles["link"]} onClick={scale}>
+            Scale to {instances.isAuto ? "at least " : ""}
+            {formatCount(needed)}
           </button>
         </p>
       ) : null}

@@ -8,6 +8,7 @@ import { capitalize, inSentence } from "#src/core/util/format.ts";
 /** Counts that users change one at a time. */
 export const countSettings: readonly string[] = [
   "instances",
+  "minInstances",
   "members",
   "standbys",
   "replicasPerShard",
@@ -59,7 +60,10 @@ const ownSettingsByKind: Readonly<Record<string, readonly string[]>> = {
 /** Returns the few settings that the inspector shows without a search, in order. */
 export function mainSettingsOf(kind: ComponentKind, settings: Settings | undefined): readonly string[] {
   const has = (name: string): boolean => kind.form.some((field) => field.name === name);
-  const names = unique(["productId", ...candidatesOf(kind, settings), "storedBytes"]).filter(has);
+  const hasMinimum = settings?.["minInstances"] != null && settings["maxInstances"] == null;
+  const names = unique(["productId", ...candidatesOf(kind, settings), "storedBytes"])
+    .flatMap((name) => (name === "instances" && hasMinimum ? [name, "minInstances"] : name))
+    .filter(has);
   return names.length > 0 ? names : kind.form.slice(0, 2).map(({ name }) => name);
 }
 

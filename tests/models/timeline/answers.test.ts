@@ -84,7 +84,7 @@ test("a spike that ends before scaling shows the load on the running instances, 
   expect(reason).toBe("because api can't scale fast enough.");
   expect(marks).toMatchObject([{ role: "cause", label: "200% util" }]);
   // 300 req/s need 300 / (25 × 0.7) instances.
-  expect(fixes).toMatchObject([{ title: "Scale api from 6 to 18 instances ahead of time" }]);
+  expect(fixes).toMatchObject([{ title: "Scale api from 6 to at least 18 instances ahead of time" }]);
 });
 
 test("the p99 includes a backlog that drains before the end", () => {

@@ -1,4 +1,5 @@
 import { type Fleet, fleetsOf } from "#src/core/compile/fleet.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import type { ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { maxShards } from "#src/core/component-api/sharding.ts";
@@ -208,7 +209,7 @@ function describeScaling(
 ): CandidateFix {
   const changes = fix.edit.nodeSettings ?? {};
   const shards = Object.values(changes)[0]?.["shards"];
-  const instances = changes[row.id]?.["instances"];
+  const { minInstances, instances = minInstances } = changes[row.id] ?? {};
   const { kind, rawSettings, serving } = node;
   const candidate = { ...fix, node: ownerId(row.id) };
   if (typeof shards === "number")
@@ -241,7 +242,7 @@ function describeScaling(
   ].filter(Boolean);
   return {
     ...candidate,
-    title: `Scale ${name} from ${count(Number(before.settings["instances"]))} to ${count(instances)} instances${perShard}`,
+    title: `Scale ${name} from ${count(Number(before.settings["instances"]))} to ${minInstances ? "at least " : ""}${count(instances)} instances${perShard}`,
     ...(caveat.length > 0 && { caveat: caveat.join(" ") }),
   };
 }
@@ -260,14 +261,12 @@ export function scaleAheadFix({ impact, normal, fleets }: TimedResult): Candidat
     .filter(({ from, to }) => to > from);
   const [first] = late;
   if (first === undefined) return null;
-  const settings = late.map(({ node, to }): [string, Settings] => {
-    const policy = normal.compiled.resolved.nodeById.get(node)?.serving?.autoscaling;
-    // The maximum keeps the edit valid if it's applied before the fix that raises the maximum.
-    return [node, policy ? { minInstances: to, maxInstances: Math.max(to, policy.maxInstances) } : { instances: to }];
-  });
+  const settings = normal.compiled.resolved.nodes.flatMap(({ node, kind }) =>
+    late.filter((each) => each.node === node.id).map(({ to }) => [node.id, instanceCountSettings(node, kind, to)]),
+  );
   const counts = late
     .toSorted((a, b) => b.to - b.from - (a.to - a.from))
-    .map(({ node, from, to }) => `${nodeName(normal.design, node)} from ${count(from)} to ${count(to)}`);
+    .map(({ node, from, to }) => `${nodeName(normal.design, node)} from ${count(from)} to at least ${count(to)}`);
   const edit = { nodeSettings: Object.fromEntries(settings) };
   return late.length === 1
     ? { node: first.node, title: `Scale ${counts[0]} instances ahead of time`, edit, isAhead: true }

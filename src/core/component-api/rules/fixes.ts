@@ -2,6 +2,7 @@ import type { Settings } from "#src/core/design/document.ts";
 import type { Fix } from "#src/core/results/finding.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
+import { formatUnits } from "../captions.ts";
 import type { Finding } from "./failure-rule.ts";
 import type { CallFacts, NodeFacts } from "./rule-facts.ts";
 
@@ -33,18 +34,23 @@ function withEnoughPartitions(fix: Fix, { callers }: NodeFacts, instances: numbe
 }
 
 /** @param instances The total instance count. */
-export function setInstancesFix({ id, name, kind, settings, isScalable }: NodeFacts, instances: number): OptionalFix {
+export function setInstancesFix(node: NodeFacts, instances: number): OptionalFix {
+  const { id, name, kind, settings, isScalable } = node;
   if (!isScalable) return noFix;
+  const changes = node.settingsForCount(instances);
   // The instances of a service that's billed by usage are only the model's unit of capacity.
   const title =
     kind === "serverless-function"
       ? `Raise the concurrency limit of ${name} to ${formatCount(instances * Number(settings["concurrency"]))}`
       : settings["billing"] === "requests"
         ? `Raise the capacity of ${name} to ${formatRateOf(instances * Number(settings["capacityPerSecond"]))}`
-        : instances === 1
-          ? `Run one instance of ${name}`
-          : `Run ${formatCount(instances)} instances of ${name}`;
-  return { fix: { title, edit: { nodeSettings: { [id]: { instances } } } } };
+        : `Run ${formatInstanceSettings(changes)} of ${name}`;
+  return { fix: { title, edit: { nodeSettings: { [id]: changes } } } };
+}
+
+/** Formats the count that a fix sets: "3 instances", or "at least 3 instances" for a minimum. */
+export function formatInstanceSettings({ instances, minInstances }: Settings): string {
+  return `${minInstances ? "at least " : ""}${formatUnits(Number(minInstances ?? instances), "instance")}`;
 }
 
 /** Returns a fix that adds a second instance, replica, or standby to a node without redundancy. */

@@ -1,4 +1,4 @@
-import type { DesignEdge, DesignNode, Journey, Requirements } from "#src/core/design/document.ts";
+import type { DesignEdge, DesignNode, Journey, Requirements, Settings } from "#src/core/design/document.ts";
 import type { EdgeSettingsWithDefaults } from "#src/core/design/edge-settings.ts";
 import type { EdgeReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { Consistency, ReadReport, ReplicaReport } from "#src/core/results/data-report.ts";
@@ -49,6 +49,8 @@ export interface NodeFacts {
   /** Settings with defaults applied. */
   readonly settings: Readonly<Record<string, unknown>>;
   isSet(setting: string): boolean;
+  /** Returns the settings that give the node at least this many instances, and leave an auto count automatic. */
+  settingsForCount(count: number): Settings;
   /** Whether a fix can raise the instance count. */
   readonly isScalable: boolean;
   /** Whether a second instance would also have to be up, as with striped disks, instead of being a spare. */

@@ -1,6 +1,7 @@
 import { succeed } from "#src/core/util/result.ts";
 import type { DesignEdit } from "../design-edit.ts";
 import type { Command, Design, Settings } from "../document.ts";
+import { autoSizeRule } from "../guesses.ts";
 import type { KindDirectory } from "../kind-directory.ts";
 import { mapListedCalls } from "../route.ts";
 import { scalePercentilesToTiming } from "../service-percentiles.ts";
@@ -27,8 +28,13 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
     ...Object.entries(edit.nodeSettings ?? {}).map(([id, settings]) => (changed: Design) => {
       // Apply a node's settings together, because one value may be valid only in combination with another.
       const node = changed.nodes.get(id);
-      const mergedSettings = scalePercentilesToTiming({ ...node?.settings, ...settings }, (values, name) =>
-        kinds.numberOf(node?.kind ?? "", values, name),
+      // A sized copy of a design isn't sized again, so a higher minimum must raise its count here.
+      const { minInstances: instances = 0 } = settings;
+      const isRaised =
+        node?.guessed?.["instances"] === autoSizeRule && Number(instances) > Number(node.settings?.["instances"]);
+      const mergedSettings = scalePercentilesToTiming(
+        { ...node?.settings, ...settings, ...(isRaised && { instances }) },
+        (values, name) => kinds.numberOf(node?.kind ?? "", values, name),
       );
       return setSettings(changed, { id, settings: mergedSettings, kinds });
     }),

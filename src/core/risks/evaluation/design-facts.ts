@@ -1,4 +1,5 @@
 import { type PreparedAnalysis, solutionAt } from "#src/core/compile/analyze.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { edgesForJourney, followsRoutes } from "#src/core/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { callerWaits } from "#src/core/compile/resolve/caller-waits.ts";
@@ -11,6 +12,7 @@ import type {
   NodeFacts,
   VisitFacts,
 } from "#src/core/component-api/rules/rule-facts.ts";
+import type { Settings } from "#src/core/design/document.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import type { AnalysisReport, EdgeReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import {
@@ -109,6 +111,10 @@ class LazyNodeFacts implements NodeFacts {
 
   isSet(setting: string): boolean {
     return hasOwnSetting(this.definition, setting);
+  }
+
+  settingsForCount(count: number): Settings {
+    return instanceCountSettings(this.definition, this.node.kind, count);
   }
 
   get isScalable(): boolean {

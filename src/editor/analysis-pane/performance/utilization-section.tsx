@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from "react";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { replicatedShards } from "#src/core/compile/resolve/replica-topology.ts";
-import { setSetting } from "#src/core/design/commands/setting-commands.ts";
+import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
@@ -144,7 +146,7 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   const kind = catalog.get(node?.kind ?? "");
   const serving = kind?.serving(node?.settings ?? {});
   const instances = row.autoSized ? row.instances : (serving?.instances ?? null);
-  if (instances === null || !kind?.form.some((field) => field.name === "instances")) {
+  if (node === undefined || instances === null || !kind?.form.some((field) => field.name === "instances")) {
     return kind?.title ?? "Read replicas";
   }
   const name = nodeName(design, row.id);
@@ -159,13 +161,14 @@ function InstanceCount({ design, row }: { readonly design: Design; readonly row:
   const perShard = shards > 1 ? " per shard" : "";
   const needed = Math.ceil((row.instancesRecommended ?? 0) / shards);
   if (needed <= instances || isReadOnly) return `${formatInstances(instances)}${row.autoSized ? ", auto" : perShard}`;
-  const label = `Scale ${name} to ${needed} instances${perShard}`;
+  const settings = instanceCountSettings(node, kind, needed);
+  const label = `Scale ${name} to ${formatInstanceSettings(settings)}${perShard}`;
   return (
     <PaneLink
       aria-label={label}
       onClick={(event) => {
         event.stopPropagation();
-        session.runOrNotify(label, setSetting, { id: row.id, key: "instances", value: needed, kinds: kindDirectory });
+        session.runOrNotify(label, applyEdit, { edit: { nodeSettings: { [row.id]: settings } }, kinds: kindDirectory });
       }}
     >
       Scale {formatCount(instances)} → {formatCount(needed)}
