@@ -6,6 +6,8 @@ export interface Analysis {
   readonly format: "plimsoll-analysis";
   readonly version: 1;
   readonly load: number;
+  /** With `scale`, the load that auto-sized counts are for. Absent if it's peak load. */
+  readonly sizingLoad?: number;
   readonly verdict: Verdict;
   /**
    * The lowest load at which a component saturates, a latency SLO is missed, or a retry storm starts. Null if there is
@@ -31,6 +33,16 @@ export interface Analysis {
   readonly maxLoadWithinTargets: number | null;
   /** Component IDs, in the order that they saturate as load increases. */
   readonly breaksFirst: readonly string[];
+  /**
+   * The limits above are those of the current counts. These apply if auto-sized counts follow the load. Absent with a
+   * scenario, or if nothing is auto-sized.
+   */
+  readonly withScaling?: Pick<Analysis, "loadLimit" | "maxLoad"> & {
+    /** The highest load that was checked. If nothing limits the design up to it, `loadLimit` is null. */
+    readonly upToLoad: number;
+    /** The components that more instances don't help, in the order that they saturate. */
+    readonly breakingLoads: readonly { readonly node: string; readonly load: number }[];
+  };
   /** Time with any impact, however few requests fail. For the fraction of requests that succeed, see `journeys`. */
   readonly outages: { readonly availability: number; readonly downtimeMinutesPerYear: number };
   /** In US dollars. Null if no component has a price. */

@@ -1,23 +1,25 @@
 import { catalog } from "#library/catalog.ts";
 import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
 import { type ReportOptions, reportAt } from "#src/core/compile/analyze.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { unwrapOrThrow } from "./design-error.ts";
 import { prepareWithScenario } from "./prepare.ts";
-import type { Circumstances } from "./types.ts";
+import type { AnalyzeOptions } from "./types.ts";
 
 /** Returns the analytic report and the prepared model, which follow-up analyses reuse. Show `refinedReport` of it. */
-export function solvedStateOf(design: Design, circumstances: Circumstances, options: ReportOptions = {}): SolvedState {
+export function solvedStateOf(design: Design, circumstances: AnalyzeOptions, options: ReportOptions = {}): SolvedState {
   const state = solveWithoutRisks(design, circumstances, options);
   return { ...state, report: withCheckedRisks(state.analysis, catalog, state.report) };
 }
 
 export function solveWithoutRisks(
-  design: Design,
-  { load = 1, scenario }: Circumstances,
+  drawn: Design,
+  { load = 1, scenario, scale }: AnalyzeOptions,
   options: ReportOptions = {},
 ): SolvedState {
+  const design = scale === true ? sizedFor(drawn, load) : drawn;
   const analysis = unwrapOrThrow(prepareWithScenario(design, scenario));
   const whatIfEffects = design.scenarios.get(scenario ?? "")?.effects ?? [];
   return { design, catalog, whatIfEffects, analysis, report: reportAt(analysis, load, options) };

@@ -16,7 +16,7 @@ export type * from "./what-if-types.ts";
  */
 export declare function readDesign(content: string | Uint8Array, options?: ImportOptions): Design;
 /** Analyzes a design. Returns the same result as `analyze --json`. */
-export declare function analyze(design: Design, options?: Circumstances): Analysis;
+export declare function analyze(design: Design, options?: AnalyzeOptions): Analysis;
 /** Returns an edited copy. `notes` lists new components and assumptions. Throws if any of the edit doesn't apply. */
 export declare function edit(design: Design, options: EditOptions): { design: Design; notes: readonly string[] };
 /** Compares two designs, like the `compare` command. */
@@ -99,6 +99,11 @@ export interface Circumstances {
   readonly load?: number;
   /** ID of a scenario in the design. */
   readonly scenario?: string;
+}
+
+export interface AnalyzeOptions extends Circumstances {
+  /** Whether auto-sized counts follow `load`. By default, they stay as they are at peak load. */
+  readonly scale?: boolean;
 }
 
 /** Set one question at a time, except that `spike`, `down`, and `slow` combine. Names work as well as IDs. */

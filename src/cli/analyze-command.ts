@@ -19,6 +19,7 @@ import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-m
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import {
+  describeLimitWithoutScaling,
   describePartialCoverage,
   formatHeadline,
   formatJourneyAvailability,
@@ -49,6 +50,7 @@ import { formatUncertaintyLines } from "./uncertainty-lines.ts";
 
 export interface AnalyzeOptions extends ImportFlags {
   readonly load: number;
+  readonly scale?: boolean;
   readonly scenario?: string;
   readonly check?: boolean;
   readonly strict?: boolean;
@@ -140,6 +142,10 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
     `${design.name} at ${formatMultiple(report.load)} peak load`,
   ];
   if (unsolved === null) lines.push(formatHeadline(design, report, "at this load"));
+  const withoutScaling = describeLimitWithoutScaling(design, report);
+  if (withoutScaling !== "") lines.push(withoutScaling);
+  if (report.withScaling !== undefined && report.load !== (design.sizingLoad ?? 1))
+    lines.push("Auto-sized counts are those for peak load. Add --scale to size them for this load.");
   const guessedRoutes = describeGuessedRoutes(design, report);
   if (guessedRoutes !== "") lines.push(guessedRoutes);
   const missed = missedSlos(report.verdict);

@@ -30,6 +30,7 @@ export function createProgram(): Command {
     .description("analyze a design with the analytic model")
     .argument("<files...>", `design files (.plimsoll.json), ${importedInput}`)
     .addOption(loadOption())
+    .option("--scale", "let auto-sized instance counts follow --load, as the editor's slider does")
     .option("--scenario <id>", "ID of a scenario in the file")
     .option("--check", "exit with 1 if the design misses an SLO or its budget, or is overloaded or failing")
     .option("--strict", "like --check, and also exit with 1 if traffic misses much of the design")

@@ -19,7 +19,7 @@ import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { formatDefaultSource } from "#src/core/metrics/definitions/assumptions.ts";
 import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
 import { formatRateAndLoad } from "#src/core/metrics/format-verdict.ts";
-import { bottleneckOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { bottleneckOf, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatLikelyLines } from "#src/core/metrics/likely-text.ts";
 import { summarizeCompletion } from "#src/core/metrics/simulation/completion-rate.ts";
 import type { DesignRunReport } from "#src/core/metrics/simulation/simulate-design.ts";
@@ -96,8 +96,8 @@ export function formatAnalysisResponse(
   const results = [
     verdictOf(context),
     ...keyMetrics(context).map(({ value, label, explanation }) => `${value} ${label}. ${explanation}`),
-    ...report.breakingLoads
-      .slice(0, 3)
+    ...limitsOf(report)
+      .breakingLoads.slice(0, 3)
       .map(
         ({ node, load }) => `Saturates at ${formatRateAndLoad(report, load)}: ${nodeName(design, node)} (ID ${node})`,
       ),
@@ -141,11 +141,16 @@ export function formatAnalysisResponse(
       ]),
     )
     .find((all) => all.join("\n").length <= maxChars) ?? [...results, `Assumptions are omitted. ${howToList}`];
+  const { withScaling, ...unscaled } = report;
+  const limitFields = (limited: typeof report) => ({
+    maxThroughputPerSecond: maxThroughputOf(limited),
+    bottleneck: bottleneckOf(limited),
+  });
   const data = {
     passed: report.verdict.passed,
     isPartial: report.verdict.coverage.isPartial,
-    maxThroughputPerSecond: maxThroughputOf(report),
-    bottleneck: bottleneckOf(report),
+    ...limitFields(unscaled),
+    ...(withScaling && { withScaling: limitFields(report) }),
     risks: risks.map(({ severity, title, fix, ...risk }) => ({
       id: findingKey(risk),
       severity,

@@ -95,6 +95,7 @@ export const inputs = {
     description: "Title of the image, or true for the design's name",
   },
   legend: { type: "boolean", description: "Add a legend to the image" },
+  scale: { type: "boolean", description: 'Let auto-sized instance counts follow "load"' },
   allRisks: { type: "boolean", description: "Describe every risk in full, with the ID of its fix" },
   text: {
     type: "string",

@@ -38,9 +38,10 @@ export const analysisOutputs = {
   passed,
   isPartial,
   maxThroughputPerSecond: nullableNumber(
-    "Highest request rate that meets the latency SLOs without saturation. Null if unlimited or failing",
+    "Highest request rate that the current counts serve within the latency SLOs, without saturation. Null if unlimited or failing",
   ),
   bottleneck: field(["string", "null"], "ID of the first component to saturate"),
+  withScaling: field("object", "maxThroughputPerSecond and bottleneck if auto-sized counts follow the load"),
   monthlyCost,
   isCostLowerBound: field("boolean", "True if an item has no price or size"),
   likely: field(

@@ -66,7 +66,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     title: "Analyze a design",
     description:
       "Analyzes a design. Returns SLO results, max throughput, bottlenecks, downtime, cost, likely ranges, and the top three risks (or all), with fixes that edit_design can apply.",
-    argumentNames: [...designInputs, "load", "scenario", "detail", "allRisks"],
+    argumentNames: [...designInputs, "load", "scale", "scenario", "detail", "allRisks"],
     outputs: analysisOutputs,
     requiredOutputs: ["passed", "maxThroughputPerSecond", "bottleneck", "monthlyCost", "journeys"],
     handler: createDesignHandler((design, args, { maxChars }) =>

@@ -3,7 +3,6 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { countBadge } from "#src/core/appearance/node-appearance.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
-import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -99,30 +98,7 @@ describe("displayed utilization", () => {
   });
 });
 
-describe("auto-sized max throughput", () => {
-  const describeLimit = (text: string, settings: Settings = {}): string => {
-    const { design, report } = analyzeSketch(text, settings);
-    return describeAutoSizedLimit(design, report);
-  };
-
-  it.each([3000, 9000])("names the same fixed limit at %d req/s", (rate) => {
-    const text = describeLimit(`users writes ${rate}/s -> api -> orders service x12 -> database`, {
-      database: { capacityPerSecond: 50_000 },
-    });
-    expect(text).toMatch(/^API is auto-sized to \d+ instances.* can't fix: Database, at 50,000\sreq\/s\.$/);
-  });
-
-  it("counts a consumer's partitions as a fixed limit", () => {
-    expect(describeLimit("users writes 200/s -> kafka (12 partitions) -> worker")).toMatch(
-      /Worker \(one instance per partition\), at 48,000\sreq/,
-    );
-  });
-
-  it("says nothing if a set count or a database is the bottleneck", () => {
-    expect(describeLimit("users 1000/s -> api x1")).toBe("");
-    expect(describeLimit("users writes 900/s -> queue -> worker -> database", { database })).toBe("");
-  });
-
+describe("count badges", () => {
   it("tells auto-sized counts and shards from set counts on a card", () => {
     const { nodes } = sketchFrom("users -> web x3 -> api -> postgres (2 shards)");
     const badges = [...nodes.values()].map((node) => {

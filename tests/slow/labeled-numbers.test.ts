@@ -108,14 +108,14 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   for (const [index, tile] of [throughput, latency, availability, cost].entries())
     expect.soft(tile.join(" "), "report tile").toContain(`${labels[index]} ${values[index]}`);
 
-  const maxThroughput = /Max throughput: (?:at most )?([\d,.]+)/.exec(cli)?.[1] ?? "";
+  const maxThroughput =
+    /(?:Max throughput: (?:at most )?|nothing limits throughput up to )([\d,.]+)/.exec(cli)?.[1] ?? "";
   if (/No load meets/.test(cli)) expect.soft(throughput.join(" ")).toMatch(/^Saturates at [1-9].*No load meets/);
-  else expect.soft(throughput[1]?.replace("≤ ", ""), "max throughput").toBe(maxThroughput);
-  const autoSized = [cli, markdown, pane(createElement(Bottlenecks)).flat().join(" ")].map(
-    (text) => /(?:is auto-sized to|assumes a small machine) .*?\. .*?\.(?=\s|$)/.exec(text)?.[0],
+  else expect.soft(throughput[1]?.replace(/^[≤>]\s/, ""), "max throughput").toBe(maxThroughput);
+  const unscaled = [cli, markdown, pane(createElement(Bottlenecks)).flat().join(" ")].map(
+    (text) => /Without scaling: .*?\.(?=\s|$)/.exec(text)?.[0],
   );
-  expect.soft(new Set(autoSized).size, autoSized.join("\n")).toBe(1);
-  expect.soft(throughput[0]?.endsWith("(auto)"), "auto mark").toBe(autoSized[0] !== undefined);
+  expect.soft(new Set(unscaled).size, unscaled.join("\n")).toBe(1);
   expect.soft(cli, "cost").toContain(`${cost[1]}/month`);
 
   const journeys = tableIn(cli, /^Journey {2}/m);

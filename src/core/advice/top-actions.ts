@@ -136,7 +136,7 @@ function tryProposal(base: SolvedState, proposal: Proposal, budget: VariantBudge
   const { catalog, report: before } = base;
   const variant = budget.take() ? evaluateVariant(base, { edits: proposal.edits, isOneOff: true }, before.load) : null;
   // A passing design usually takes the first proposal, so finding max throughput now saves a second report.
-  if (before.verdict.passed) variant?.analysis.loadLimit();
+  if (before.verdict.passed) while (variant?.analysis.advanceLoadSearch() === false);
   if (variant === null || findExceededLimit(base.design, { before, after: variant.report() }) !== null) return null;
   const { analysis, load, report } = variant;
   const complete = once(() =>

@@ -4,13 +4,21 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { costQualifier } from "#src/core/metrics/cost-text.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { metricHeadingOf, metricUnitOf } from "#src/core/metrics/definitions/headline-metrics.ts";
-import { failsBelowLimit, maxThroughputOf, throughputDigits } from "#src/core/metrics/headline-metrics.ts";
+import {
+  failsBelowLimit,
+  formatMaxThroughput,
+  limitsOf,
+  maxThroughputOf,
+  throughputDigits,
+  unlimitedUpTo,
+} from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { estimateDigits, latencyDigits } from "#src/core/util/precision.ts";
 import type { ComparedVersion, VersionPair } from "./compared-version.ts";
+import type { ComparedValue } from "./metric-comparison.ts";
 import {
   compareValues,
   comparisonDigits,
@@ -141,13 +149,20 @@ function compareMaxThroughput(compared: VersionPair): MetricComparison {
     note: describeBottleneckChange(compared),
   });
   const isFalseGain = row.verdict === "better" && findSplitConsumers(compared.before, compared.after).length > 0;
-  return isFalseGain ? { ...row, difference: "skips work", verdict: "unknown" } : row;
+  // A search with scaling ends at 100 times the load, so it doesn't show that throughput is unlimited.
+  const [before, after] = (["before", "after"] as const).map((side) => {
+    const { report } = compared[side];
+    return report !== null && row[side].value === Number.POSITIVE_INFINITY && unlimitedUpTo(report) !== null
+      ? { ...row[side], text: formatMaxThroughput(report) }
+      : row[side];
+  }) as [ComparedValue, ComparedValue];
+  return { ...row, before, after, ...(isFalseGain && { difference: "skips work", verdict: "unknown" }) };
 }
 
 /** Returns a note such as "bottleneck: Search API, was Elasticsearch". */
 function describeBottleneckChange({ before, after }: VersionPair): string | null {
   const [previous, current] = [before, after].map(({ design, report }) => {
-    const [first] = report?.breaksFirst ?? [];
+    const first = report ? limitsOf(report).breakingLoads[0]?.node : undefined;
     return first === undefined ? null : nodeName(design, first);
   });
   if (typeof current !== "string") return typeof previous === "string" ? `previous bottleneck: ${previous}` : null;

@@ -106,7 +106,7 @@ const formatComponentCount = (count: number): string => formatQuantity(count, "c
 const isBelowPeak = ({ report }: ComparedVersion): boolean => report !== null && (maxLoadOf(report) ?? 1) < 1;
 
 function describeMaxThroughput({ after, difference }: MetricComparison): string {
-  if (after.value === Number.POSITIVE_INFINITY) return "Throughput is now unlimited";
+  if (after.value === Number.POSITIVE_INFINITY) return `Throughput is now ${after.text}`;
   return `Max throughput is ${withNoun(after.text)} (${difference})`;
 }
 

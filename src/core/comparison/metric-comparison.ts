@@ -82,7 +82,7 @@ export function compareValues(
   if (beforeText === afterText || roundToDigits(before, 3) === roundToDigits(after, 3))
     return { difference: "no change", verdict: "same" };
   const verdict = after > before === isCapacity(unit) ? "better" : "worse";
-  if (before === Number.POSITIVE_INFINITY) return { difference: "now limited", verdict };
-  if (after === Number.POSITIVE_INFINITY) return { difference: "now unlimited", verdict };
+  if (before === Number.POSITIVE_INFINITY) return { difference: "lower", verdict };
+  if (after === Number.POSITIVE_INFINITY) return { difference: "higher", verdict };
   return { difference: formatDifference(unit, before, after), verdict };
 }

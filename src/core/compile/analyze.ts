@@ -12,7 +12,12 @@ import {
   stageBudget,
   withJourneyMeans,
 } from "#src/core/engine/solve/solver-budget.ts";
-import type { AnalysisReport, LoadCurvePoint, SaturationPointReport } from "#src/core/results/analysis-report.ts";
+import type {
+  AnalysisReport,
+  LoadCurvePoint,
+  SaturationPointReport,
+  ScaledLimits,
+} from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { LoadsReport } from "#src/core/results/loads-report.ts";
 import type { LoadLimit } from "#src/core/results/verdict-report.ts";
@@ -20,10 +25,11 @@ import { runToEnd } from "#src/core/util/collections.ts";
 import { finiteOrNull } from "#src/core/util/numbers.ts";
 import { lazyFields, once } from "#src/core/util/once.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { type Stepper, stepper } from "#src/core/util/stepper.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { type CompiledDesign, compileDesign } from "./compile-design.ts";
 import { findLoadLimitWarnings } from "./load-limit-warnings.ts";
-import { type LoadSearches, searchLoads } from "./load-searches.ts";
+import { searchLoads } from "./load-searches.ts";
 import { withoutPeaks } from "./peak-rates.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
 import { costsAt } from "./results/cost/monthly-costs.ts";
@@ -41,7 +47,9 @@ import { ReportBudget } from "./results/report-budget.ts";
 import { type RetryCollapse, retryCollapse, withCollapseTimes } from "./results/retry-collapse.ts";
 import { sloVerdict } from "./results/slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./results/solved-design.ts";
+import { hasAutoSizes, horizonOf, searchScaledLimits } from "./scaled-limits.ts";
 import type { ScenarioState } from "./scenario.ts";
+import { originOf, sizedFor } from "./sizing-load.ts";
 import { unboundedLoopError } from "./unbounded-loops.ts";
 import { findUnmodeledSettings, type UnmodeledSettings } from "./unmodeled-settings.ts";
 
@@ -64,12 +72,18 @@ export interface PreparedAnalysis {
   maxLoadWithinTargets(): number | null;
   /** The highest load before saturation, a missed latency SLO, or a retry storm. Null if nothing limits the load. */
   loadLimit(): LoadLimit | null;
+  /**
+   * The limits if auto-sized counts follow the load. Null if none does, or if a scenario or an earlier sizing fixes
+   * them. Without `withSlos`, it considers only saturation, which is much faster.
+   */
+  withScaling(withSlos?: boolean): ScaledLimits | null;
+  /** The result of `withScaling`, if it takes no more computation. */
+  knownScaling(): ScaledLimits | null;
+  searchLoadLimit(): Generator<undefined, LoadLimit | null, undefined>;
   /** The load at which a retry storm starts. Null if no call that can time out is retried. */
   retryStability(): RetryStability | null;
   retryCollapse(): RetryCollapse;
-  /**
-   * Advances the searches for `maxLoadWithinTargets` and `retryStability` by one solve. Returns true when both finish.
-   */
+  /** Advances the searches for `loadLimit` and `withScaling` by one solve. Returns true when they finish. */
   advanceLoadSearch(): boolean;
   isMaxLoadWithinTargetsKnown(): boolean;
 }
@@ -84,6 +98,9 @@ const SOLUTIONS_PER_SATURATION_SEARCH = 2;
  * percentiles.
  */
 const SOLUTIONS_PER_CURVE = 22;
+
+/** By design, so that the search isn't repeated at each position of the load slider. */
+const scaledSearches = new WeakMap<Design, Stepper<ScaledLimits | null>>();
 
 export function prepareAnalysis(
   inputDesign: Design,
@@ -109,18 +126,27 @@ export function prepareAnalysis(
   const collapse = once(() =>
     retryCollapse(compiled.value, prepared.value, saturationLoads(), loadIndependent.retrySafeLoads),
   );
-  const search = searchLoads(prepared.value, allSaturationLoads, () => loadIndependent.retrySafeLoads);
-  let searchResults: LoadSearches | null = null;
-  const advanceSearch = (): boolean => {
-    const step = searchResults === null ? search.next() : null;
-    if (step?.done === true) searchResults = step.value;
-    return searchResults !== null;
-  };
-  const finishSearch = (): LoadSearches => {
-    while (searchResults === null) advanceSearch();
-    return searchResults;
-  };
-  return succeed({
+  const search = stepper(searchLoads(prepared.value, allSaturationLoads, () => loadIndependent.retrySafeLoads));
+  const searchScaling = (withSlos: boolean): Generator<undefined, ScaledLimits | null, undefined> =>
+    searchScaledLimits(
+      analysis,
+      (load) => {
+        const resized = prepareAnalysis(sizedFor(inputDesign, load), catalog);
+        return resized.ok ? resized.value : null;
+      },
+      withSlos,
+    );
+  const scaling = once(() => {
+    if (state !== undefined || design.nodes === inputDesign.nodes || !hasAutoSizes(compiled.value)) return null;
+    const earlier = scaledSearches.get(originOf(inputDesign));
+    // Without a limit, the search has to reach further if the load is higher.
+    const found = earlier?.isDone() === true ? earlier.finish() : null;
+    const isShort = found?.loadLimit === null && found.upToLoad !== horizonOf(design);
+    const next = earlier === undefined || isShort ? stepper(searchScaling(true)) : earlier;
+    scaledSearches.set(originOf(inputDesign), next);
+    return next;
+  });
+  const analysis: PreparedAnalysis = {
     atMean: once(() => meanAnalysis(design, catalog, state)),
     compiled: compiled.value,
     prepared: prepared.value,
@@ -134,17 +160,25 @@ export function prepareAnalysis(
       const load = stageBudget(prepared.value, SOLUTIONS_PER_SATURATION_SEARCH).run(() => findMaxLoad(prepared.value));
       return load === undefined ? findMaxLoad({ ...prepared.value, steps: [] }) : load;
     }),
-    maxLoadWithinTargets: () => finishSearch().latency?.load ?? saturationLoads()[0]?.load ?? null,
+    maxLoadWithinTargets: () => search.finish().latency?.load ?? saturationLoads()[0]?.load ?? null,
     loadLimit: once(() => {
-      const { latency, retries, isComplete } = finishSearch();
+      const { latency, retries, isComplete } = search.finish();
       const limit = loadLimitOf(compiled.value, breaksFirst()[0], latency, retries, collapse());
       return limit === null || isComplete ? limit : { ...limit, isUpperBound: true };
     }),
     retryCollapse: collapse,
-    retryStability: () => finishSearch().retries,
-    advanceLoadSearch: advanceSearch,
-    isMaxLoadWithinTargetsKnown: () => searchResults !== null,
-  });
+    retryStability: () => search.finish().retries,
+    withScaling: (withSlos = true) =>
+      (withSlos || scaling() === null ? scaling()?.finish() : runToEnd(searchScaling(false))) ?? null,
+    knownScaling: () => (scaling()?.isDone() === true ? analysis.withScaling() : null),
+    *searchLoadLimit() {
+      while (!search.step()) yield;
+      return analysis.loadLimit();
+    },
+    advanceLoadSearch: () => search.step() && scaling()?.step() !== false,
+    isMaxLoadWithinTargetsKnown: () => search.isDone() && scaling()?.isDone() !== false,
+  };
+  return succeed(analysis);
 }
 
 function meanAnalysis(design: Design, catalog: Catalog, state?: ScenarioState): PreparedAnalysis | null {
@@ -271,10 +305,13 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
   yield;
   const loadLimit = isPending ? null : analysis.loadLimit();
   if (loadLimit?.isUpperBound === true) budget.omitted.push({ what: "load-limit" });
+  const { sizingLoad } = compiled.resolved.design;
+  const withScaling = isPending ? analysis.knownScaling() : analysis.withScaling();
   const metrics: Omit<AnalysisReport, "outages" | "data" | "risks"> = {
     format: "plimsoll-analysis",
     version: 1,
     load: solution.load,
+    ...(sizingLoad !== undefined && { sizingLoad }),
     ...(!solution.isConverged && { isUnsolved: true as const }),
     verdict: sloVerdict(compiled, { journeys, nodes, cost: costs.report }, (id) => mainTimeout(solved, id)),
     loadLimit,
@@ -284,6 +321,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     limitDigits: limitDigitsOf(compiled),
     breaksFirst: breaksFirst.map(({ node }) => node),
     breakingLoads: breaksFirst,
+    ...(withScaling !== null && { withScaling }),
     retrySafeUpToLoad: finiteOrNull(Math.min(...loadIndependent.retrySafeLoads.values())),
     retryStableUpToLoad: stability?.load ?? null,
     journeys,

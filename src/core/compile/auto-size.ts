@@ -9,6 +9,7 @@ import { compileDesign } from "./compile-design.ts";
 import { withGuessedMachines } from "./guess-machines.ts";
 import { hasAutoPartitions, maxPartitionsOf } from "./link/consumer-partitions.ts";
 import type { Catalog } from "./resolve/resolved-design.ts";
+import { sizeAtLoad } from "./sizing-load.ts";
 
 /** Any instance of these component types can serve any request, so more instances add capacity. */
 const statelessKinds: ReadonlySet<string> = new Set([
@@ -54,7 +55,9 @@ const sizedDesigns = new WeakMap<Design, Design>();
  */
 export function withAutoSizes(design: Design, catalog: Catalog): Design {
   return getOrCreate(sizedDesigns, design, () =>
-    withMorePartitions(sizeInstances(withGuessedMachines(design, catalog), catalog), catalog),
+    sizeAtLoad(design, (loaded) =>
+      withMorePartitions(sizeInstances(withGuessedMachines(loaded, catalog), catalog), catalog),
+    ),
   );
 }
 

@@ -53,7 +53,9 @@ function compileModeled(
   const declared = withNodes(withReplicaSets(state.design, catalog, scaled).map(withCacheContent));
   const errors = [...findRateErrors(design), ...findCallErrors(design), ...findEdgeErrors(declared)];
   if (errors.length > 0) return fail(errors);
-  const resolved = resolveCaches(declared, withNodes, (candidate) => readRates(link(candidate, state, solver)));
+  const resolved = resolveCaches(declared, withNodes, (candidate) =>
+    readRates(link(candidate, state, solver)).map((rate) => rate * (design.sizingLoad ?? 1)),
+  );
   const moved = withRehashedKeys(resolved, state);
   const rehashed = moved === null ? resolved : withNodes(moved);
   const metered = withVendorQuotas(rehashed, design, withNodes, (candidate) => link(candidate, state, "analysis"));

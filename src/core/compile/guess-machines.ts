@@ -19,6 +19,7 @@ import { peakFactorOf, totalPeakRate } from "./peak-rates.ts";
 import { payloadsOf } from "./resolve/batches.ts";
 import type { Catalog, ResolvedDesign, ResolvedNode } from "./resolve/resolved-design.ts";
 import { nodeCostItems, sumCosts } from "./results/cost/cost-items.ts";
+import { sizeAtLoad } from "./sizing-load.ts";
 
 /** Sustained vCPUs and memory for a total peak rate below each bound. The first three are burstable machines. */
 const steps = [
@@ -68,8 +69,10 @@ export function withGuessedMachines(design: Design, catalog: Catalog): Design {
   return getOrCreate(guessedDesigns, design, () => {
     const open = [...design.nodes.values()].filter(({ guessed }) => guessed !== undefined);
     if (open.length === 0 || open.some((node) => assumedMachineOf(node) !== null)) return design;
-    const sized = guessMachines(design, catalog, open);
-    return sized.length === 0 ? { ...design, usesDefaultMachines: true } : withNodes(design, sized);
+    return sizeAtLoad(design, (loaded) => {
+      const sized = guessMachines(loaded, catalog, open);
+      return sized.length === 0 ? { ...loaded, usesDefaultMachines: true } : withNodes(loaded, sized);
+    });
   });
 }
 

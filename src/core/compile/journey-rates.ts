@@ -73,6 +73,13 @@ export function withExplicitRates(design: Design): Design {
   return { ...design, journeys: indexById(journeys) };
 }
 
+/** Multiplies the journey's rate or user count. */
+export function scaleJourney(design: Design, journey: Journey, factor: number): Journey {
+  return journey.users === undefined
+    ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) * factor }
+    : { ...journey, users: journey.users * factor };
+}
+
 const hasTrafficCache = new WeakMap<Design, boolean>();
 
 /** Whether any journey has traffic. Without traffic, there are no metrics to report. */

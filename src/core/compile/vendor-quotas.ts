@@ -46,7 +46,7 @@ export function withVendorQuotas(
   const hasRates = unlimited.model.journeys.every(({ closed }) => closed === null);
   const declaredPools = poolsOf(resolved.nodes, declared);
   const nodes = resolved.nodes.map((node) => {
-    const rate = hasRates ? roundToDigits(rateOf(node), 3) : 0;
+    const rate = hasRates ? roundToDigits(rateOf(node) * (declared.sizingLoad ?? 1), 3) : 0;
     const defaults = { ...(rate > 0 && node.kind.managedService(node.rawSettings)?.defaultsAt?.(rate)) };
     for (const quota of quotasOf(node, declared)) {
       const highest = Math.max(...sharing(declaredPools({ node, quota })).map((other) => other.quota.control.value));

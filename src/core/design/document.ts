@@ -336,6 +336,8 @@ export interface Design {
   readonly prices?: Prices;
   /** Turns off machine guesses in a copy whose traffic an analysis varies. It's never saved. */
   readonly usesDefaultMachines?: true;
+  /** The multiple of peak load that auto-sized counts and other rate-dependent defaults are for. It's never saved. */
+  readonly sizingLoad?: number;
   readonly journeys: Table<Journey>;
   readonly nodes: Table<DesignNode>;
   readonly edges: Table<DesignEdge>;

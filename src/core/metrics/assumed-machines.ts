@@ -27,9 +27,3 @@ export function describeAssumedMachines(design: Design, report: HeadlineReport):
   const guesses = listAssumedMachines(design, report).map(({ name, machine }) => `${name} on ${machine}`);
   return guesses.length === 0 ? [] : [`Assumed machines: ${guesses.join("; ")}. ${assumedMachineReason}`];
 }
-
-/** Returns the guessed machine of the component that sets max throughput. */
-export function assumedBottleneckMachine({ loadLimit, journeys, nodes }: HeadlineReport): string | undefined {
-  const id = loadLimit?.node ?? journeys.find((journey) => journey.id === loadLimit?.journey)?.bottleneck;
-  return nodes.find((node) => node.id === id)?.assumedMachine;
-}

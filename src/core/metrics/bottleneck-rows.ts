@@ -5,9 +5,8 @@ import type { SaturationPointReport } from "#src/core/results/analysis-report.ts
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
-import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
-import { formatLimitCause } from "./format-verdict.ts";
-import { peakRateOf } from "./headline-metrics.ts";
+import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./format-verdict.ts";
+import { limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
 import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./utilization-text.ts";
 
 export interface BottleneckRow {
@@ -45,9 +44,9 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
 }
 
 /** Returns one saturation point per component, so that a database and its replicas don't take two rows. */
-function firstToSaturate({ breakingLoads }: HeadlineReport, count: number): readonly SaturationPointReport[] {
+function firstToSaturate(report: HeadlineReport, count: number): readonly SaturationPointReport[] {
   const points = new Map<string, SaturationPointReport>();
-  for (const point of breakingLoads) {
+  for (const point of limitsOf(report).breakingLoads) {
     if (points.size === count) break;
     if (!points.has(ownerId(point.node))) points.set(ownerId(point.node), point);
   }
@@ -73,14 +72,19 @@ function utilizationOf(
 }
 
 /** Explains why max throughput differs from the first row, or why two rows saturate at the same rate. */
-export function describeBottlenecks(design: Design, report: HeadlineReport, count: number): readonly string[] {
-  const { loadLimit } = report;
-  const sentences = [];
-  if (loadLimit !== null && loadLimit.cause !== "saturation") {
+export function describeBottlenecks(
+  design: Design,
+  report: HeadlineReport,
+  count: number,
+  namesLimit = true,
+): readonly string[] {
+  const { loadLimit } = limitsOf(report);
+  const sentences = namesLimit && unlimitedUpTo(report) !== null ? [formatLoadLimit(design, report)] : [];
+  if (namesLimit && loadLimit !== null && loadLimit.cause !== "saturation") {
     sentences.push(`Max throughput is limited by ${formatLimitCause(design, report, loadLimit)}.`);
   }
-  const autoSized = describeAutoSizedLimit(design, report);
-  if (autoSized !== "") sentences.push(autoSized);
+  const withoutScaling = describeLimitWithoutScaling(design, report);
+  if (withoutScaling !== "") sentences.push(withoutScaling);
   const victims = bottleneckRows(design, report, count).filter(({ blockedBy }) => blockedBy !== undefined);
   sentences.push(...victims.map(({ id, blockedBy }) => `${nodeName(design, id)} is blocked by ${blockedBy}.`));
   const blocked = firstToSaturate(report, count).find(({ waitsFor }) => waitsFor !== undefined);

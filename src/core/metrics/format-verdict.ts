@@ -19,8 +19,17 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { hasAssumedLimit } from "./assumed-limits.ts";
-import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
-import { failsBelowLimit, formatLoadMultiple, formatThroughput, maxLoadOf, peakRateOf } from "./headline-metrics.ts";
+import {
+  failsBelowLimit,
+  formatLoadMultiple,
+  formatThroughput,
+  isLimitPending,
+  isRaisedByScaling,
+  limitsOf,
+  maxLoadOf,
+  peakRateOf,
+  unlimitedUpTo,
+} from "./headline-metrics.ts";
 import { saturatingResource } from "./resource-text.ts";
 
 /** Returns the measured quantity: "p99 latency", "availability", or "monthly cost". */
@@ -234,6 +243,8 @@ export function formatLimitCause(
   if (cause === "saturation" && limitBasis !== undefined) return `the ${limitNames[limitBasis]} of ${name}`;
   if (cause === "saturation" && load < 1 && node !== null && hasAssumedLimit(design, report, node))
     return `the assumed capacity of ${name}`;
+  const point = limitsOf(report).breakingLoads.find((each) => each.node === node && each.load <= 1.001 * load);
+  if (cause === "saturation" && point?.isOnePerPartition) return `the partitions that ${name} consumes`;
   if (cause === "ejection") return `passive ejection of ${name} instances`;
   if (cause !== "saturation") return `a retry storm at ${name}`;
   const resource = saturatingResource(report, node);
@@ -251,20 +262,35 @@ export function formatRateAndLoad(report: HeadlineReport, load: number): string 
 }
 
 /** Returns "at most " if the search for max throughput stopped early, and otherwise an empty string. */
-export function upperBoundPrefix({ loadLimit }: HeadlineReport): string {
-  return loadLimit?.isUpperBound === true ? "at most " : "";
+export function upperBoundPrefix(report: HeadlineReport): string {
+  return limitsOf(report).loadLimit?.isUpperBound === true ? "at most " : "";
 }
 
 /** Example: "Max throughput: 70,000 req/s (1.8× peak), set by the latency SLO of Checkout." */
 export function formatLoadLimit(design: Design, report: HeadlineReport, omitsCause = false): string {
-  const [{ loadLimit }, maxLoad] = [report, maxLoadOf(report)];
-  if (report.isMaxLoadWithinTargetsPending === true) return "Computing max throughput.";
+  const [{ loadLimit }, maxLoad, checked] = [limitsOf(report), maxLoadOf(report), unlimitedUpTo(report)];
+  if (isLimitPending(report)) return "Computing max throughput.";
   if (failsBelowLimit(report)) return `No max throughput: ${formatFailure(design, report)}.`;
+  if (checked !== null)
+    return `With auto-sizing, nothing limits throughput up to ${formatRateAndLoad(report, checked)}.`;
   if (loadLimit === null || maxLoad === null)
     return "Max throughput is unlimited: no journey reaches a component with limited capacity.";
   const cause = formatLimitCause(design, report, loadLimit);
   if (maxLoad === 0) return `No load meets ${cause}.`;
-  return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${omitsCause ? "" : `, set by ${cause}`}. ${describeAutoSizedLimit(design, report)}`.trimEnd();
+  return `Max throughput: ${upperBoundPrefix(report)}${formatRateAndLoad(report, maxLoad)}${isUnscaled(report) ? " without scaling" : ""}${omitsCause ? "" : `, set by ${cause}`}.`;
+}
+
+/** Whether max throughput is that of today's counts, although auto-sizing could raise it. */
+export function isUnscaled(report: HeadlineReport): boolean {
+  const node = itemById(report.nodes, report.loadLimit?.node);
+  return limitsOf(report) === report && node?.autoSized === true && node.blockedBy === undefined;
+}
+
+/** Returns a sentence with the limit of today's counts and machines. It's empty unless that's below max throughput. */
+export function describeLimitWithoutScaling(design: Design, report: HeadlineReport): string {
+  const [{ loadLimit }, maxLoad] = [report, maxLoadOf(report, report)];
+  if (loadLimit === null || maxLoad === null || !isRaisedByScaling(report)) return "";
+  return `Without scaling: ${formatRateAtLoad(report, maxLoad)}, set by ${formatLimitCause(design, report, loadLimit)}.`;
 }
 
 /** Returns the verdict and its cause, with any warnings. `atLoad` describes the report's load: "at peak load". */
@@ -289,7 +315,7 @@ function formatResult(design: Design, report: HeadlineReport, atLoad: string): s
 
 /** Returns `formatOutcome` followed by max throughput. */
 export function formatHeadline(design: Design, report: HeadlineReport, atLoad: string): string {
-  const { verdict, loadLimit } = report;
+  const [{ verdict }, { loadLimit }] = [report, limitsOf(report)];
   if (verdict.coverage.reached === 0 || failsBelowLimit(report)) return formatOutcome(design, report, atLoad);
   const isCauseNamed = loadLimit?.cause === "retry-storm" && loadLimit.node === verdict.collapse?.node;
   const limit = isWorstSloUnreachable(report)

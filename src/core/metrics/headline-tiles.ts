@@ -15,12 +15,12 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
-import { assumedBottleneckMachine, formatAssumedMachines } from "./assumed-machines.ts";
-import { describeAutoSizedLimit } from "./auto-sized-limit.ts";
+import { formatAssumedMachines } from "./assumed-machines.ts";
 import { formatDowntime } from "./availability-text.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
 import { describeEstimate, describeSimulated, formatInterval, isEstimate } from "./describe-refinement.ts";
 import {
+  describeLimitWithoutScaling,
   formatCoverage,
   formatJourneyAvailability,
   formatLimitCause,
@@ -28,6 +28,7 @@ import {
   formatSlo,
   formatSloValues,
   isOverloadAssumed,
+  isUnscaled,
   passingStatus,
   sortWorstFirst,
 } from "./format-verdict.ts";
@@ -35,10 +36,12 @@ import {
   failsBelowLimit,
   formatLoadMultiple,
   formatThroughput,
+  isLimitPending,
+  limitsOf,
   maxLoadOf,
-  maxThroughputOf,
   peakRateOf,
   throughputDigits,
+  unlimitedUpTo,
 } from "./headline-metrics.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
 import { selectedOrWorstJourney } from "./worst-journey.ts";
@@ -89,36 +92,42 @@ type OverloadStatus = "near" | "missed";
 const overloadLabels = { near: "May be overloaded", missed: "Overloaded" } as const;
 
 function throughputTile(design: Design, report: HeadlineReport, overloadStatus: OverloadStatus): MetricTile {
-  if (report.isMaxLoadWithinTargetsPending === true) return emptyTile(labels.throughput, "Computing");
-  const { load, loadLimit } = report;
+  if (isLimitPending(report)) return emptyTile(labels.throughput, "Computing");
+  const [{ load }, { loadLimit }, checked] = [report, limitsOf(report), unlimitedUpTo(report)];
   const base = { label: labels.throughput, metric: { of: "design", figure: "maxThroughput" } } as const;
   const atLoad = load === 1 ? "peak" : formatMultiple(load);
   if (failsBelowLimit(report)) {
     const description = formatLoadLimit(design, report);
     return { ...emptyTile(labels.throughput, `Requests fail at ${atLoad}`), status: "missed", description };
   }
-  const maxLoad = maxLoadOf(report);
-  if (loadLimit === null || maxLoad === null) {
+  const maxLoad = maxLoadOf(report) ?? checked;
+  if (maxLoad === null) {
     const description = formatLoadLimit(design, report);
     return { ...base, value: "Unlimited", unit: "", status: "info", detail: "No capacity limits", description };
   }
-  const rate = maxThroughputOf(report) ?? 0;
+  const rate = maxLoad * peakRateOf(report);
   const { value, unit } = splitUnit(formatThroughput(report, rate));
-  const amount = { ...base, value: loadLimit.isUpperBound === true ? `≤${UNIT_SPACE}${value}` : value, unit };
+  const bound = loadLimit === null ? `>${UNIT_SPACE}` : loadLimit.isUpperBound === true ? `≤${UNIT_SPACE}` : "";
   if (maxLoad === 0) {
     const description = formatLoadLimit(design, report);
     const missed = { status: "missed", detail: "No load meets the SLO", description } as const;
-    if (report.maxLoad === null) return { ...emptyTile(labels.throughput, ""), ...missed };
+    const saturationLoad = limitsOf(report).maxLoad;
+    if (saturationLoad === null) return { ...emptyTile(labels.throughput, ""), ...missed };
     // Load isn't the cause, and "0 req/s" would suggest that the design serves nothing.
-    const saturation = splitUnit(formatThroughput(report, report.maxLoad * peakRateOf(report)));
+    const saturation = splitUnit(formatThroughput(report, saturationLoad * peakRateOf(report)));
     return { label: "Saturates at", metric: { of: "design", figure: "maxLoad" }, ...saturation, ...missed };
   }
-  const description = `${formatLoadMultiple(report, maxLoad)} peak load, set by ${formatLimitCause(design, report, loadLimit)}.`;
-  const autoSized = describeAutoSizedLimit(design, report);
-  const tile =
-    autoSized === ""
-      ? { ...amount, description }
-      : { ...amount, label: `${amount.label} (auto)`, description: `${description} ${autoSized}` };
+  const cause =
+    loadLimit === null
+      ? formatLoadLimit(design, report)
+      : `${formatLoadMultiple(report, maxLoad)} peak load, set by ${formatLimitCause(design, report, loadLimit)}.`;
+  const tile = {
+    ...base,
+    ...(isUnscaled(report) && { label: "Max without scaling" }),
+    value: `${bound}${value}`,
+    unit,
+    description: `${cause} ${describeLimitWithoutScaling(design, report)}`.trimEnd(),
+  };
   const { coverage, failing, overloaded, passed } = report.verdict;
   if (overloaded && failing === undefined) {
     const detail = overloadStatus === "near" ? overloadLabels.near : `${overloadLabels.missed} at ${atLoad}`;
@@ -132,9 +141,7 @@ function throughputTile(design: Design, report: HeadlineReport, overloadStatus: 
   }
   if (failing !== undefined) return { ...tile, status: "missed", detail: `Requests fail at ${atLoad}` };
   if (coverage.isPartial) return { ...tile, status: "near", detail: capitalize(formatCoverage(coverage)) };
-  const machine = assumedBottleneckMachine(report);
-  if (machine !== undefined && ratio * utilizationTarget >= 1)
-    return { ...tile, status: "met", subject: `Assumes ${machine}`, detail: "" };
+  if (loadLimit === null) return { ...tile, status: "met", detail: `No limit up to ${formatMultiple(maxLoad)}` };
   const step = percent >= 10 && throughputDigits(report, rate) === estimateDigits ? 5 : 1;
   const detail =
     ratio < 10

@@ -3,6 +3,7 @@ import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-r
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
 import { sloUsage, sortWorstFirst } from "./format-verdict.ts";
+import { limitsOf } from "./headline-metrics.ts";
 import { selectedOrWorstJourney } from "./worst-journey.ts";
 
 export interface RankedJourney {
@@ -38,6 +39,6 @@ const maxChartedJourneys = 3;
 
 /** Returns the journey that limits max throughput and those closest to their SLOs. Only these need a load curve. */
 export function chartedJourneys(context: { readonly report: AnalysisReport }): readonly JourneyReport[] {
-  const isLimiting = ({ id }: JourneyReport) => Number(id === context.report.loadLimit?.journey);
+  const isLimiting = ({ id }: JourneyReport) => Number(id === limitsOf(context.report).loadLimit?.journey);
   return latencyJourneys(context).toSorted(descending(isLimiting)).slice(0, maxChartedJourneys);
 }

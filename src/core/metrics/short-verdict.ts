@@ -3,10 +3,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
-import { autoSizedBottleneck } from "./auto-sized-limit.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import { formatCoverage, formatVerdict, upperBoundPrefix } from "./format-verdict.ts";
-import { formatThroughput, maxThroughputOf } from "./headline-metrics.ts";
+import { formatMaxThroughput, isLimitPending, limitsOf, unlimitedUpTo } from "./headline-metrics.ts";
 
 export interface ShortVerdict {
   readonly text: string;
@@ -24,13 +23,11 @@ export function shortVerdict(design: Design, report: AnalysisReport | null): Sho
   if (report === null) return null;
   const unsolved = describeUnsolved(design, report);
   if (unsolved !== null) return { text: unsolved.summary, tone: "near" };
-  const { verdict, loadLimit, maxLoad } = report;
+  const [{ verdict }, { loadLimit, maxLoad }] = [report, limitsOf(report)];
   if (!verdict.passed) return { text: formatVerdict(design, report), tone: "over" };
   if (verdict.coverage.isPartial) return { text: capitalize(formatCoverage(verdict.coverage)), tone: "near" };
-  if (report.isMaxLoadWithinTargetsPending === true) return null;
-  const maxThroughput = maxThroughputOf(report);
-  if (loadLimit === null || maxThroughput === null) return { text: "Max throughput: unlimited", tone: "plain" };
-  const tone = loadLimit.load < 1 || (maxLoad ?? safeMultiple) < safeMultiple ? "near" : "plain";
-  const mark = autoSizedBottleneck(design, report) === null ? "" : " (auto)";
-  return { text: `Max throughput: ${upperBoundPrefix(report)}${formatThroughput(report, maxThroughput)}${mark}`, tone };
+  if (isLimitPending(report)) return null;
+  if (loadLimit === null && unlimitedUpTo(report) === null) return { text: "Max throughput: unlimited", tone: "plain" };
+  const tone = (loadLimit?.load ?? 1) < 1 || (maxLoad ?? safeMultiple) < safeMultiple ? "near" : "plain";
+  return { text: `Max throughput: ${upperBoundPrefix(report)}${formatMaxThroughput(report)}`, tone };
 }

@@ -33,6 +33,8 @@ export interface AnalysisReport {
   readonly format: "plimsoll-analysis";
   readonly version: 1;
   readonly load: number;
+  /** The load that auto-sized counts are for. Absent if it's peak load. */
+  readonly sizingLoad?: number;
   /** True if the analysis found no stable result at this load. Journeys have no metrics, and nodes show demand. */
   readonly isUnsolved?: true;
   readonly verdict: Verdict;
@@ -50,6 +52,8 @@ export interface AnalysisReport {
   readonly breaksFirst: readonly string[];
   /** The load at which each node in `breaksFirst` saturates. */
   readonly breakingLoads: readonly SaturationPointReport[];
+  /** The limits above are those of the current counts. These apply if auto-sized counts follow the load. */
+  readonly withScaling?: ScaledLimits;
   /** Highest load that all nodes can handle even if every retry is sent. Null if no call retries on timeout. */
   readonly retrySafeUpToLoad: number | null;
   /** Highest load at which most first attempts can succeed. Null if no call retries on timeout, or if pending. */
@@ -66,6 +70,13 @@ export interface AnalysisReport {
   readonly omitted?: readonly Omission[];
 }
 
+export type Limits = Pick<AnalysisReport, "loadLimit" | "maxLoad" | "breakingLoads">;
+
+export interface ScaledLimits extends Limits {
+  /** The highest load that was checked. If nothing limits the design up to it, `loadLimit` is null. */
+  readonly upToLoad: number;
+}
+
 /** The resource that saturates: a node's servers, an outgoing edge's connection pool or bandwidth, or a rate limit. */
 export type LimitingResource = "servers" | "connections" | "link" | "rate-limit";
 
@@ -77,6 +88,8 @@ export interface SaturationPointReport {
   readonly edge: string | null;
   /** Set if this node saturates only because it blocks on a downstream node. It's that node's ID. */
   readonly waitsFor?: string;
+  /** Set in `withScaling` for a consumer that already has one instance for each partition. */
+  readonly isOnePerPartition?: true;
 }
 
 export interface JourneyReport extends JourneyOutageReport {

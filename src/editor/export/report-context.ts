@@ -2,6 +2,7 @@ import { shallow } from "zustand/vanilla/shallow";
 import { catalog } from "#library/catalog.ts";
 import { withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/core/what-if/saved-questions.ts";
 import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
@@ -30,7 +31,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
   const whatIf = failureAnalysis?.revision === revision && matchesCurrentState ? failureAnalysis.value : null;
   const backing = currentSupportingAnalysis(state);
   return {
-    design,
+    design: sizedFor(design, load),
     catalog,
     report: withOfferedFixes(report, backing?.suggestedFixes ?? {}),
     actions: backing?.actions,

@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { canCalibrate } from "#src/core/calibration/targets.ts";
 import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule } from "#src/core/design/guesses.ts";
@@ -40,7 +41,8 @@ interface NodeInspectorProps {
 /** Shows a component's main inputs, the utilization, cost, and worst risk that follow from them, and then the rest. */
 export function NodeInspector({ design, node, kind }: NodeInspectorProps): JSX.Element {
   const session = useSessionCommands();
-  const analyzed = withGuessedMachines(design, catalog).nodes.get(node.id) ?? node;
+  const load = useSession((state) => state.load);
+  const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;
   const [names, onFocusChange] = useMainSettings(kind, analyzed.settings);
   const form = { ...nodeSettingsForm(session, analyzed, kind), onFocusChange };
   const name = nodeName(design, node.id);

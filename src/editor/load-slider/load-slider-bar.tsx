@@ -1,6 +1,6 @@
 import { Play } from "lucide-react";
 import { totalPeakRate } from "#src/core/compile/peak-rates.ts";
-import { maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { isLimitPending, limitsOf, maxLoadOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
@@ -51,10 +51,10 @@ function selectPeakRate({ headline, design }: SessionState): number {
 function SessionLoadSlider() {
   const session = useSessionCommands();
   const load = useSession((state) => state.load);
-  const saturationLoad = useSession((state) => state.headline?.maxLoad ?? null);
+  const saturationLoad = useSession(({ headline }) => headline && limitsOf(headline).maxLoad);
   const loadLimit = useSession(({ headline }) => (headline === null ? null : maxLoadOf(headline)));
   const limitDigits = useSession((state) => state.headline?.limitDigits);
-  const isLoadLimitPending = useSession((state) => state.headline?.isMaxLoadWithinTargetsPending === true);
+  const isLoadLimitPending = useSession(({ headline }) => headline !== null && isLimitPending(headline));
   const isComputing = useComputing();
   const peakRate = useSession(selectPeakRate);
   const scaling = useUi(scalingPlanSlice);

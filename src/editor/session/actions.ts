@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { allowGuesses, hasOptedOutRecords } from "#src/core/design/commands/allow-guesses.ts";
-import { failsBelowLimit } from "#src/core/metrics/headline-metrics.ts";
+import { failsBelowLimit, isLimitPending, limitsOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { metricsHiddenMessage } from "./metrics-visibility.ts";
@@ -223,7 +223,8 @@ export function sessionActions(session: Session): readonly Action[] {
       keywords: ["maximum", "limit", "dial", "slider", "breaks"],
       disabledReason: (state) => requireAnalysis(state) ?? loadLimitDisabledReason(state.report),
       run: () => {
-        const limit = getState().report?.loadLimit;
+        const { report } = getState();
+        const limit = report && limitsOf(report).loadLimit;
         if (limit != null) session.setLoad(roundDown(limit.load));
       },
     },
@@ -267,8 +268,10 @@ const paneCommands: readonly (readonly [id: string, page: PanePage, title?: stri
 ];
 
 function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
-  if (report?.isMaxLoadWithinTargetsPending === true) return "Max throughput is still being computed.";
-  if (report !== null && failsBelowLimit(report)) return "Too many requests already fail at this load.";
-  if (report?.loadLimit == null) return "Max throughput is unlimited.";
-  return report.loadLimit.load === 0 ? "A latency SLO is missed at any load." : null;
+  if (report === null || isLimitPending(report)) return "Max throughput is still being computed.";
+  if (failsBelowLimit(report)) return "Too many requests already fail at this load.";
+  const { loadLimit } = limitsOf(report);
+  if (loadLimit === null)
+    return `Max throughput is ${unlimitedUpTo(report) === null ? "unlimited" : "beyond the slider"}.`;
+  return loadLimit.load === 0 ? "A latency SLO is missed at any load." : null;
 }

@@ -1,3 +1,4 @@
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { endEffectsAt } from "#src/core/metrics/simulation/playback-schedule.ts";
 import type { SimulationComparison } from "#src/core/metrics/simulation/simulation-comparison.ts";
@@ -157,7 +158,7 @@ export function createSimulationController({
 
   function start(requested: SimulationConfig): void {
     stop();
-    const { design, sizedDesign, modelRevision: revision, simulation, whatIfEffects } = current();
+    const { design, sizedDesign, load, modelRevision: revision, simulation, whatIfEffects } = current();
     const config =
       whatIfEffects.length === 0
         ? requested
@@ -188,7 +189,7 @@ export function createSimulationController({
     });
     // The run can end synchronously, before `start` returns. In that case, don't store it as running.
     let hasEnded = false;
-    const started = engine.start(buildRequest(sizedDesign ?? design, config), (response) => {
+    const started = engine.start(buildRequest(sizedFor(sizedDesign ?? design, load), config), (response) => {
       if (hasEnded || count !== number) return;
       hasEnded = handleResponse(response);
     });

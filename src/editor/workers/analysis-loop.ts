@@ -1,3 +1,5 @@
+import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
+import { dependsOnSizingLoad, sizedFor } from "#src/core/compile/sizing-load.ts";
 import { once } from "#src/core/util/once.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -18,9 +20,24 @@ export function createAnalysisLoop(options: AnalysisLoopOptions): (message: Anal
   let compiled: (() => ReturnType<typeof compile>) | undefined;
   let running: AbortController | undefined;
 
-  function compile({ design, whatIfEffects = [], refinesFirst }: AnalysisRequest): (request: LoadRequest) => Steps {
-    const analysis = analysisWithEffects(design, catalog, whatIfEffects);
-    if (analysis.ok) return createStages(analysis.value, options, refinesFirst);
+  function compile({
+    design,
+    load,
+    whatIfEffects = [],
+    refinesFirst,
+  }: AnalysisRequest): (request: LoadRequest) => Steps {
+    const prepare = (at: number) => analysisWithEffects(sizedFor(design, at), catalog, whatIfEffects);
+    const analysis = prepare(load);
+    if (analysis.ok) {
+      let last = { load, analysis: analysis.value };
+      const isResized = dependsOnSizingLoad(analysis.value.compiled);
+      const analysisAt = (at: number): PreparedAnalysis => {
+        const next = isResized && at !== last.load ? prepare(at) : null;
+        if (next?.ok === true) last = { load: at, analysis: next.value };
+        return last.analysis;
+      };
+      return createStages(analysis.value, analysisAt, options, refinesFirst);
+    }
     return function* () {
       yield { type: "problem", problems: analysis.problem };
     };

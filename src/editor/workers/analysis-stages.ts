@@ -38,23 +38,31 @@ export interface StageContext {
 
 type Refine = (report: AnalysisReport) => AnalysisReport;
 
-/** Returns the stage generator of one compiled design. Each run computes everything at one load. */
+/**
+ * Returns the stage generator of one design. Each run computes everything at one load.
+ * @param analysisAt returns `first`, or the same design sized for another load
+ */
 export function createStages(
-  analysis: PreparedAnalysis,
+  first: PreparedAnalysis,
+  analysisAt: (load: number) => PreparedAnalysis,
   { catalog, nowMs, sleep }: StageContext,
   refinesFirst = false,
 ): (request: LoadRequest) => Steps {
+  let analysis = first;
   const { size } = analysis.compiled.resolved.design.nodes;
   const isLarge = size > maxSmallDesignNodes;
   const finished = new GenerationalCache<AnalysisReport>(Math.min(64, Math.ceil(maxCachedNodes / Math.max(1, size))));
   /** By load. An entry is null if the analytic report is final. */
   const refinements = new GenerationalCache<Refine | null, number>(64);
-  /** Null once it's sent. The curve covers all loads, so a run continues where the last one was canceled. */
+  /** Null once it's sent. The curve covers all loads at one size, so a run continues where the last one was canceled. */
   let curveSteps: ReturnType<typeof loadCurve> | null = loadCurve(analysis);
   let lastDetailsMs: number | null = null;
 
   function* stages(request: LoadRequest): Steps {
     const { load, pathsOf = [] } = request;
+    const sized = analysisAt(load);
+    const isResized = sized !== analysis;
+    if (isResized) [analysis, curveSteps] = [sized, loadCurve(sized)];
     if (refinesFirst) yield* findRefinement(load, null);
     const key = () => [load, Boolean(refinements.peek(load)), ...pathsOf].join(" ");
     let report = finished.peek(key());
@@ -63,6 +71,7 @@ export function createStages(
       finished.set(key(), report, 1);
     } else yield { type: "details", report, pending: 0 };
 
+    if (isResized && request.withCurve) yield sleep(restMs);
     while (request.withCurve && curveSteps !== null) {
       const { done, value } = curveSteps.next();
       if (done === true) curveSteps = null;

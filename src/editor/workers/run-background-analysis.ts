@@ -5,6 +5,7 @@ import { runSupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import { findVerdictChanges, tryAlternatives } from "#src/core/assumptions/try-guesses.ts";
 import { reportAt } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { planInstances } from "#src/core/planning/instances/plan-instances.ts";
 import type { planScaling } from "#src/core/planning/scaling/plan-scaling.ts";
@@ -48,10 +49,13 @@ const progressIntervalMs = 100;
  * worker.
  */
 export function runBackgroundAnalysis(
-  { design, question }: BackgroundAnalysisMessage,
+  { design: drawn, question }: BackgroundAnalysisMessage,
   options: BackgroundAnalysisRunOptions,
 ): void {
   const { catalog, post, nowMs, runTrials, scaling, questions } = options;
+  // A plan's load is its goal. Every other load is that of the slider, which auto-sized counts follow.
+  const isPlan = question.type === "plan" || question.type === "scaling" || question.type === "sized-step";
+  const design = isPlan ? drawn : sizedFor(drawn, question.load);
   let lastProgressMs = nowMs();
   const runToCompletion = <Value, Step extends Progress>(
     run: Generator<Step, Value, undefined>,

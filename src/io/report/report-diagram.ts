@@ -2,6 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
+import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";
@@ -48,11 +49,12 @@ export function buildStressDiagrams(context: ReportContext, height: number): rea
     );
     const names = formatNameList(saturatedNodes.map(({ id }) => nodeName(design, id)));
     const saturated = names === "" ? "No component is saturated" : `Saturated: ${names}`;
+    const { loadLimit } = limitsOf(report);
     return {
       name,
       ...(printer.inline(height) ?? printer.onPage()),
       flowchart: "",
-      alt: `${name}. ${failure === null && report.loadLimit !== null ? `Limited by ${formatLimitCause(design, report, report.loadLimit)}` : saturated}.`,
+      alt: `${name}. ${failure === null && loadLimit !== null ? `Limited by ${formatLimitCause(design, report, loadLimit)}` : saturated}.`,
     };
   });
 }
@@ -67,8 +69,8 @@ export function buildReportDiagram(context: DiagramContext, name: string, isExpa
 function describeDiagram(context: DiagramContext, name: string): Pick<ReportDiagram, "name" | "flowchart" | "alt"> {
   const { design, catalog, report } = context;
   const flowchart = writeMermaid(design, catalog, report, { hasMetrics: true });
-  const bottlenecks = report.breakingLoads
-    .slice(0, 3)
+  const bottlenecks = limitsOf(report)
+    .breakingLoads.slice(0, 3)
     .map(({ node, load }) => `${nodeName(design, node)} at ${formatRateAtLoad(report, load)}`);
   return {
     name,

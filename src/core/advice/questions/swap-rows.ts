@@ -2,7 +2,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { excludedComponents, formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
-import { formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatMaxThroughput, maxThroughputOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
@@ -29,8 +29,8 @@ export interface SolvedSwap {
 type Reading = readonly [text: string, badness: number];
 
 function readThroughput({ report }: SolvedState): Reading {
-  const perSecond = maxThroughputOf(report);
-  return [formatThroughput(report, perSecond), -(perSecond ?? Number.NaN)];
+  const perSecond = maxThroughputOf(report) ?? (unlimitedUpTo(report) === null ? Number.NaN : Number.MAX_VALUE);
+  return [formatMaxThroughput(report), -perSecond];
 }
 
 function readLatency(id: string): (state: SolvedState) => Reading {

@@ -102,13 +102,14 @@ function solveCandidate(
 
 function outlookOf(variant: Variant, base: AnalysisReport): Outlook {
   const { analysis, load } = variant;
-  const [passed, loadLimit] = [variant.passes(), analysis.loadLimit()];
+  const [passed, loadLimit, withScaling] = [variant.passes(), analysis.loadLimit(), analysis.withScaling()];
   // A report is slow. Max throughput needs one only for fixed users, or to see if requests fail below the load limit.
   const needsReport = base.journeys.some(({ closed }) => closed) || (!passed && (loadLimit?.load ?? load) >= load);
   const limit = maxThroughputOf({
-    ...(needsReport ? variant.report() : { ...base, verdict: omit(base.verdict, "failing") }),
+    ...(needsReport ? variant.report() : { ...omit(base, "withScaling"), verdict: omit(base.verdict, "failing") }),
     loadLimit,
     maxLoad: analysis.maxLoad(),
+    ...(withScaling !== null && { withScaling }),
   });
   return { passed, limit, cost: variant.cost().monthlyTotal, rates: ratesOf(variant) };
 }

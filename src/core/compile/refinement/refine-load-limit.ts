@@ -9,13 +9,27 @@ import { searchLoads } from "../load-searches.ts";
 import { loadLimitOf } from "../results/load-limit.ts";
 import type { RefinedJourney } from "./refine-journey.ts";
 
-export type RefinedLimits = Partial<Pick<AnalysisReport, "loadLimit" | "maxLoadWithinTargets">>;
+export type RefinedLimits = Partial<Pick<AnalysisReport, "loadLimit" | "maxLoadWithinTargets" | "withScaling">>;
 
 /** Queues count as empty at this fraction of the saturation load, where the load curve starts. */
 const NO_LOAD = 0.02;
 
 /** Returns limits that agree with the refined journeys. */
 export function* refineLoadLimit(
+  analysis: PreparedAnalysis,
+  report: AnalysisReport,
+  refined: ReadonlyMap<string, RefinedJourney>,
+): Generator<undefined, RefinedLimits, undefined> {
+  const limits = yield* refineCurrentLimits(analysis, report, refined);
+  const { loadLimit, withScaling } = report;
+  // The simulation ran with the current counts, so it corrects the limit with scaling only if that's the same limit.
+  const isSame = withScaling?.loadLimit && loadLimit && withScaling.loadLimit.load < 1.05 * loadLimit.load;
+  return isSame && limits.loadLimit
+    ? { ...limits, withScaling: { ...withScaling, loadLimit: limits.loadLimit } }
+    : limits;
+}
+
+function* refineCurrentLimits(
   analysis: PreparedAnalysis,
   report: AnalysisReport,
   refined: ReadonlyMap<string, RefinedJourney>,

@@ -27,10 +27,10 @@ function uncomputedCache(content: CacheConfig): ResolvedCache {
  * cache's misses (H. Che, Y. Tung, and Z. Wang, IEEE JSAC 2002). Other caches are treated as independent, because their
  * key overlap is unknown.
  *
- * The effect of a TTL depends on the read rate, which defaults to the cache's traffic at 1× load. The resulting hit
- * ratio applies at every load, so the load slider changes only the rate.
+ * The effect of a TTL depends on the read rate, which defaults to the cache's traffic at the design's `sizingLoad`. The
+ * resulting hit ratio applies at every load.
  *
- * @param readsPerSecond Returns the read rates at 1× load by node index, given a design's hit ratios. Called only if
+ * @param readsPerSecond Returns the read rates at that load by node index, given a design's hit ratios. Called only if
  * needed.
  */
 export function resolveCaches(
@@ -41,7 +41,7 @@ export function resolveCaches(
   const contents = resolved.nodes.map(({ kind, rawSettings }) => kind.content(rawSettings));
   if (contents.every((content) => content === null || !isComputed(content))) return resolved;
   const upstreamMisses = findUpstreamCacheMisses(resolved);
-  const needsRates = contents.some((content) => content !== null && isComputed(content) && needsRate(content));
+  const needsRates = contents.some((content) => content !== null && needsRate(content));
   let current = withNodes(applyCacheModels(resolved, contents, upstreamMisses, null));
   let previousRates: readonly number[] | null = null;
   for (let round = 0; needsRates && round < maxRounds; round++) {
@@ -63,8 +63,9 @@ function isComputed(content: CacheConfig): content is Computable {
   return content.hitRatio === null && content.keys !== null;
 }
 
-function needsRate(content: CacheConfig): boolean {
-  return content.ttlMs !== null && content.readsPerSecond === null;
+/** Whether the hit ratio depends on the cache's traffic. */
+export function needsRate(content: CacheConfig): boolean {
+  return isComputed(content) && content.ttlMs !== null && content.readsPerSecond === null;
 }
 
 function applyCacheModels(

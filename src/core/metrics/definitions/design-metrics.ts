@@ -5,7 +5,15 @@ import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRa
 import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import { formatLimitCause, formatLoadLimit } from "../format-verdict.ts";
-import { formatLoadMultiple, maxLoadOf, maxThroughputOf, peakRateOf, throughputDigits } from "../headline-metrics.ts";
+import {
+  formatLoadMultiple,
+  isLimitPending,
+  limitsOf,
+  maxLoadOf,
+  maxThroughputOf,
+  peakRateOf,
+  throughputDigits,
+} from "../headline-metrics.ts";
 import { formatLimitingResource, formatNodeUtilization } from "../utilization-text.ts";
 import { findReportedNode, nodeAssumptions } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
@@ -14,8 +22,8 @@ import { retryMetrics } from "./retry-metrics.ts";
 
 const sizeSettings = ["instances", "concurrency", "capacityPerSecond", "latencyMs", "holdsWorkerWhileWaiting"];
 
-const saturationSymbols = ({ breakingLoads }: AnalysisReport, context: ExplanationContext): Explanation["values"] =>
-  breakingLoads.map(({ node, load }) => ({
+const saturationSymbols = (report: AnalysisReport, context: ExplanationContext): Explanation["values"] =>
+  limitsOf(report).breakingLoads.map(({ node, load }) => ({
     symbol: "1/ρ",
     meaning: `${nodeName(context.design, node)} saturates at`,
     value: formatLoadMultiple(context.report, load),
@@ -28,7 +36,8 @@ const ejectionModel: Accuracy = {
   typicalErrorPercent: null,
 };
 
-const loadLimitExactness = ({ loadLimit, journeys }: AnalysisReport): Explanation["exactness"] => {
+const loadLimitExactness = (report: AnalysisReport): Explanation["exactness"] => {
+  const [{ journeys }, { loadLimit }] = [report, limitsOf(report)];
   if (loadLimit?.cause === "retry-storm") return retryMetrics.timeToCollapse.exactness;
   if (loadLimit?.cause === "ejection") return ejectionModel;
   return atOtherLoads(journeys.find(({ id }) => id === loadLimit?.journey)?.exactness);
@@ -52,9 +61,9 @@ export const designMetrics = {
     read: maxThroughputOf,
     precision: (report) => throughputDigits(report, maxThroughputOf(report)),
     formula:
-      "The peak request rate × the highest load without saturation, a missed latency SLO, or a retry storm, rounded down",
+      "The peak request rate × the highest load without saturation, a missed latency SLO, or a retry storm, rounded down. Auto-sized counts follow the load",
     substituted: (report, { design }): string => {
-      const { loadLimit } = report;
+      const { loadLimit } = limitsOf(report);
       if (loadLimit === null || !maxLoadOf(report)) return formatLoadLimit(design, report);
       const product = `${formatRate(peakRateOf(report))} × ${formatNumber(roundDown(maxLoadOf(report) ?? 0))}`;
       return `${formatMetric(designMetrics.maxThroughput, report)} ≈ ${product}, set by ${formatLimitCause(design, report, loadLimit)}`;
@@ -66,13 +75,14 @@ export const designMetrics = {
     title: "saturation point",
     shortTitle: "Saturates at",
     unit: "limit",
-    read: ({ maxLoad }) => maxLoad,
+    read: (report) => limitsOf(report).maxLoad,
     formula:
       "The highest multiple of peak load with every utilization below 100%: the minimum of 1 / ρ over all components at peak load",
-    substituted: ({ breakingLoads: [bottleneck] }, context) =>
-      bottleneck === undefined
-        ? "Throughput is unlimited because no traffic reaches a component with a capacity limit."
-        : `${nodeName(context.design, bottleneck.node)} saturates at ${formatLoadMultiple(context.report, bottleneck.load)} peak load`,
+    substituted: (report, { design }): string => {
+      const [bottleneck] = limitsOf(report).breakingLoads;
+      if (bottleneck === undefined) return formatLoadLimit(design, report);
+      return `${nodeName(design, bottleneck.node)} saturates at ${formatLoadMultiple(report, bottleneck.load)} peak load`;
+    },
     values: saturationSymbols,
   },
   maxLoadWithinTargets: {
@@ -106,14 +116,19 @@ export function explainDesign(
   name: keyof typeof designMetrics | "breaksFirst",
 ): Explanation {
   const { report } = context;
-  const bottleneck = report.breakingLoads[0]?.node ?? "";
+  const { breakingLoads } = limitsOf(report);
+  const bottleneck = breakingLoads[0]?.node ?? "";
   if (name === "breaksFirst")
     return {
       title: "Bottlenecks",
-      value: nodeNames(context.design, report.breaksFirst).join(", then ") || "none",
+      value:
+        nodeNames(
+          context.design,
+          breakingLoads.map(({ node }) => node),
+        ).join(", then ") || "none",
       formula: "Components ordered by the load at which they reach 100% utilization, assuming no upstream limits",
       substituted:
-        report.breakingLoads
+        breakingLoads
           .map(({ node, load }) => `${nodeName(context.design, node)} at ${formatLoadMultiple(context.report, load)}`)
           .join(", ") || "No component limits this design.",
       values: saturationSymbols(report, context),
@@ -128,7 +143,9 @@ export function explainDesign(
     assume: (settings) => nodeAssumptions(context, bottleneck, settings),
     exactness: utilizationLaw,
   });
-  const isPending = name !== "maxLoad" && report.isMaxLoadWithinTargetsPending === true;
+  const isPending =
+    name !== "maxLoad" &&
+    (name === "maxThroughput" ? isLimitPending(report) : report.isMaxLoadWithinTargetsPending === true);
   return isPending ? { ...explanation, value: "computing" } : explanation;
 }
 
@@ -150,7 +167,9 @@ export const saturationLoadMetric = {
 /** Explains the load at which a node saturates. Returns null if it never does. */
 export function explainSaturationLoad(context: ExplanationContext, id: string): Explanation | null {
   const component = findReportedNode(context, id);
-  const found = context.report.breakingLoads.find(({ node }) => node === id);
+  const found = [...limitsOf(context.report).breakingLoads, ...context.report.breakingLoads].find(
+    ({ node }) => node === id,
+  );
   if (found === undefined || component === null) return null;
   const { arrivalsPerSecond, capacityPerSecond } = component.report;
   return buildExplanation<SaturationLoad>(context, saturationLoadMetric, {

@@ -1,4 +1,5 @@
 import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Priority } from "#src/core/design/document.ts";
 import type { PricedResource } from "#src/core/design/prices.ts";
 import type { GrowthLimitReport } from "#src/core/results/data-store-report.ts";
@@ -190,6 +191,6 @@ export function explainMetric(context: ExplanationContext, reference: MetricRefe
     context: ExplanationContext,
     reference: MetricReference,
   ) => Explanation | null;
-  const sized = withGuessedMachines(context.design, context.catalog);
+  const sized = withGuessedMachines(sizedFor(context.design, context.report.sizingLoad ?? 1), context.catalog);
   return explain(sized.nodes === context.design.nodes ? context : { ...context, design: sized }, reference);
 }

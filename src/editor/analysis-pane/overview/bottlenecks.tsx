@@ -43,7 +43,7 @@ export function Bottlenecks() {
   return (
     <PaneSection id="bottlenecks" aside={rows.length === 0 ? undefined : columnTitles}>
       {analysis !== null && rows.length === 0 ? (
-        <PaneNote>No journey reaches a component with limited capacity.</PaneNote>
+        notes.length === 0 && <PaneNote>No journey reaches a component with limited capacity.</PaneNote>
       ) : (
         <ol className={styles["rows"]}>
           {rows.map((row) => (

@@ -1,5 +1,6 @@
 import { type Ref, useMemo, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { withLikelyRanges } from "#src/core/metrics/likely-text.ts";
 import { liveTiles } from "#src/core/metrics/live-tiles.ts";
@@ -51,7 +52,7 @@ function useTiles(): Tiles {
   );
   // Max throughput arrives shortly after the rest of the report. Keep its last value, so that edits don't blank it.
   const [throughput, setThroughput] = useState(tiles.throughput);
-  const isStale = headline?.isMaxLoadWithinTargetsPending === true && throughput.metric !== undefined;
+  const isStale = headline !== null && isLimitPending(headline) && throughput.metric !== undefined;
   if (!isStale && throughput !== tiles.throughput) setThroughput(tiles.throughput);
   if (headline !== null && live !== null) return { ...tiles, ...liveTiles(design, headline, journeyId, live) };
   return isStale ? { ...ranged, throughput } : ranged;

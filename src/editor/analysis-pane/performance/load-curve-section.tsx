@@ -1,7 +1,12 @@
 import { useEffect, useState } from "react";
 import { journeyName } from "#src/core/design/names.ts";
 import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { formatThroughput, maxThroughputOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import {
+  formatThroughput,
+  isRaisedByScaling,
+  maxThroughputOf,
+  peakRateOf,
+} from "#src/core/metrics/headline-metrics.ts";
 import { formatLikelyRange } from "#src/core/metrics/likely-text.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
@@ -62,6 +67,9 @@ export function LoadCurveSection(props: JourneyViewProps) {
         })}
       </FactList>
       {report.maxLoad === null ? <PaneNote>No component saturates at any load.</PaneNote> : null}
+      {isRaisedByScaling(report) ? (
+        <PaneNote>This chart shows the current instance counts, without scaling.</PaneNote>
+      ) : null}
     </PaneSection>
   );
 }
@@ -109,7 +117,7 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
   const isCutOff = report.maxLoad !== null && (points.at(-1)?.p99 ?? null) === null;
   const { p50, p99, band } = latencyCurves(curve, journey, likely);
   const [low, high] = band;
-  const [limitRange, limit] = [likely?.maxPerSecond ?? null, maxThroughputOf(report)];
+  const [limitRange, limit] = [likely?.maxPerSecond ?? null, maxThroughputOf(report, report)];
   const limitText = formatLikelyRange("maxPerSecond", limitRange, {
     value: limit,
     text: formatThroughput(report, limit ?? 0),

@@ -2,7 +2,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatLimitCause } from "#src/core/metrics/format-verdict.ts";
-import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** A load at which the design's behavior changes. */
@@ -25,15 +25,16 @@ export function loadThresholds(design: Design, report: AnalysisReport, knee: num
     thresholds.push({ label: "Knee", detail: "latency starts to outgrow throughput", load: knee });
   }
   const isEarlyStorm = loadLimit?.cause === "retry-storm" && loadLimit.load * 1.001 < (stable ?? 0);
+  const isScalable = isRaisedByScaling(report);
   const isEjection = loadLimit?.cause === "ejection";
-  if ((loadLimit?.cause === "latency" || isEarlyStorm || isEjection) && (maxLoadOf(report) ?? 0) > 0) {
+  if ((loadLimit?.cause === "latency" || isEarlyStorm || isEjection) && (maxLoadOf(report, report) ?? 0) > 0) {
     thresholds.push({
-      label: "Max throughput",
+      label: isScalable ? "Max without scaling" : "Max throughput",
       detail: isEarlyStorm
         ? "a retry storm starts within a day"
         : formatLimitCause(design, report, loadLimit).replace(/^the /, ""),
       load: loadLimit.load,
-      metric: { of: "design", figure: "maxThroughput" },
+      ...(!isScalable && { metric: { of: "design", figure: "maxThroughput" } }),
       // Two markers this close would be drawn on top of each other.
       ...(isBeforeSaturation(loadLimit.load * 1.02) && { marker: { label: "Max", tone: "near" } }),
     });

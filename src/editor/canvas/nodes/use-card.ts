@@ -5,6 +5,7 @@ import { type CardAppearance, cardAppearance, sketchAppearance } from "#src/core
 import { designFactsOf, reportFactsOf } from "#src/core/appearance/card-facts.ts";
 import { liveAppearance } from "#src/core/appearance/live-appearance.ts";
 import { whatIfCaption } from "#src/core/appearance/what-if-caption.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule, userSettings } from "#src/core/design/guesses.ts";
@@ -55,7 +56,7 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
   }
   let card: CardAppearance | null = null;
   let lastInputs: readonly unknown[] = [];
-  return ({ design, headline, nodeMetrics, whatIfEffects, redaction, sizedDesign }) => {
+  return ({ design, load, headline, nodeMetrics, whatIfEffects, redaction, sizedDesign }) => {
     const visibleReport = hasMetrics ? headline : null;
     const facts = designFactsOf(design, catalog, id);
     const metrics = hasMetrics ? nodeMetrics.get(id) : undefined;
@@ -64,7 +65,8 @@ export function createCardSelector(sources: CardSources): (state: SessionState) 
     const isBottleneck = live === undefined ? isAnalyzedBottleneck : isLiveBottleneck;
     const caption =
       hasMetrics && live === undefined
-        ? (whatIfCaption(design, catalog, whatIfEffects, id, redaction !== null) ?? resizedCaption(node, sizedDesign))
+        ? (whatIfCaption(sizedFor(design, load), catalog, whatIfEffects, id, redaction !== null) ??
+          resizedCaption(node, sizedDesign))
         : null;
     const blockerName = metrics?.blockedBy && nodeName(design, metrics.blockedBy);
     const inputs = [blockerName, facts, metrics, reportFacts, isBottleneck, caption];

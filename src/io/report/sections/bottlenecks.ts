@@ -65,7 +65,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     ).map((block) => ({ ...block, anchors })),
     ...caption(
       // The verdict already names the load limit.
-      ...describeBottlenecks(design, { ...report, loadLimit: null }, shown.length),
+      ...describeBottlenecks(design, report, shown.length, false),
       next === undefined
         ? ""
         : `No other component saturates below ${formatThroughput(report, next.saturatesAtPerSecond)}.`,

@@ -1,7 +1,7 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
 import { formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
 import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
@@ -40,7 +40,10 @@ export function loadCurveSection(context: ReportContext): Blocks {
         : [],
     ),
   );
-  return [heading(2, "Latency versus load"), { type: "chart", image, data }];
+  return [
+    heading(2, `Latency versus load${isRaisedByScaling(report) ? ", without scaling" : ""}`),
+    { type: "chart", image, data },
+  ];
 }
 
 function buildPanel(

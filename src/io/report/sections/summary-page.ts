@@ -2,7 +2,6 @@ import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { formatAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
-import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { formatDowntime, formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatCostExclusions, formatTotalCost } from "#src/core/metrics/cost-text.ts";
@@ -11,8 +10,19 @@ import { designMetrics } from "#src/core/metrics/definitions/design-metrics.ts";
 import type { DynamicText, MetricDefinition } from "#src/core/metrics/definitions/metric-definition.ts";
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
-import { formatLimitCause, formatLoadLimit, upperBoundPrefix } from "#src/core/metrics/format-verdict.ts";
-import { formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import {
+  describeLimitWithoutScaling,
+  formatLimitCause,
+  formatLoadLimit,
+  upperBoundPrefix,
+} from "#src/core/metrics/format-verdict.ts";
+import {
+  formatMaxThroughput,
+  formatThroughput,
+  limitsOf,
+  maxThroughputOf,
+  unlimitedUpTo,
+} from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";
@@ -52,15 +62,18 @@ export function keyMetrics(context: ReportContext): readonly KeyMetric[] {
 }
 
 function maxThroughputMetric({ design, report }: ReportContext): KeyMetric {
-  const [{ loadLimit }, maxThroughput] = [report, maxThroughputOf(report)];
+  const [{ loadLimit }, maxThroughput] = [limitsOf(report), maxThroughputOf(report)];
   const label = "max throughput";
-  if (loadLimit === null || !maxThroughput) return { value: "–", label, explanation: formatLoadLimit(design, report) };
+  if (loadLimit === null || !maxThroughput) {
+    const value = unlimitedUpTo(report) === null ? "–" : formatMaxThroughput(report);
+    return { value, label, explanation: formatLoadLimit(design, report) };
+  }
   const value = `${upperBoundPrefix(report)}${formatThroughput(report, maxThroughput)}`;
   const cause = `Limited by ${formatLimitCause(design, report, loadLimit)}.`;
   const [first] = bottleneckRows(design, report, 1);
   if (first === undefined) return { value, label, explanation: cause };
   const saturation =
-    `${first.name} saturates at ${formatThroughput(report, first.saturatesAtPerSecond)}. ${describeAutoSizedLimit(design, report)}`.trimEnd();
+    `${first.name} saturates at ${formatThroughput(report, first.saturatesAtPerSecond)}. ${describeLimitWithoutScaling(design, report)}`.trimEnd();
   return { value, label, explanation: loadLimit.cause === "saturation" ? saturation : `${cause} ${saturation}` };
 }
 

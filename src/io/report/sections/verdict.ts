@@ -3,7 +3,6 @@ import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { describeAutoSizedLimit } from "#src/core/metrics/auto-sized-limit.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import {
   formatHeadline,
@@ -15,7 +14,7 @@ import {
   upperBoundPrefix,
   verdictStatus,
 } from "#src/core/metrics/format-verdict.ts";
-import { formatLoadMultiple, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatLoadMultiple, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/likely-text.ts";
 import { describeGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
@@ -105,9 +104,7 @@ export function verdictOf(context: Pick<ReportContext, "design" | "report">): st
   if (formatTraffic(report) === "") return "No request rate is set, so load can't be analyzed.";
   const unsolved = describeUnsolved(design, report);
   if (unsolved !== null) return `${unsolved.summary}. ${unsolved.cause}.`;
-  const [first] = report.breaksFirst;
-  const isNamed = first === undefined || first === report.loadLimit?.node || report.verdict.overloaded;
-  const bottleneck = isNamed ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
+  const bottleneck = report.verdict.overloaded ? "" : describeOtherBottleneck(context);
   const omitted = report.omitted === undefined ? "" : ` ${formatOmissions(design, report.omitted)}`;
   return `${formatHeadline(design, report, formatLoad(report))}${bottleneck}${omitted} ${describeGuessedRoutes(design, report)}`.trim();
 }
@@ -152,11 +149,17 @@ function singlePointWarning({
 }
 
 function describeFirstLimit({ design, report }: Pick<ReportContext, "design" | "report">): string {
-  const [{ loadLimit, breaksFirst }, maxLoad] = [report, maxLoadOf(report)];
+  const [{ loadLimit }, maxLoad] = [limitsOf(report), maxLoadOf(report)];
   if (loadLimit === null || maxLoad === null) return "";
   const cause = formatLimitCause(design, report, loadLimit);
-  const [first] = breaksFirst;
-  const bottleneck = first === undefined || first === loadLimit.node ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
+  const bottleneck = describeOtherBottleneck({ design, report });
   if (maxLoad === 0) return `No load meets ${cause}.${bottleneck}`;
-  return `First limit: ${cause}, at ${upperBoundPrefix(report)}${formatLoadMultiple(report, maxLoad)} peak load.${bottleneck} ${describeAutoSizedLimit(design, report)}`.trimEnd();
+  return `First limit: ${cause}, at ${upperBoundPrefix(report)}${formatLoadMultiple(report, maxLoad)} peak load.${bottleneck}`;
+}
+
+/** Names the first component to saturate, unless it's the cause of max throughput. */
+function describeOtherBottleneck({ design, report }: Pick<ReportContext, "design" | "report">): string {
+  const { loadLimit, breakingLoads } = limitsOf(report);
+  const first = breakingLoads[0]?.node;
+  return first === undefined || first === loadLimit?.node ? "" : ` Bottleneck: ${nodeName(design, first)}.`;
 }

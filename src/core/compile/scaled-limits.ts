@@ -1,0 +1,103 @@
+import type { Design } from "#src/core/design/document.ts";
+import { assumedMachineOf } from "#src/core/design/guesses.ts";
+import { BELOW_SATURATION } from "#src/core/engine/solve/limits/slo-load-limit.ts";
+import type { SaturationPointReport, ScaledLimits } from "#src/core/results/analysis-report.ts";
+import type { LoadLimit } from "#src/core/results/verdict-report.ts";
+import { isAutoSized } from "./auto-size.ts";
+import type { CompiledDesign } from "./compiled-design.ts";
+import { fleetsOf } from "./fleet.ts";
+
+/** The limits of a design that's sized for one load. */
+export interface SizedLimits {
+  readonly compiled: CompiledDesign;
+  readonly breaksFirst: readonly SaturationPointReport[];
+  /** Yields after each solve. */
+  searchLoadLimit(): Generator<undefined, LoadLimit | null, undefined>;
+}
+
+/** The search ends at 100 times the load. */
+export const horizonOf = ({ sizingLoad = 1 }: Design): number => 100 * Math.max(1, sizingLoad);
+/** A limit this close to the load that the design is sized for needs no other sizing. */
+const tolerance = 0.02;
+const maxSizings = 6;
+
+/** Whether any of the design's counts or machines follows the load. */
+export function hasAutoSizes({ resolved }: CompiledDesign): boolean {
+  return resolved.nodes.some(({ node, kind }) => isAutoSized(node, kind) || assumedMachineOf(node) !== null);
+}
+
+/**
+ * Finds the first limit that auto-sizing doesn't raise. More instances can change other components' load, so it sizes
+ * the design for each estimate of that limit until the two agree. Yields after each solve.
+ * @param withSlos false to consider only saturation, which is much faster
+ */
+export function* searchScaledLimits(
+  current: SizedLimits,
+  sizeFor: (load: number) => SizedLimits | null,
+  withSlos = true,
+): Generator<undefined, ScaledLimits | null, undefined> {
+  const upToLoad = horizonOf(current.compiled.resolved.design);
+  let sized: SizedLimits | null = current;
+  let breakingLoads = fixedPoints(current);
+  let load = sizingLoadOf(current);
+  for (let sizings = 1; ; sizings++) {
+    const next = Math.min(upToLoad, breakingLoads[0]?.load ?? upToLoad);
+    // The current counts are enough if another component saturates before any of them.
+    const isReached = next >= load && breakingLoads[0] === sized.breaksFirst[0] && next < upToLoad;
+    if (isReached || Math.abs(next / load - 1) <= tolerance || sizings === maxSizings) break;
+    yield;
+    sized = sizeFor(next);
+    if (sized === null) return null;
+    [load, breakingLoads] = [next, fixedPoints(sized)];
+  }
+
+  const [first] = breakingLoads;
+  const saturation = first !== undefined && first.load <= upToLoad ? first : null;
+  let loadLimit: LoadLimit | null = saturation && {
+    load: saturation.load * BELOW_SATURATION,
+    cause: "saturation",
+    node: saturation.node,
+    journey: null,
+  };
+  // An SLO or a retry storm can set a lower limit, where there are fewer instances and therefore longer queues.
+  for (let sizings = 1; withSlos && sized !== null; sizings++) {
+    const limit: LoadLimit | null = yield* sized.searchLoadLimit();
+    if (limit === null || limit.cause === "saturation" || limit.load >= (saturation?.load ?? upToLoad)) break;
+    const isFinal = limit.load === 0 || Math.abs(limit.load / load - 1) <= tolerance;
+    loadLimit = isFinal || sizings < maxSizings ? limit : { ...limit, isUpperBound: true };
+    if (isFinal || sizings === maxSizings) break;
+    [load, sized] = [limit.load, sizeFor(limit.load)];
+  }
+  return {
+    upToLoad,
+    loadLimit,
+    maxLoad: saturation?.load ?? null,
+    breakingLoads: saturation === null ? [] : breakingLoads,
+  };
+}
+
+const sizingLoadOf = ({ compiled }: SizedLimits): number => compiled.resolved.design.sizingLoad ?? 1;
+
+/** Returns the saturation points that would stay if the design were sized for a higher load. */
+function fixedPoints(sized: SizedLimits): readonly SaturationPointReport[] {
+  const { nodeById } = sized.compiled.resolved;
+  const points = new Map(sized.breaksFirst.map((point) => [point.node, point]));
+  const grows = (id: string, { resource }: SaturationPointReport): boolean => {
+    const resolved = nodeById.get(id);
+    if (resolved === undefined || resource === "link") return false;
+    const { node, kind, rawSettings } = resolved;
+    if (resource === "rate-limit" && kind.rateLimit(rawSettings)?.growsWithInstances !== true) return false;
+    return isAutoSized(node, kind) || assumedMachineOf(node) !== null;
+  };
+  const fleetOf = fleetsOf(sized.compiled.resolved);
+  const isAboveSizing = ({ load }: SaturationPointReport): boolean => load > sizingLoadOf(sized) * (1 + tolerance);
+  // A component that can't even carry the load that it's sized for is at its most instances, such as one per partition.
+  const isRaised = (point: SaturationPointReport | undefined): boolean =>
+    point !== undefined && grows(point.node, point) && (point.waitsFor !== undefined || isAboveSizing(point));
+  return sized.breaksFirst.flatMap((point) => {
+    if (isRaised(point) || (isRaised(points.get(point.waitsFor ?? "")) && isAboveSizing(point))) return [];
+    const node = nodeById.get(point.node);
+    const isAtPartitions = node?.serving && node.serving.instances >= fleetOf(node).maxUseful;
+    return isAtPartitions && grows(point.node, point) ? { ...point, isOnePerPartition: true } : point;
+  });
+}

@@ -1,0 +1,112 @@
+import { describe, expect, it } from "vitest";
+import { catalog } from "#library/catalog.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
+import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
+import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+
+const reportOf = (design, load = 1) =>
+  reportAt(prepareAnalysis(design, catalog).value, load, { pathsOf: [], isBrief: true });
+const slide = (design, load) => reportOf(sizedFor(design, load), load);
+const plain = (text) => text.replace(/\s/g, " ");
+const instancesOf = ({ nodes }) => Object.fromEntries(nodes.map(({ id, instances }) => [id, instances]));
+
+function withTypedRates(design, factor) {
+  const journeys = [...design.journeys].map(([id, journey]) => [
+    id,
+    { ...journey, ratePerSecond: journey.ratePerSecond * factor },
+  ]);
+  return { ...design, journeys: new Map(journeys) };
+}
+
+function expectSameResults(slid, typed) {
+  const near = (value, share = 1e-3) =>
+    value === null ? null : expect.toSatisfy((other) => Math.abs(other - value) <= share * value + 1e-9);
+  expect(instancesOf(slid)).toEqual(instancesOf(typed));
+  expect(slid.verdict.passed).toBe(typed.verdict.passed);
+  expect(slid.cost.monthlyTotal).toEqual(near(typed.cost.monthlyTotal));
+  expect(slid.nodes.map((node) => node.demandUtilization)).toEqual(
+    typed.nodes.map((node) => near(node.demandUtilization)),
+  );
+  expect(slid.journeys.map(({ latencyMs }) => latencyMs.p99)).toEqual(
+    typed.journeys.map(({ latencyMs }) => near(latencyMs.p99, 0.01)),
+  );
+  // Each search ends within 2% of the limit.
+  expect(maxThroughputOf(slid)).toEqual(near(maxThroughputOf(typed), 0.04));
+}
+
+const chain = (rate) => sketchFrom(`client ${rate}/s -> lb -> gateway -> service -> database`);
+
+describe("the load slider", () => {
+  it("gives the same counts as a typed rate", () => {
+    const slid = slide(chain(1000), 12);
+    expect(instancesOf(slid).service).toBe(9);
+    expectSameResults(slid, reportOf(chain(12_000)));
+  });
+
+  it.each([
+    ["a guessed machine", "users RATE/s -> api -> postgres", 5, 60],
+    ["a small machine at low load", "users RATE/s -> api -> postgres", 200, 0.1],
+    ["a hit ratio from a TTL", "users RATE/s -> api -> redis (keys: 1000000, ttl: 60s), postgres", 200, 8],
+    ["default partitions", "users writes RATE/s -> api -> kafka -> worker 200ms", 300, 40],
+    ["a function's concurrency", "users RATE/s -> api gateway -> lambda 100ms -> dynamodb", 2, 90],
+  ])("matches a typed rate with %s", (_name, text, rate, load) => {
+    const open = (perSecond) => sketchFrom(text.replace("RATE", perSecond));
+    expectSameResults(slide(open(rate), load), reportOf(open(rate * load)));
+  });
+
+  const cases = [...sampleOf(realisticDesigns, 5), ...generatedDesigns(bySize({ small: 2, full: 30 }))];
+  it.each(cases)("matches typed rates in $id", ({ open }) => {
+    for (const load of bySize({ small: [2.5], full: [0.3, 2.5, 20] }))
+      expectSameResults(slide(open(), load), reportOf(withTypedRates(open(), load)));
+  });
+});
+
+describe("max throughput", () => {
+  it.each([300, 1000, 12_000])("names the limit that more instances can't fix, at %d req/s", (rate) => {
+    const [design, report] = [chain(rate), reportOf(chain(rate))];
+    expect(maxThroughputOf(report)).toBeCloseTo(5610, -2);
+    expect(bottleneckOf(report)).toBe("database");
+    expect(bottleneckRows(design, report, 3).map(({ id }) => id)).toEqual(["database"]);
+  });
+
+  it("keeps the limit of the current counts in the released fields, and shows it as a detail", () => {
+    const report = reportOf(chain(1000));
+    expect(report).toMatchObject({ maxLoad: expect.closeTo(4), loadLimit: { node: "service" } });
+    expect(plain(describeLimitWithoutScaling(chain(1000), report))).toMatch(/^Without scaling: 4,000 req.* Service/);
+  });
+
+  it("shows the limit without scaling if the counts are fixed and overloaded", () => {
+    const text = formatLoadLimit(chain(1000), reportOf(chain(1000), 5));
+    expect(plain(text)).toMatch(/^Max throughput: 4,000 req.* without scaling, set by .* Service/);
+  });
+
+  it("says that nothing limits the design up to 100×", () => {
+    const design = sketchFrom("users 100/s -> lb -> api");
+    const { value, detail } = headlineTiles(design, reportOf(design), null).throughput;
+    expect([plain(value), detail]).toEqual(["> 10,000", "No limit up to 100×"]);
+  });
+
+  it("treats a set count and a consumer's partitions as limits", () => {
+    expect(bottleneckOf(reportOf(sketchFrom("users 1000/s -> web -> api x1")))).toBe("api");
+    const design = sketchFrom("users writes 2000/s -> kafka (12 partitions) -> worker");
+    expect(plain(formatLoadLimit(design, reportOf(design)))).toMatch(
+      /48,000 req.* the partitions that Worker consumes/,
+    );
+  });
+
+  const scalable = sampleOf(
+    realisticDesigns.filter(({ id }) => /first-sketch|recommender|twenty|lakehouse|fediverse/.test(id)),
+    2,
+  );
+  it.each(scalable)("is where the slider reaches a limit in $id", ({ open }) => {
+    const limit = maxLoadOf(reportOf(open()));
+    const isWithin = (load) => prepareAnalysis({ ...open(), sizingLoad: load }, catalog).value.loadLimit().load >= load;
+    expect([0.97, 1.03].map((factor) => isWithin(factor * limit))).toEqual([true, false]);
+  });
+});
