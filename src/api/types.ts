@@ -73,7 +73,7 @@ export interface ImportOptions {
 }
 
 /** Fixes apply first, then removals, then text. */
-export interface EditOptions extends Circumstances {
+export interface EditOptions extends AnalyzeOptions {
   /** Text syntax, as in quick add. */
   readonly text?: string;
   /** Names or IDs of components or journeys, or connections such as "api -> db". */

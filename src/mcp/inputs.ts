@@ -106,7 +106,10 @@ export const inputs = {
     anyOf: oneOrMoreStrings,
     description: 'IDs or names of components or journeys to remove, or connections such as "api -> redis"',
   },
-  fixes: { anyOf: oneOrMoreStrings, description: "IDs or titles of fixes from analyze_design at the same load" },
+  fixes: {
+    anyOf: oneOrMoreStrings,
+    description: "IDs or titles of fixes from analyze_design at the same load and scale",
+  },
   preview: { type: "boolean", description: "Return the edit's effect without saving it" },
   before: {
     anyOf: [{ type: "object" }, { type: "string" }],

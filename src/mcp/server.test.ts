@@ -187,6 +187,14 @@ test("describes itself and its tools, and returns the main metrics as structured
   expect(await analyze(3)).toMatchObject({ passed: false, journeys: [{ p99Ms: null }] });
 });
 
+test("analyze_design lets auto-sized counts follow the load only with scale", async () => {
+  const design = "client 1k/s -> lb -> service -> database";
+  const analyze = async (scale) =>
+    (await client.callTool({ name: "analyze_design", arguments: { design, load: 5, scale } })).structuredContent;
+  expect(await analyze(false)).toMatchObject({ passed: false, bottleneck: "service" });
+  expect(await analyze(true)).toMatchObject({ passed: true, withScaling: { bottleneck: "database" } });
+});
+
 test.each([
   ["Mermaid", "flowchart LR\n web --> api --> db[(pg)]"],
   ["D2", "web -> api\napi -> db\ndb: Orders {\n  shape: cylinder\n}"],

@@ -137,7 +137,7 @@ export const tools: Readonly<Record<string, Tool>> = {
     title: "Edit a design",
     description:
       'Applies "fixes", "remove", and "text" to a design file, in that order, and keeps everything else. Returns the changes, and the metrics before and after. Backs up the file first, and saves nothing if any of the edit fails.',
-    argumentNames: ["file", "text", "remove", "fixes", "preview", "load", "scenario", "replaces"],
+    argumentNames: ["file", "text", "remove", "fixes", "preview", "load", "scale", "scenario", "replaces"],
     required: ["file"],
     outputs: editOutputs,
     requiredOutputs: ["fingerprint", "isSaved", "passed", "changes", "metrics"],

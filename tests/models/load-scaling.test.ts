@@ -7,6 +7,7 @@ import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/
 import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { runCli } from "#tests/support/run-cli.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
@@ -109,4 +110,11 @@ describe("max throughput", () => {
     const isWithin = (load) => prepareAnalysis({ ...open(), sizingLoad: load }, catalog).value.loadLimit().load >= load;
     expect([0.97, 1.03].map((factor) => isWithin(factor * limit))).toEqual([true, false]);
   });
+});
+
+it("resizes on the command line only with --scale", () => {
+  const input = "client 1k/s -> lb -> service -> database";
+  const run = (...flags) => runCli(["analyze", "-", "--load", "5", "--check", ...flags], { input });
+  expect(run()).toMatchObject({ status: 1, stdout: expect.stringContaining("Add --scale") });
+  expect(run("--scale")).toMatchObject({ status: 0, stdout: expect.stringContaining("Service × 4") });
 });

@@ -49,7 +49,7 @@ import { sloVerdict } from "./results/slo-verdict.ts";
 import type { LoadIndependent, SolvedDesign } from "./results/solved-design.ts";
 import { hasAutoSizes, horizonOf, searchScaledLimits } from "./scaled-limits.ts";
 import type { ScenarioState } from "./scenario.ts";
-import { originOf, sizedFor } from "./sizing-load.ts";
+import { dependsOnSizingLoad, originOf, sizedFor } from "./sizing-load.ts";
 import { unboundedLoopError } from "./unbounded-loops.ts";
 import { findUnmodeledSettings, type UnmodeledSettings } from "./unmodeled-settings.ts";
 
@@ -311,7 +311,7 @@ function* metricsInSteps(analysis: PreparedAnalysis, load: number, options: Repo
     format: "plimsoll-analysis",
     version: 1,
     load: solution.load,
-    ...(sizingLoad !== undefined && { sizingLoad }),
+    ...(sizingLoad !== undefined && dependsOnSizingLoad(compiled) && { sizingLoad }),
     ...(!solution.isConverged && { isUnsolved: true as const }),
     verdict: sloVerdict(compiled, { journeys, nodes, cost: costs.report }, (id) => mainTimeout(solved, id)),
     loadLimit,

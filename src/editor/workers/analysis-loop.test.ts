@@ -6,6 +6,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { unchecked } from "#src/editor/session/ports.ts";
 import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
 import { createStageDecoder, parseAnalysisMessage } from "./analysis-protocol.ts";
 
 function design(ratePerSecond: number, targetMs?: number): Design {
@@ -43,6 +44,20 @@ test("an edit gets a headline first, and a small design's load change gets its d
   expect(types()).toEqual(["headline", "details", "curve", "details"]);
   expect(stages[0]).toMatchObject({ headline: { loadLimit: { cause: "latency" } } });
   expect(reports().at(-1)?.nodes[1]?.utilization).toBeCloseTo(0.75, 6);
+});
+
+test("auto-sized counts and the curve follow a load change, and max throughput stays", async () => {
+  const { analyze, changeLoad, types, reports } = startAnalysisLoop();
+  await analyze(sketchFrom("client 1k/s -> lb -> gateway -> service -> database"), { withCurve: true });
+  const before = reports().at(-1);
+  await changeLoad(12, { withCurve: true });
+  const after = reports().at(-1);
+  expect([before, after].map((report) => report?.nodes.find(({ id }) => id === "service")?.instances)).toEqual([2, 9]);
+  expect(after?.withScaling).toEqual({
+    ...before?.withScaling,
+    loadLimit: expect.objectContaining({ node: "database" }),
+  });
+  expect(types().filter((type) => type === "curve")).toHaveLength(2);
 });
 
 test("a load curve that is interrupted by a load change is sent once and is identical", async () => {
