@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { formatTotalCost } from "#src/core/metrics/cost-text.ts";
-import { failsBelowLimit, formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { failsBelowLimit, formatMaxThroughput, limitsOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import type { AnalysisReport, JourneyReport, Risk } from "#src/core/results/analysis-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import {
@@ -82,7 +82,9 @@ export function listMetricChanges(design: Design, risk: Risk, change: ReportChan
     roundDown,
   );
   const costDigits = changeDigits(formatMoney, change.before.cost.monthlyTotal, change.after.cost.monthlyTotal);
-  const rates = reports.map((report) => formatThroughput(report, maxThroughputOf(report), rateDigits));
+  const rates = reports.map((report) =>
+    limitsOf(report) === report && report.loadLimit === null ? "Unlimited" : formatMaxThroughput(report, rateDigits),
+  );
   const costs = reports.map(({ cost }) => formatTotalCost({ ...cost, digits: Math.max(cost.digits, costDigits) }));
   return [
     ...ownMetricChange(risk, change),
@@ -155,8 +157,7 @@ function compare(
 ): readonly SizedChange[] {
   const { name, format, isHigherBetter = false } = metric;
   if (format(before) === format(after)) return [];
-  const textOf = (value: number | null, text = format(value)): string => (value === null ? format(value) : text);
-  const formatted = { before: textOf(before, texts[0]), after: textOf(after, texts[1]) };
+  const formatted = { before: texts[0] ?? format(before), after: texts[1] ?? format(after) };
   const [from, to] = [before ?? Number.POSITIVE_INFINITY, after ?? Number.POSITIVE_INFINITY];
   const size = Math.abs(Math.log((to + 1e-9) / (from + 1e-9)));
   return [{ name, ...formatted, isBetter: to > from === isHigherBetter, size }];

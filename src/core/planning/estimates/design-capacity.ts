@@ -2,6 +2,7 @@ import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import { type Catalog, resolveNodes } from "#src/core/compile/resolve/resolved-design.ts";
 import { applicationServers } from "#src/core/component-api/rules/application-servers.ts";
 import type { Design } from "#src/core/design/document.ts";
+import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import { findSlowRecoveries } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
@@ -77,12 +78,13 @@ export function summarizeDesignCapacity(
   );
   const cacheReads = sum(reads.map((cache) => cache.readsPerSecond));
   const allPerSecond = readsPerSecond + writesPerSecond;
+  const maxLoad = report && limitsOf(report).maxLoad;
   const rateOrNull = (rate: number) => (hasTraffic ? rate : null);
   return {
     ratePerSecond: rateOrNull(allPerSecond),
     readsPerSecond: rateOrNull(readsPerSecond),
     writesPerSecond: rateOrNull(writesPerSecond),
-    maxThroughputPerSecond: typeof report?.maxLoad === "number" ? rateOrNull(report.maxLoad * allPerSecond) : null,
+    maxThroughputPerSecond: typeof maxLoad === "number" ? rateOrNull(maxLoad * allPerSecond) : null,
     limitDigits: report?.limitDigits,
     serverInstances: servers.length === 0 ? null : instancesOf(servers),
     cacheBytes: caches.length === 0 ? null : sum(caches.map(({ settings }) => bytesOf(settings["memoryBytes"]))),

@@ -38,7 +38,10 @@ export function LatencyPercentiles({ design, report, journey }: JourneyViewProps
           {cell(journey, "answeredRatio", formatJourneyAvailability(report.verdict, journey))}
         </Fact>
         {maxPerSecond === null || bottleneck === null ? null : (
-          <Fact label="Journey rate at saturation" detail={nodeName(design, bottleneck)}>
+          <Fact
+            label="Journey rate at saturation"
+            detail={`${nodeName(design, bottleneck)}${report.withScaling === undefined ? "" : ", without scaling"}`}
+          >
             {cell(journey, "maxPerSecond", formatMaxRateOf(maxPerSecond, { digits }))}
           </Fact>
         )}

@@ -2,6 +2,7 @@ import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
+import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { type Blocks, table, text } from "../document.ts";
@@ -47,12 +48,15 @@ export function journeyAppendix(context: ReportContext): Blocks {
 }
 
 /** Names a journey's bottleneck, grouped with the other components on its path that saturate at the same load. */
-function formatBottleneck({ design, report }: ReportContext, { bottleneck, breakdown }: JourneyReport): string {
-  if (bottleneck === null) return "–";
-  const visited = new Set(breakdown.map(({ node }) => node));
-  const rows = report.breakingLoads.flatMap(({ node: id, load }) =>
+function formatBottleneck({ design, report }: ReportContext, journey: JourneyReport): string {
+  const visited = new Set(journey.breakdown.map(({ node }) => node));
+  const limits = limitsOf(report);
+  const rows = limits.breakingLoads.flatMap(({ node: id, load }) =>
     visited.has(id) ? [{ id, name: nodeName(design, id), load }] : [],
   );
-  const limits = groupIdenticalNodes(rows).find(({ all }) => all.some(({ id }) => id === bottleneck));
-  return limits?.name ?? nodeName(design, bottleneck);
+  const isFixed = limits.breakingLoads.some(({ node }) => node === journey.bottleneck);
+  const bottleneck = isFixed ? journey.bottleneck : (rows[0]?.id ?? null);
+  if (bottleneck === null) return "–";
+  const group = groupIdenticalNodes(rows).find(({ all }) => all.some(({ id }) => id === bottleneck));
+  return group?.name ?? nodeName(design, bottleneck);
 }
