@@ -1,5 +1,5 @@
 import type { ScenarioEffect } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { unique } from "#src/core/util/collections.ts";
@@ -28,6 +28,7 @@ export function hasQuestion(options: WhatIfOptions): boolean {
     throwInvalidValue(first, `can't be combined with "${second}"`, "one question at a time");
   if (timed === undefined && isSet("for"))
     throwInvalidValue("for", "applies only to a spike or a failure", '"spike", "down", or "slow" with it');
+  if (isSet("journey") && !isSet("spike")) throwInvalidValue("journey", "applies only to a spike", '"spike" with it');
   return first !== undefined;
 }
 
@@ -44,8 +45,10 @@ export function parseQuestion(state: SolvedState, options: WhatIfOptions): WhatI
     return { type: "swap", target: findByName("swap", name, nodes, "a component").id, to };
   }
   const forMs = parseDuration(options.for ?? defaultDuration);
+  const journeys = [...design.journeys.keys()].map((id) => ({ id, name: journeyName(design, id) }));
+  const only = options.journey !== undefined && { journey: findByName("journey", options.journey, journeys, "a journey").id };
   const effects: readonly ScenarioEffect[] = [
-    ...(spike === undefined ? [] : [{ type: "traffic", amount: spike } as const]),
+    ...(spike === undefined ? [] : [{ type: "traffic", amount: spike, ...only } as const]),
     ...parseFailures(state, "down", down),
     ...parseFailures(state, "slow", slow),
   ];

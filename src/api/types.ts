@@ -110,6 +110,8 @@ export interface AnalyzeOptions extends Circumstances {
 export interface WhatIfOptions extends Circumstances {
   /** Multiple of the traffic at `load`. */
   readonly spike?: number;
+  /** The only journey that `spike` applies to. */
+  readonly journey?: string;
   /** A component, zone, region, or connection. "api=2" fails two instances. */
   readonly down?: string | readonly string[];
   /** A component that is 10× slower. "db=3" makes it 3× slower. */

@@ -101,6 +101,7 @@ export function createProgram(): Command {
     .option("--spike <multiple>", "multiply the traffic", (text) =>
       createNumberParser(numberRules.spike)(text.replace(/[x×]$/i, "")),
     )
+    .option("--journey <id>", "apply --spike to one journey (name or ID)", once)
     .option(
       "--down <target>",
       "fail a component, zone, region, or connection; api=2 fails two instances (repeatable)",

@@ -82,7 +82,7 @@ export const inputs = {
   component: { type: "string", description: "ID or name of the component that was measured" },
   journey: {
     type: "string",
-    description: "ID or name of the journey that was measured (default: the busiest), or to draw as a sequence diagram",
+    description: "ID or name of the journey that was measured (default: the busiest), to draw as a sequence diagram, or to spike alone",
   },
   adjust: { type: "string", description: "ID or name of the component to fit for a journey (default: inferred)" },
   endpoint: { type: "string", description: "Use only the results' requests to this endpoint" },
@@ -140,4 +140,4 @@ export const designInputs = ["design", "file", "rate", "samplingRate", "page", "
 
 export const imageInputs = ["theme", "background", "title", "legend", "journey"] as const;
 export const exportInputs = ["out", "format", "overwrite", "origin", "focus", "table", "full", "paper"] as const;
-export const questionInputs = ["spike", "down", "slow", "for", "swap", "combinations", "question"] as const;
+export const questionInputs = ["spike", "journey", "down", "slow", "for", "swap", "combinations", "question"] as const;

@@ -33,8 +33,8 @@ export interface ScenarioState {
   readonly errorRatio: ReadonlyMap<string, number>;
   /** IDs of the edges that drop all calls. */
   readonly cutEdges: ReadonlySet<string>;
-  /** Multiplier that the scenario applied to rates and user counts. Omitted if 1. */
-  readonly trafficFactor?: number;
+  /** Multiplier that the scenario applied to each journey's rate or user count, by journey ID. */
+  readonly trafficFactors?: ReadonlyMap<string, number>;
   /**
    * Instances that a deployment removes from each autoscaled node. For other nodes, `design` has a reduced instance
    * count instead.
@@ -95,7 +95,7 @@ export function applyScenario(design: Design, scenario: Scenario, catalog: Catal
  * - `slow`: multiplies service times by `amount`.
  * - `errors`: fails a fraction `amount` of visits.
  * - `cold`: sets a cache's hit ratio to 0.
- * - `traffic`: multiplies all rates by `amount`.
+ * - `traffic`: multiplies the rate of `journey`, or all rates, by `amount`.
  * - `partition`: drops calls over an edge or into a node with no response (see `TCP_CONNECT_TIMEOUT_MS`). Routers and cache-aside
  * callers route around it.
  * - `release`: takes `amount` instances out of service.
@@ -110,12 +110,12 @@ export function applyEffects(
   // Auto-size first, so that the effects apply to the baseline instance counts.
   const design = withAutoSizes(state.design, catalog);
   const nodes = new Map(design.nodes);
-  let journeys = new Map(design.journeys);
+  const journeys = new Map(design.journeys);
   const down = new Set(state.down);
   const instancesLeft = new Map(state.instancesLeft);
   const errorRatio = new Map(state.errorRatio);
   const cutEdges = new Set(state.cutEdges);
-  let { trafficFactor = 1 } = state;
+  const trafficFactors = new Map(state.trafficFactors);
   const deployingInstances = new Map(state.deployingInstances);
   const flushedCaches = new Set(state.flushedCaches);
   const failedInstances = new Map(state.failedInstances);
@@ -153,15 +153,15 @@ export function applyEffects(
     const path = pathOf(index);
     if (effect.type === "traffic") {
       const factor = effect.amount ?? defaultEffectAmounts.traffic;
-      trafficFactor *= factor;
-      journeys = new Map(
-        [...journeys].map(([id, journey]) => [
-          id,
-          journey.users === undefined
-            ? { ...journey, ratePerSecond: journeyRatePerSecond(design, journey) * factor }
-            : { ...journey, users: journey.users * factor },
-        ]),
-      );
+      if (effect.journey !== undefined && !journeys.has(effect.journey)) return fail(missingTargetError(effect, path));
+      for (const [id, journey] of journeys) {
+        const own = (effect.journey ?? id) === id ? factor : 1;
+        trafficFactors.set(id, (trafficFactors.get(id) ?? 1) * own);
+        // The other rates become explicit too, or they would shrink to keep the total in the requirements.
+        const { users } = journey;
+        const traffic = users === undefined ? { ratePerSecond: journeyRatePerSecond(design, journey) * own } : { users: users * own };
+        journeys.set(id, { ...journey, ...traffic });
+      }
       continue;
     }
     const edge = effect.type === "partition" ? design.edges.get(effect.target ?? "") : undefined;
@@ -223,7 +223,7 @@ export function applyEffects(
     errorRatio,
     cutEdges,
     ...(state.scales && { scales: state.scales }),
-    ...(trafficFactor !== 1 && { trafficFactor }),
+    ...(trafficFactors.size > 0 && { trafficFactors }),
     ...(deployingInstances.size > 0 && { deployingInstances }),
     ...(failedInstances.size > 0 && { failedInstances }),
     ...(flushedCaches.size > 0 && { flushedCaches }),
@@ -231,7 +231,9 @@ export function applyEffects(
   });
 }
 
-export function missingTargetError({ target = "" }: ScenarioEffect, path: string): Problem {
+export function missingTargetError({ target = "", journey }: ScenarioEffect, path: string): Problem {
+  if (journey !== undefined)
+    return { code: "missing-reference", path: `${path}.journey`, message: `Journey "${journey}" doesn't exist.`, expected: "the ID of a journey" };
   const isZone = parseZoneId(target) !== null;
   return {
     code: "missing-reference",

@@ -228,6 +228,7 @@ export const annotationSchema = recordOf({
 export const effectSchema = recordOf({
   type: choice(["down", "slow", "errors", "cold", "traffic", "partition", "release", "scale"]),
   target: v.exactOptional(idSchema),
+  journey: v.exactOptional(idSchema),
   amount: v.exactOptional(nonNegative),
   atMs: v.exactOptional(nonNegative),
   forMs: v.exactOptional(nonNegative),

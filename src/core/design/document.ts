@@ -248,6 +248,8 @@ export interface ScenarioEffect {
   readonly type: "down" | "slow" | "errors" | "cold" | "traffic" | "partition" | "release" | "scale";
   /** ID of the affected node, container, or edge. Absent for "traffic". */
   readonly target?: string;
+  /** ID of the only journey whose traffic changes. */
+  readonly journey?: string;
   /**
    * The meaning depends on `type`:
    * - slow: latency multiplier

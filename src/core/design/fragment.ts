@@ -138,8 +138,10 @@ export function withDependents(design: Design, fragment: Fragment): Fragment {
   });
   const scenarios = [...design.scenarios.values()].flatMap((scenario) => {
     if (scenario.question?.type === "swap") return copied.has(scenario.question.target) ? [scenario] : [];
-    const effects = (scenario.effects ?? []).filter(({ target }) => target === undefined || copied.has(target));
-    return effects.some(({ target }) => target !== undefined) ? [{ ...scenario, effects }] : [];
+    const effects = (scenario.effects ?? []).filter(({ target, journey }) =>
+      journey === undefined ? target === undefined || copied.has(target) : journeyIds.has(journey),
+    );
+    return effects.some(({ target, journey }) => target ?? journey) ? [{ ...scenario, effects }] : [];
   });
   const journeyEndpoints = [...design.endpoints.values()].flatMap(({ id, journey = "" }) =>
     journeyIds.has(journey) ? [{ journey, endpoint: id }] : [],

@@ -1,6 +1,6 @@
 import { defaultEffectAmounts } from "#src/core/compile/scenario.ts";
 import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document.ts";
-import { nodeName } from "#src/core/design/names.ts";
+import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
 import type { SolvedState } from "./affected-subgraph.ts";
@@ -50,10 +50,10 @@ function effectsTitle(design: Design, effects: readonly ScenarioEffect[]): strin
   const durations = effects.map(({ forMs }) => (forMs === undefined ? "" : ` for ${formatDurationMs(forMs)}`));
   const shared = new Set(durations).size === 1 ? durations[0] : undefined;
   const changes = effects.map((effect, index) => {
-    const { type, amount = defaultEffectAmounts.traffic } = effect;
+    const { type, journey, amount = defaultEffectAmounts.traffic } = effect;
     const change =
       type === "traffic"
-        ? `${index === 0 ? "Traffic" : "traffic"} ${amount < 1 ? "drops to" : "spikes"} ${formatMultiple(amount)}`
+        ? `${journey ? `${journeyName(design, journey)} traffic` : index === 0 ? "Traffic" : "traffic"} ${amount < 1 ? "drops to" : "spikes"} ${formatMultiple(amount)}`
         : describeEffect(design, effect);
     return shared === undefined ? `${change}${durations[index]}` : change;
   });

@@ -125,14 +125,14 @@ export function variantOrProblems(
     design = edited.value;
   }
   const remaining = whatIfEffects.filter(
-    ({ target = "" }) => contains(design, target) || !contains(base.design, target),
+    (effect) => contains(design, effect) || !contains(base.design, effect),
   );
   const analysis = analysisWithEffects(design, catalog, [...remaining, ...(change.effects ?? [])], scenario);
   return analysis.ok ? succeed(createVariant(design, analysis.value, load)) : analysis;
 }
 
-function contains({ nodes, edges }: Design, id: string): boolean {
-  return nodes.has(ownerId(id)) || edges.has(id);
+function contains({ nodes, edges, journeys }: Design, { target = "", journey = "" }: ScenarioEffect): boolean {
+  return nodes.has(ownerId(target)) || edges.has(target) || journeys.has(journey);
 }
 
 const deployedBases = new WeakMap<PreparedAnalysis, VariantBase>();

@@ -247,6 +247,7 @@ export const keyDescriptions: Readonly<Record<string, string>> = {
     "Effect on the target: outage (down), added latency (slow), failed requests (errors), cache flush (cold), load change (traffic), network partition (partition), rolling deployment (release), or scheduled scaling (scale).",
   "scenarios.effects.target":
     "ID of the affected component, group, or connection. Omit it for traffic. A zone from a zone count is zone:1, or REGION:zone:1 in a region.",
+  "scenarios.effects.journey": "For traffic, the ID of the only journey that changes. Default: all journeys.",
   "scenarios.effects.amount":
     "Size of the effect, by type. slow: latency multiplier (default 10); traffic: rate multiplier (default 2); errors: error rate (default 1); down: failed instances (default all); release: instances replaced at a time (default 25% of them); scale: minimum instances (default the autoscaling maximum).",
   "scenarios.effects.atMs": "Start time of the effect in a simulation, in milliseconds. Default: 0.",

@@ -109,7 +109,7 @@ export class Linker {
     this.fullQueueSenders =
       solver === "analysis" ? applyQueueBounds(resolved, this.stationOfNode, stations, this.limiters) : null;
     this.stations = withPriorities(stations, resolved, this.stationOfNode);
-    this.quotas = enforcedQuotas(resolved, state.trafficFactor);
+    this.quotas = enforcedQuotas(resolved, state.trafficFactors);
   }
 
   link(): CompiledDesign {

@@ -25,7 +25,7 @@ const recentSolutions = new GenerationalCache<ReturnType<typeof evaluatePerUserL
 /** Returns the enforced quotas by node index. Nodes that enforce a quota in parallel are assumed to share counters. */
 export function enforcedQuotas(
   resolved: ResolvedDesign,
-  trafficFactor = 1,
+  trafficFactors?: ReadonlyMap<string, number>,
 ): ReadonlyMap<number, readonly EnforcedQuota[]> {
   const quotasByNode = new Map<number, readonly EnforcedQuota[]>();
   [...resolved.design.journeys.values()].forEach((definition, journey) => {
@@ -34,7 +34,7 @@ export function enforcedQuotas(
     const demand = {
       users,
       skew,
-      ratePerSecond: journeyRatePerSecond(resolved.design, definition) / (trafficFactor || 1),
+      ratePerSecond: journeyRatePerSecond(resolved.design, definition) / (trafficFactors?.get(definition.id) || 1),
     };
     for (const { index: node, expectations } of findEnforcers(resolved, definition)) {
       const { quotaPolicy = "token-bucket" } = expectations;

@@ -33,7 +33,7 @@ export function quotaReports(
       journey: model.journeyIds[journey] ?? "",
       refusedShare: rejectedFraction,
       refusedPerSecond: requestRate * healthyFraction * rejectedFraction,
-      usersOver: usersOverLimit * solution.load * (state.trafficFactor ?? 1),
+      usersOver: usersOverLimit * solution.load * (state.trafficFactors?.get(model.journeyIds[journey] ?? "") ?? 1),
       exactness,
     };
   });

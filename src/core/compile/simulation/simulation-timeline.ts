@@ -70,8 +70,7 @@ function zoneOutageEffects(resolved: ResolvedDesign, effects: readonly ScenarioE
 export function withWhatIf(scenario: Scenario | null, whatIf: readonly ScenarioEffect[] = []): Scenario {
   const permanent = whatIf.map(({ atMs: _atMs, forMs: _forMs, ...effect }) => effect);
   const timed = (scenario?.effects ?? []).filter(
-    ({ type, target, amount }) =>
-      !whatIf.some((other) => other.type === type && other.target === target && other.amount === amount),
+    (effect) => !whatIf.some((other) => (["type", "target", "journey", "amount"] as const).every((key) => other[key] === effect[key])),
   );
   return { id: scenario?.id ?? "", effects: [...timed, ...permanent] };
 }
@@ -85,8 +84,10 @@ function timedEffectsOf(
   const startMs = effect.atMs ?? 0;
   const time = { startMs, endMs: effect.forMs === undefined ? null : startMs + effect.forMs };
   if (effect.type === "traffic") {
+    const journey = effect.journey === undefined ? null : [...resolved.design.journeys.keys()].indexOf(effect.journey);
+    if (journey === -1) return fail(missingTargetError(effect, path));
     return succeed([
-      { ...time, type: "traffic", journey: null, factor: effect.amount ?? defaultEffectAmounts.traffic },
+      { ...time, type: "traffic", journey, factor: effect.amount ?? defaultEffectAmounts.traffic },
     ]);
   }
   const edge = resolved.edges.find((other) => other.edge.id === effect.target);

@@ -120,7 +120,7 @@ function insertCopies(
     reserved.add(reservedId);
     return reservedId;
   };
-  const scenarios = withScenarios(design.scenarios, source.scenarios ?? [], mapId, reserveId, errors);
+  const scenarios = withScenarios(design.scenarios, source.scenarios ?? [], mapId, newJourneyIds, reserveId, errors);
   const pasted = { ...design, journeys, nodes, edges, annotations, scenarios, images: mergedImages.images };
   const ids = { nodes: newIds, journeys: newJourneyIds, reserveId };
   return pasteEntitiesAndEndpoints(pasteRoutes(pasted, source, ids), source, ids, errors);

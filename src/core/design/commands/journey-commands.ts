@@ -25,7 +25,7 @@ import {
   rejectUnknownId,
   without,
 } from "./command-result.ts";
-import { removeEdgeReferences } from "./remove-items.ts";
+import { removeEdgeReferences, withoutEffects } from "./remove-items.ts";
 
 export const addJourney: Command<{ readonly journey: Journey }> = (design, { journey }) => {
   const errors = new ValidationErrorList();
@@ -65,7 +65,7 @@ function withCallsOfSource(design: Design, journey: Journey, oldSource: string):
   return withListedCalls(rest, journey.source, calls);
 }
 
-/** Removes a journey and its per-journey edge settings. Its endpoints stay. */
+/** Removes a journey, its spikes, and its per-journey edge settings. Its endpoints stay. */
 export const removeJourney: Command<{ readonly id: string }> = (design, { id }) => {
   if (!design.journeys.has(id)) return rejectUnknownId("journeys", id);
   const removed = new Set([id]);
@@ -74,6 +74,7 @@ export const removeJourney: Command<{ readonly id: string }> = (design, { id }) 
       ...design,
       journeys: without(design.journeys, removed),
       edges: removeEdgeReferences(design.edges, new Set(), removed),
+      scenarios: withoutEffects(design.scenarios, new Set(), removed),
     }),
   );
 };

@@ -138,6 +138,7 @@ export function withScenarios(
   scenarios: Table<Scenario>,
   pasted: readonly Scenario[],
   newTargetId: (id: string) => string,
+  newJourneyIds: PastedIds["journeys"],
   reserveId: (id: string) => string,
   errors: ValidationErrorList,
 ): Table<Scenario> {
@@ -154,15 +155,17 @@ export function withScenarios(
       if (![...scenarios.values()].some((saved) => sameJson(saved.question, question))) add(scenario, { question });
       continue;
     }
-    const targets = new Set(scenario.effects?.flatMap(({ target }) => target ?? []));
-    const effects = (scenario.effects ?? []).map((effect) =>
-      effect.target === undefined ? effect : { ...effect, target: newTargetId(effect.target) },
-    );
+    const targets = new Set(scenario.effects?.flatMap(({ target, journey }) => target ?? journey ?? []));
+    const effects = (scenario.effects ?? []).map((effect) => ({
+      ...effect,
+      ...(effect.target && { target: newTargetId(effect.target) }),
+      ...(effect.journey && { journey: newJourneyIds.get(effect.journey) ?? effect.journey }),
+    }));
     const original = scenarios.get(scenario.id);
     const remaining = original?.effects ?? [];
-    const wasCut = !remaining.some(({ target }) => target !== undefined && targets.has(target));
+    const wasCut = !remaining.some(({ target, journey = "" }) => targets.has(target ?? journey));
     if (original !== undefined && original.name === scenario.name && wasCut) {
-      const returned = effects.filter(({ target }) => target !== undefined);
+      const returned = effects.filter(({ target, journey }) => target ?? journey);
       if (returned.length > 0) result.set(original.id, { ...original, effects: [...remaining, ...returned] });
       continue;
     }

@@ -48,7 +48,7 @@ export const removeItems: Command<RemoveItemsArgs> = (design, { ids, children = 
     nodes: reparentOrphans(design, without(design.nodes, removed), removed),
     edges: removeEdgeReferences(without(design.edges, removed), removed, removedJourneys),
     annotations: detachArrows(design, reparentOrphans(design, annotations, removed), removed),
-    scenarios: withoutEffects(design.scenarios, removed),
+    scenarios: withoutEffects(design.scenarios, removed, removedJourneys),
     images: removeUnusedImages(design.images, removedAnnotations, annotations),
   };
   return succeed(clearBrokenLinks(remaining));
@@ -137,13 +137,13 @@ function removeSettingReferences(
   return changed;
 }
 
-function withoutEffects(scenarios: Table<Scenario>, removed: ReadonlySet<string>): Table<Scenario> {
+export function withoutEffects(scenarios: Table<Scenario>, removed: ReadonlySet<string>, removedJourneys: ReadonlySet<string>): Table<Scenario> {
   const result = new Map<string, Scenario>();
   let changed = false;
   for (const [id, scenario] of scenarios) {
     if (scenario.question?.type === "swap" && removed.has(scenario.question.target)) continue;
     const effects = scenario.effects?.filter(
-      ({ target = "" }) => !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
+      ({ target = "", journey = "" }) => !removedJourneys.has(journey) && !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
     );
     const same = effects === undefined || effects.length === scenario.effects?.length;
     if (!same) changed = true;

@@ -343,10 +343,7 @@ export function checkScenario(
   }
 }
 
-/**
- * A `traffic` effect applies to all journeys and has no target. Every other effect must target a node, container, or
- * edge.
- */
+/** A `traffic` effect has no target, and the analysis checks its journey. Any other effect targets a node or an edge. */
 function checkEffects(scenario: RawRecord, targets: IdLookup, errors: ValidationErrorList): void {
   const effects = Object.hasOwn(scenario.fields, "effects") ? scenario.fields["effects"] : undefined;
   if (!Array.isArray(effects)) return;
@@ -355,17 +352,16 @@ function checkEffects(scenario: RawRecord, targets: IdLookup, errors: Validation
     const effect: RawRecord = { path: [...scenario.path, "effects", index], fields };
     const type = textField(effect, "type");
     const path = [...effect.path, "target"];
-    if (type === "traffic") {
-      if (!Object.hasOwn(fields, "target")) return;
+    const misplaced = type === "traffic" ? "target" : "journey";
+    if (Object.hasOwn(fields, misplaced))
       errors.add({
         code: "not-allowed",
-        path,
-        message: 'A "traffic" effect can\'t have a target.',
-        expected: "no target, because the effect applies to all journeys",
+        path: [...effect.path, misplaced],
+        message: `A "${type}" effect can't have a ${misplaced}.`,
+        expected: `no ${misplaced}, because a "traffic" effect applies to journeys, and any other to a target`,
         atKey: true,
       });
-      return;
-    }
+    if (type === "traffic") return;
     if (type !== null && !Object.hasOwn(fields, "target")) {
       const message = `${formatFieldName(path)} is missing.`;
       errors.add({ code: "shape", path, message, expected: "a node or edge ID" });

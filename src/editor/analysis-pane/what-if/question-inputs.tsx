@@ -1,3 +1,4 @@
+import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { ChevronDown } from "lucide-react";
 import { type ComponentProps, type ReactNode, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
@@ -74,6 +75,7 @@ export function QuestionInputs({ design, value: question, onChange }: InputProps
             onCommit={(amount) => props.onChange({ ...effect, amount })}
           />
           traffic
+          <JourneySelect {...props} hideLabel />
         </>
       ) : (
         <FailureInputs {...props} />

@@ -1,3 +1,4 @@
+import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { Trash2 } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
@@ -43,7 +44,9 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
           if (changed !== null) onChange(changed);
         }}
       />
-      {targetType === null ? null : (
+      {targetType === null ? (
+<JourneySelect design={design} value={effect} onChange={onChange} />
+) : (
         <SelectField
           label={targetType === "edge" ? "Connection" : "Target"}
           value={effect.target ?? ""}

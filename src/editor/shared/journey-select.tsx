@@ -1,0 +1,30 @@
+import type { ReactNode } from "react";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { journeyName } from "#src/core/design/names.ts";
+import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
+
+interface JourneySelectProps {
+  readonly design: Design;
+  readonly value: ScenarioEffect;
+  readonly onChange: (effect: ScenarioEffect) => void;
+  readonly hideLabel?: boolean;
+}
+
+/** Limits a traffic effect to one journey. */
+export function JourneySelect({ design, value, onChange, hideLabel = false }: JourneySelectProps): ReactNode {
+  const { journey = "", ...effect } = value;
+  if (design.journeys.size < 2 && journey === "") return null;
+  const options = ["", ...design.journeys.keys()].map((id) => ({
+    value: id,
+    label: `on ${id === "" ? "all journeys" : journeyName(design, id)}`,
+  }));
+  return (
+    <SelectField
+      label="Journey"
+      hideLabel={hideLabel}
+      value={journey}
+      options={options}
+      onChange={(id) => onChange({ ...effect, ...(id !== "" && { journey: id }) })}
+    />
+  );
+}
