@@ -46,7 +46,9 @@ export function parseQuestion(state: SolvedState, options: WhatIfOptions): WhatI
   }
   const forMs = parseDuration(options.for ?? defaultDuration);
   const journeys = [...design.journeys.keys()].map((id) => ({ id, name: journeyName(design, id) }));
-  const only = options.journey !== undefined && { journey: findByName("journey", options.journey, journeys, "a journey").id };
+  const only = options.journey !== undefined && {
+    journey: findByName("journey", options.journey, journeys, "a journey").id,
+  };
   const effects: readonly ScenarioEffect[] = [
     ...(spike === undefined ? [] : [{ type: "traffic", amount: spike, ...only } as const]),
     ...parseFailures(state, "down", down),

@@ -82,7 +82,8 @@ export const inputs = {
   component: { type: "string", description: "ID or name of the component that was measured" },
   journey: {
     type: "string",
-    description: "ID or name of the journey that was measured (default: the busiest), to draw as a sequence diagram, or to spike alone",
+    description:
+      "ID or name of the journey that was measured (default: the busiest), to draw as a sequence diagram, or to spike alone",
   },
   adjust: { type: "string", description: "ID or name of the component to fit for a journey (default: inferred)" },
   endpoint: { type: "string", description: "Use only the results' requests to this endpoint" },

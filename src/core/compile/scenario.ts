@@ -10,7 +10,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { withAutoSizes } from "./auto-size.ts";
 import { baselineState } from "./baseline-state.ts";
-import { journeyRatePerSecond } from "./journey-rates.ts";
+import { scaleJourney } from "./journey-rates.ts";
 import { replicasPerShardOf } from "./resolve/replica-sets.ts";
 import { replicatedShards } from "./resolve/replica-topology.ts";
 import { type Catalog, containersOf } from "./resolve/resolved-design.ts";
@@ -158,9 +158,7 @@ export function applyEffects(
         const own = (effect.journey ?? id) === id ? factor : 1;
         trafficFactors.set(id, (trafficFactors.get(id) ?? 1) * own);
         // The other rates become explicit too, or they would shrink to keep the total in the requirements.
-        const { users } = journey;
-        const traffic = users === undefined ? { ratePerSecond: journeyRatePerSecond(design, journey) * own } : { users: users * own };
-        journeys.set(id, { ...journey, ...traffic });
+        journeys.set(id, scaleJourney(design, journey, own));
       }
       continue;
     }
@@ -233,7 +231,12 @@ export function applyEffects(
 
 export function missingTargetError({ target = "", journey }: ScenarioEffect, path: string): Problem {
   if (journey !== undefined)
-    return { code: "missing-reference", path: `${path}.journey`, message: `Journey "${journey}" doesn't exist.`, expected: "the ID of a journey" };
+    return {
+      code: "missing-reference",
+      path: `${path}.journey`,
+      message: `Journey "${journey}" doesn't exist.`,
+      expected: "the ID of a journey",
+    };
   const isZone = parseZoneId(target) !== null;
   return {
     code: "missing-reference",

@@ -1,3 +1,6 @@
+import { catalog } from "#library/catalog.ts";
+import { assumedScalingMs } from "#src/core/compile/auto-count-scaling.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { ZoneLoss } from "#src/core/compile/resolve/zone-losses.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -216,6 +219,13 @@ export function describeLoadImpact(
     const names = saturated.filter(({ blockedBy }) => blockedBy === cause).map(({ node }) => nodeName(design, node));
     lines.push(`${formatShortList(names)} ${names.length === 1 ? "is" : "are"} blocked by ${nodeName(design, cause)}.`);
   }
+  const autoSized = saturated.filter(({ node: id }) => {
+    const node = design.nodes.get(id);
+    const kind = catalog.get(node?.kind ?? "");
+    return node && kind && isAutoSized(node, kind);
+  });
+  if (autoSized.length > 0)
+    lines.push(`Assumes no scaling. Auto-sized counts would follow after ${formatDurationMs(assumedScalingMs)}.`);
   const dropped = saturated.filter(({ isDropped }) => isDropped).map(({ node }) => nodeName(design, node));
   const later = saturated.filter(({ round }) => round > 1).map(({ node }) => nodeName(design, node));
   if (dropped.length > 0) {

@@ -75,7 +75,11 @@ export function withFailures(
   catalog: Catalog,
   failures: Partial<ScenarioState>,
 ): Variant | null {
-  return evaluateVariant({ design: state.design, catalog, scenario: { ...state, ...failures } }, {}, load);
+  return evaluateVariant(
+    { design: failures.design ?? state.design, catalog, scenario: { ...state, ...failures } },
+    {},
+    load,
+  );
 }
 
 /** Returns the growth rate of each queue that grows without bound, by node ID. */

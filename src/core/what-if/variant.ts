@@ -124,9 +124,7 @@ export function variantOrProblems(
     if (!edited.ok) return fail([edited.problem]);
     design = edited.value;
   }
-  const remaining = whatIfEffects.filter(
-    (effect) => contains(design, effect) || !contains(base.design, effect),
-  );
+  const remaining = whatIfEffects.filter((effect) => contains(design, effect) || !contains(base.design, effect));
   const analysis = analysisWithEffects(design, catalog, [...remaining, ...(change.effects ?? [])], scenario);
   return analysis.ok ? succeed(createVariant(design, analysis.value, load)) : analysis;
 }

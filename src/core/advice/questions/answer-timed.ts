@@ -1,3 +1,4 @@
+import { assumedScalingMs } from "#src/core/compile/auto-count-scaling.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -16,7 +17,6 @@ import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeDataLoss, describeFallbacks, formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
-import { assumedScalingMs } from "#src/core/what-if/timeline/scaling-fleet.ts";
 import { maxRequestWaitMs } from "#src/core/what-if/timeline/stage-resources.ts";
 import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
@@ -306,6 +306,7 @@ function notesOf(
     const demand = capacity * (itemById(overloaded, node)?.demandUtilization ?? 0);
     return overloaded.length > 1 && value > 1.01 * capacity && value < 0.95 * demand ? node : [];
   });
+  const isAuto = (id: string): boolean => itemById(timed.normal.loads(), id)?.autoSized === true;
   const callers = new Set([...design.edges.values()].map(({ source }) => source));
   const throttled = overloaded.flatMap(({ id, limitBasis }) => (limitBasis && callers.has(id) ? id : []));
   return [
@@ -323,13 +324,13 @@ function notesOf(
     behind.length === 0 &&
       stuck.length > 0 &&
       `Retries or a lack of headroom keep ${names(stuck)} overloaded until you shed load. Totals exclude that time.`,
-    fleets.some(({ lost }) => lost > 0) &&
+    fleets.some(({ node, lost }) => lost > 0 && !isAuto(node)) &&
       "Assumes that autoscaling replaces failed instances after its reaction and startup times.",
     unplaced.length > 0 && `Assumes no outage for components without zones: ${names(unplaced)}.`,
+    fleets.some(({ node }) => isAuto(node)) &&
+      `Assumes that auto-sized components add or replace instances within ${duration(assumedScalingMs)}.`,
     effects.some(({ type }) => type === "traffic") &&
-      (impact.scaled.some(({ isAssumed }) => isAssumed)
-        ? `Assumes that traffic jumps at once, and auto-sized components scale within ${duration(assumedScalingMs)}. Other counts need an autoscaling policy to change.`
-        : "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change."),
+      "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. One that waits less stalls, but counts as a success.`,
     network.inboxes.some(({ success }) => success < 0.99) && "Assumes unlimited redelivery of failed messages.",

@@ -8,7 +8,10 @@ import type { ResolvedNode } from "./resolved-design.ts";
  */
 export type ScaledQuantity = "work" | "service" | "delay" | "variability" | "failures" | "repairs";
 
-export type NodeScale = { readonly [Quantity in ScaledQuantity]?: number };
+export type NodeScale = { readonly [Quantity in ScaledQuantity]?: number } & {
+  /** Values that replace the derived ones. */
+  readonly serving?: Partial<ServingSettings>;
+};
 
 /** Scales derived values in place. Settings can't, because a configured capacity lifts machine limits and quotas. */
 export function withScales(
@@ -34,7 +37,7 @@ export function withScales(
 
 function scaleServing(
   serving: ServingSettings | null,
-  { work = 1, service = 1, delay = 1, variability = 1 }: NodeScale,
+  { work = 1, service = 1, delay = 1, variability = 1, serving: replaced }: NodeScale,
 ): ServingSettings | null {
   if (serving === null) return null;
   const serviceMs = serviceTimeMs(serving);
@@ -47,5 +50,6 @@ function scaleServing(
     ...speed,
     latencyMs: Math.max(serviceTimeMs(speed), serviceMs * service + (serving.latencyMs - serviceMs) * delay),
     variability: serving.variability * variability,
+    ...replaced,
   };
 }

@@ -6,6 +6,7 @@ import { prepareModel } from "#src/core/engine/solve/prepare-model.ts";
 import { solveWithinBudget } from "#src/core/engine/solve/solver-budget.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
+import { scaleAutoCounts } from "../auto-count-scaling.ts";
 import { withAutoSizes } from "../auto-size.ts";
 import { baselineState } from "../baseline-state.ts";
 import { type CompiledDesign, compileDesign } from "../compile-design.ts";
@@ -14,6 +15,7 @@ import type { Catalog } from "../resolve/resolved-design.ts";
 import { type Flush, flushesOf } from "../results/backlog-report.ts";
 import { findScenario } from "../scenario.ts";
 import { unboundedLoopError } from "../unbounded-loops.ts";
+import { assumedPolicies, withScaling } from "./scaling-effects.ts";
 import { simulationBehavior } from "./simulation-behavior.ts";
 import { timelineOf, withWhatIf } from "./simulation-timeline.ts";
 
@@ -55,24 +57,31 @@ export function planSimulation(
   if (found?.ok === false) return fail([found.problem]);
   const scenario = found?.value ?? null;
   const sized = withAutoSizes(design, catalog);
-  const compiled = compileDesign(sized, catalog, baselineState(sized), "simulator");
+  const applied = withWhatIf(scenario, options.whatIf);
+  const { effects = [] } = applied;
+  // A scenario without times is a steady state, with the same counts as in the analysis.
+  const isTimed = effects.some(({ atMs, forMs }) => atMs || forMs);
+  const scaling = scaleAutoCounts(baselineState(sized), catalog, isTimed ? effects : [], options.load);
+  const state = { ...baselineState(scaling.design), scales: assumedPolicies(sized, scaling) };
+  const compiled = compileDesign(scaling.design, catalog, state, "simulator");
   if (!compiled.ok) return compiled;
   const { model, resolved } = compiled.value;
   const loops = findCallLoops(model);
   if (!loops.ok) return fail([unboundedLoopError(resolved, loops.problem.nodeIds)]);
-  const timeline = timelineOf(resolved, withWhatIf(scenario, options.whatIf));
-  if (!timeline.ok) return timeline;
+  const listed = timelineOf(resolved, applied);
+  if (!listed.ok) return listed;
+  const timeline = isTimed ? withScaling(listed.value, resolved, scaling) : listed.value;
   return succeed({
     compiled: compiled.value,
     plan: {
       model: withStartInstances(atMeanRates(compiled.value), options.load),
-      behavior: simulationBehavior(compiled.value, timeline.value, options.mayEmptyCaches ?? false),
+      behavior: simulationBehavior(compiled.value, timeline, options.mayEmptyCaches ?? false),
       flushes: planFlushes(compiled.value),
       load: options.load,
       seed: options.seed,
       durationMs: options.durationMs,
       warmUpMs: options.warmUpMs,
-      timeline: timeline.value,
+      timeline,
       intervalMs: options.intervalMs ?? defaultIntervalMs(options),
       tracedRequests: options.tracedRequests ?? defaultTracedRequests,
     },
@@ -108,7 +117,8 @@ function withStartInstances(model: AnalysisModel, load: number): AnalysisModel {
   const { solution } = solveWithinBudget({ ...prepared.value, usesMoments: true }, load);
   const stations = model.stations.map((station, index) => {
     const { autoscaling } = station;
-    if (autoscaling === undefined) return station;
+    // An auto count starts at its size in the analysis (see `assumedPolicies`).
+    if (autoscaling === undefined || autoscaling.targetUtilization === 1) return station;
     const { minInstances, maxInstances, instanceServers } = autoscaling;
     const running = Math.round((solution.stations[index]?.servers ?? 0) / instanceServers);
     const startInstances = clamp(running, minInstances, maxInstances);

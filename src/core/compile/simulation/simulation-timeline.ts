@@ -70,7 +70,10 @@ function zoneOutageEffects(resolved: ResolvedDesign, effects: readonly ScenarioE
 export function withWhatIf(scenario: Scenario | null, whatIf: readonly ScenarioEffect[] = []): Scenario {
   const permanent = whatIf.map(({ atMs: _atMs, forMs: _forMs, ...effect }) => effect);
   const timed = (scenario?.effects ?? []).filter(
-    (effect) => !whatIf.some((other) => (["type", "target", "journey", "amount"] as const).every((key) => other[key] === effect[key])),
+    (effect) =>
+      !whatIf.some((other) =>
+        (["type", "target", "journey", "amount"] as const).every((key) => other[key] === effect[key]),
+      ),
   );
   return { id: scenario?.id ?? "", effects: [...timed, ...permanent] };
 }
@@ -86,9 +89,7 @@ function timedEffectsOf(
   if (effect.type === "traffic") {
     const journey = effect.journey === undefined ? null : [...resolved.design.journeys.keys()].indexOf(effect.journey);
     if (journey === -1) return fail(missingTargetError(effect, path));
-    return succeed([
-      { ...time, type: "traffic", journey, factor: effect.amount ?? defaultEffectAmounts.traffic },
-    ]);
+    return succeed([{ ...time, type: "traffic", journey, factor: effect.amount ?? defaultEffectAmounts.traffic }]);
   }
   const edge = resolved.edges.find((other) => other.edge.id === effect.target);
   if (effect.type === "partition" && edge !== undefined) {

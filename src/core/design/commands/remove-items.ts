@@ -137,13 +137,18 @@ function removeSettingReferences(
   return changed;
 }
 
-export function withoutEffects(scenarios: Table<Scenario>, removed: ReadonlySet<string>, removedJourneys: ReadonlySet<string>): Table<Scenario> {
+export function withoutEffects(
+  scenarios: Table<Scenario>,
+  removed: ReadonlySet<string>,
+  removedJourneys: ReadonlySet<string>,
+): Table<Scenario> {
   const result = new Map<string, Scenario>();
   let changed = false;
   for (const [id, scenario] of scenarios) {
     if (scenario.question?.type === "swap" && removed.has(scenario.question.target)) continue;
     const effects = scenario.effects?.filter(
-      ({ target = "", journey = "" }) => !removedJourneys.has(journey) && !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
+      ({ target = "", journey = "" }) =>
+        !removedJourneys.has(journey) && !removed.has(target) && !removed.has(parseZoneId(target)?.region ?? ""),
     );
     const same = effects === undefined || effects.length === scenario.effects?.length;
     if (!same) changed = true;

@@ -263,7 +263,7 @@ describe("reports each error's position, cause, and expected value", () => {
     [
       "a traffic effect with a target",
       file(twoNodes, '"scenarios": [{ "id": "s", "effects": [{ "type": "traffic", "target": "api" }] }]'),
-      `3:63 $.scenarios[0].effects[0].target not-allowed | A "traffic" effect can't have a target. | no target, because the effect applies to all journeys`,
+      `3:63 $.scenarios[0].effects[0].target not-allowed | A "traffic" effect can't have a target. | no target, because a "traffic" effect applies to journeys, and any other to a target`,
     ],
     [
       "a swap with effects and a missing target",

@@ -44,7 +44,11 @@ export function explainNodeAvailability(context: ExplanationContext, component: 
           meaning: `mean time between failures of ${hasSla ? "the service" : "one unit"}`,
           value: `${formatNumber(reliability.mtbfHours)} h`,
         },
-        { symbol: "MTTR", meaning: "mean time to repair", value: `${formatNumber(reliability.mttrMinutes)} min` },
+        {
+          symbol: "MTTR",
+          meaning: "mean time to repair, which scaling doesn't shorten",
+          value: `${formatNumber(reliability.mttrMinutes)} min`,
+        },
         ...(commonCauseFraction === 0
           ? []
           : [

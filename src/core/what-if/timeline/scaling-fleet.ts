@@ -1,3 +1,5 @@
+import { type AutoCountScaling, countAt, type ScalingStep } from "#src/core/compile/auto-count-scaling.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { AutoscalingSettings } from "#src/core/component-api/kind.ts";
 import type { Autoscaling } from "#src/core/engine/model/analysis-model.ts";
 import { AutoscalerState } from "#src/core/engine/simulation/kernel/autoscaler.ts";
@@ -8,9 +10,6 @@ import { instancesFor } from "#src/core/engine/sizing/autoscaling.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "../variant.ts";
-
-/** The default reaction time plus the default startup time of an autoscaling policy. */
-export const assumedScalingMs = 60_000;
 
 /** An autoscaler remembers 5 minutes, so a long step needs only its last decisions. */
 const maxDecisionsPerStep = 40;
@@ -24,23 +23,22 @@ export interface ScalingFleet {
   ready: number;
   billed: number;
   /** The counts that are already requested, and when each is ready. */
-  starting: readonly { readonly atMs: number; readonly count: number }[];
+  starting: readonly ScalingStep[];
   /** When the count can change next if the load stays the same. */
   nextChangeMs: number;
   /** `busy` is the number of busy instances, and `scheduled` is the stage's minimum. */
   advance(fromMs: number, toMs: number, busy: number, scheduled: number): void;
 }
 
-/** `scaled` is `normal` with the auto-sized counts for the traffic that starts at `spikeAtMs`. */
-export function scalingFleets(normal: Variant, scaled: Variant, spikeAtMs: number): readonly ScalingFleet[] {
+export function scalingFleets(normal: Variant, { steps }: AutoCountScaling): readonly ScalingFleet[] {
   const { resolved, model, stationOfNode } = normal.compiled;
-  return resolved.nodes.flatMap(({ node: { id }, serving, index }) => {
+  return resolved.nodes.flatMap(({ node, kind, serving, index }) => {
+    const { id } = node;
     const station = stationOfNode[index] ?? -1;
     const policy = model.stations[station]?.autoscaling;
     if (policy !== undefined && serving?.autoscaling !== undefined)
       return autoscaledFleet(id, policy, serving.autoscaling, steadyCountOf(normal, id));
-    const [from, max] = [serving?.instances ?? 1, scaled.compiled.resolved.nodeById.get(id)?.serving?.instances ?? 1];
-    return max > from ? assumedFleet(id, from, max, spikeAtMs + assumedScalingMs) : [];
+    return serving && isAutoSized(node, kind) ? assumedFleet(id, serving.instances, steps.get(id) ?? []) : [];
   });
 }
 
@@ -54,13 +52,14 @@ export function steadyCountOf({ compiled, solution }: Variant, id: string): numb
   return clamp(running, policy.minInstances, policy.maxInstances);
 }
 
-function assumedFleet(node: string, from: number, max: number, readyAtMs: number): ScalingFleet {
+function assumedFleet(node: string, from: number, steps: readonly ScalingStep[]): ScalingFleet {
   return {
-    ...{ node, isAssumed: true, from, max, ready: from, billed: from, nextChangeMs: readyAtMs },
-    starting: [{ atMs: readyAtMs, count: max }],
+    ...{ node, isAssumed: true, from, max: countAt(steps, Infinity, from), ready: from, billed: from, nextChangeMs: 0 },
+    starting: steps,
     advance(_, toMs, busy) {
       this.billed = clamp(Math.ceil(busy / utilizationTarget), from, this.ready);
-      if (toMs >= readyAtMs) [this.ready, this.nextChangeMs] = [max, Number.POSITIVE_INFINITY];
+      this.ready = countAt(steps, toMs, from);
+      this.nextChangeMs = steps.find(({ atMs }) => atMs > toMs)?.atMs ?? Infinity;
     },
   };
 }

@@ -1,15 +1,19 @@
-import { isAutoSized } from "#src/core/compile/auto-size.ts";
-import { autoSizeCounts } from "#src/core/compile/auto-size-counts.ts";
-import { replacementMs } from "#src/core/compile/rolling-deployment.ts";
-import { defaultEffectAmounts, isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
+import {
+  type AutoCountScaling,
+  countAt,
+  replacedAfterMs,
+  scaleAutoCounts,
+} from "#src/core/compile/auto-count-scaling.ts";
+import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { isTargetedBy, type ScenarioState } from "#src/core/compile/scenario.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { detectionTimes, failoverTimes, stateAfter } from "../assess-outage.ts";
 import { settleCascade, withFailures } from "../settle-cascade.ts";
-import { evaluateVariant, type Variant, type VariantBase, variantOrProblems } from "../variant.ts";
-import { steadyCountOf } from "./scaling-fleet.ts";
+import { type Variant, type VariantBase, variantOrProblems } from "../variant.ts";
+import { type ScalingFleet, steadyCountOf } from "./scaling-fleet.ts";
 
 /** A period in which traffic and failures don't change. Times are from the start of the first effect. */
 export interface Stage {
@@ -54,23 +58,18 @@ function activeAt(spans: readonly Span[], atMs: number): readonly Span[] {
   return spans.filter(({ startMs, endMs }) => startMs <= atMs && atMs < endMs);
 }
 
-/** Gives each auto-sized component the count that the highest traffic needs. Returns `deployed` if none needs more. */
-export function scaledForTraffic(deployed: VariantBase, effects: readonly ScenarioEffect[], load: number): VariantBase {
-  const spans = spansOf(effects).filter(({ effect }) => effect.type === "traffic");
-  const multipleAt = ({ startMs }: Span): number =>
-    activeAt(spans, startMs).reduce((all, { effect }) => all * (effect.amount ?? defaultEffectAmounts.traffic), 1);
-  const multiple = Math.max(1, ...spans.map(multipleAt));
-  const peak = multiple > 1 && evaluateVariant(deployed, { effects: [{ type: "traffic", amount: multiple * load }] });
-  if (!peak) return deployed;
-  const { compiled, prepared } = peak;
-  const autoSized = compiled.resolved.nodes.filter(({ node, kind }) => isAutoSized(node, kind));
-  const grown = [...autoSizeCounts(compiled, prepared, autoSized)].flatMap(([resolved, instances]) => {
-    const node = deployed.design.nodes.get(resolved.node.id);
-    if (node === undefined || instances <= (resolved.serving?.instances ?? 1)) return [];
-    return [[node.id, { ...node, settings: { ...node.settings, instances } }] as const];
-  });
-  if (grown.length === 0) return deployed;
-  return { ...deployed, design: { ...deployed.design, nodes: new Map([...deployed.design.nodes, ...grown]) } };
+/** Returns the steps of the auto counts, timed from the start of the first effect. */
+export function scalingFor(
+  { compiled, load }: Variant,
+  catalog: Catalog,
+  effects: readonly ScenarioEffect[],
+): AutoCountScaling {
+  const timed = spansOf(effects).map(({ effect, startMs, endMs }) => ({
+    ...effect,
+    atMs: startMs,
+    forMs: endMs - startMs,
+  }));
+  return scaleAutoCounts(compiled.state, catalog, timed, load);
 }
 
 /** Splits the effects at each start, end, failover, and health check. `rest` is the variant of `base` without effects. */
@@ -78,6 +77,7 @@ export function* stagesOf(
   base: VariantBase,
   rest: Variant,
   effects: readonly ScenarioEffect[],
+  fleets: readonly ScalingFleet[],
 ): Generator<Result<Stage, readonly Problem[]>> {
   const { resolved } = rest.compiled;
   const spans = spansOf(effects);
@@ -97,9 +97,13 @@ export function* stagesOf(
     const failovers = failoverTimes(resolved, during.value.compiled.state, outage);
     const failedAtMs = Math.max(...active.map((span) => (span.effect.type === "down" ? span.startMs : 0)));
     const { state } = during.value.compiled;
-    const lost = lostInstances(rest, state, change.effects, failedAtMs);
+    const runningOf = (id: string): number => {
+      const fleet = fleets.find(({ node }) => node === id);
+      return fleet?.isAssumed ? countAt(fleet.starting, failedAtMs, fleet.from) : steadyCountOf(rest, id);
+    };
+    const lost = lostInstances(rest, state, change.effects, failedAtMs, runningOf);
     const left = new Map(state.instancesLeft);
-    for (const { node, count } of lost) left.set(node, 1 - count / steadyCountOf(rest, node));
+    for (const { node, count } of lost) left.set(node, 1 - count / runningOf(node));
     const checks = detectionTimes(during.value, left).filter(([id]) => !rest.compiled.state.instancesLeft.has(id));
     const switches = [...failovers, ...checks]
       .map(([, ms]) => failedAtMs + ms)
@@ -108,9 +112,12 @@ export function* stagesOf(
     for (const untilMs of ends) {
       const finished = failovers.filter(([, ms]) => untilMs > failedAtMs + ms);
       const undetected = checks.filter(([, ms]) => untilMs <= failedAtMs + ms);
-      const failures = stateAfter(state, finished, undetected);
+      const replaced = lost.filter((each) => untilMs > each.untilMs);
+      const failures = withReplacements({ ...state, ...stateAfter(state, finished, undetected) }, rest, replaced);
       const variant =
-        finished.length + undetected.length > 0 ? withFailures(during.value, base.catalog, failures) : during.value;
+        finished.length + undetected.length + replaced.length > 0
+          ? withFailures(during.value, base.catalog, failures)
+          : during.value;
       yield succeed({
         endMs: untilMs,
         variant: settleCascade(variant, base.catalog, wasSaturated)?.variant ?? during.value,
@@ -128,20 +135,34 @@ function lostInstances(
   { design, down, zoneLosses }: ScenarioState,
   effects: readonly ScenarioEffect[],
   atMs: number,
+  runningOf: (node: string) => number,
 ): readonly LostInstances[] {
-  return rest.compiled.resolved.nodes.flatMap(({ node, serving, index }) => {
-    if (serving?.autoscaling === undefined || down.has(node.id)) return [];
-    const running = steadyCountOf(rest, node.id);
+  return rest.compiled.resolved.nodes.flatMap((resolved) => {
+    const { node, index } = resolved;
+    if (replacedAfterMs(resolved, 0) === null || down.has(node.id)) return [];
+    const running = runningOf(node.id);
     const { failed = 0, instances = 1 } = zoneLosses?.get(node.id) ?? {};
     const zones = rest.compiled.resolved.placements?.get(index)?.zones.length ?? instances;
-    const inZone = failed && Math.max(failed, Math.floor(running / zones));
+    // The zone's losses are those of the highest count.
+    const inZone = failed && Math.max(Math.min(failed, Math.ceil(running / zones)), Math.floor(running / zones));
     const named = sumBy(effects, ({ type, target, amount = 0 }) =>
       type === "down" && isTargetedBy(design, node, target) ? amount : 0,
     );
     const count = Math.min(running, inZone + named);
-    const ms = replacementMs(serving, count);
+    const ms = replacedAfterMs(resolved, count);
     return count > 0 && ms !== null ? { node: node.id, count, untilMs: atMs + ms } : [];
   });
+}
+
+/** Restores the instance counts that an outage lowered. */
+function withReplacements(state: ScenarioState, rest: Variant, replaced: readonly LostInstances[]): ScenarioState {
+  const [nodes, instancesLeft] = [new Map(state.design.nodes), new Map(state.instancesLeft)];
+  for (const { node: id } of replaced) {
+    const [node, serving] = [nodes.get(id), rest.compiled.resolved.nodeById.get(id)?.serving];
+    if (node && serving) nodes.set(id, { ...node, settings: { ...node.settings, instances: serving.instances } });
+    instancesLeft.delete(id);
+  }
+  return replaced.length === 0 ? state : { ...state, design: { ...state.design, nodes }, instancesLeft };
 }
 
 /** Whether a stage adds to the usual load. The margin covers the iteration's tolerance. */

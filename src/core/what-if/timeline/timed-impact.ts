@@ -10,7 +10,7 @@ import { deployedBase, evaluateVariant, type Variant, type VariantBase, variantO
 import type { FluidNetwork } from "./fluid-network.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
 import { maxRequestWaitMs } from "./stage-resources.ts";
-import { scaledForTraffic, stagesOf } from "./stages.ts";
+import { scalingFor, stagesOf } from "./stages.ts";
 import { type Schedules, TimelineRun } from "./timeline-run.ts";
 
 /** The instance counts of a component that scales. */
@@ -58,11 +58,10 @@ export function* timedImpact(
   if (!compiled.ok) return firstOf(compiled.problem);
   const normal = compiled.value;
   const deployed = deployedBase(normal.analysis, base.catalog);
-  const scaled = scaledForTraffic(deployed, effects, load);
-  const rest = scaled === deployed ? normal : (evaluateVariant(scaled, {}, load) ?? normal);
-  const startOf = (some: readonly ScenarioEffect[]): number => Math.min(...some.map(({ atMs = 0 }) => atMs));
-  const spikeAtMs = startOf(effects.filter(({ type }) => type === "traffic")) - startOf(effects);
-  const fleets = scalingFleets(normal, rest, spikeAtMs);
+  const scaling = scalingFor(normal, base.catalog, effects);
+  const scaled = { ...deployed, design: scaling.design };
+  const rest = scaling.steps.size === 0 ? normal : (evaluateVariant(scaled, {}, load) ?? normal);
+  const fleets = scalingFleets(normal, scaling);
   const run = new TimelineRun(normal, fleets, known);
   const progress = (): Progress => ({ done: run.points.length, total: null });
   const harmSoFar = (): number => sumBy(run.totals.failed, (count) => count) + (run.points.at(-1)?.backlog ?? 0);
@@ -72,7 +71,7 @@ export function* timedImpact(
   const undetected = new Map<string, number>();
   const lost = new Map<string, number>();
   let before = 0;
-  for (const stage of stagesOf(scaled, rest, effects)) {
+  for (const stage of stagesOf(scaled, rest, effects, fleets)) {
     if (!stage.ok) return firstOf(stage.problem);
     for (const [node, ms] of stage.value.failovers ?? []) failovers.set(node, ms);
     for (const [node, ms] of stage.value.undetected ?? []) undetected.set(node, ms);
@@ -140,11 +139,13 @@ export function* timedImpact(
     settled,
     log: run.log,
     brokerPeaks: isRecovered ? run.brokerPeaks : brokerPeaksAtEnd,
-    fleets: fleets.map(({ node, from }) => {
-      const steady = steadyCountOf(settled, node);
-      const demand = steady * (itemById(settled.loads(), node)?.demandUtilization ?? 0);
-      return { node, from, lost: lost.get(node) ?? 0, atEnd: worst.serving.get(node) ?? from, steady, demand };
-    }),
+    fleets: fleets
+      .filter(({ node, from, max, isAssumed }) => !isAssumed || max > from || lost.has(node))
+      .map(({ node, from }) => {
+        const steady = steadyCountOf(settled, node);
+        const demand = steady * (itemById(settled.loads(), node)?.demandUtilization ?? 0);
+        return { node, from, lost: lost.get(node) ?? 0, atEnd: worst.serving.get(node) ?? from, steady, demand };
+      }),
     network: worst.network,
     normalNetwork,
     usual,

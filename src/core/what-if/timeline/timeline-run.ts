@@ -6,7 +6,7 @@ import { FluidNetwork } from "./fluid-network.ts";
 import type { Growth } from "./fluid-queue.ts";
 import { RequestLog } from "./request-log.ts";
 import { extraCostRate } from "./running-cost.ts";
-import type { ScalingFleet } from "./scaling-fleet.ts";
+import { type ScalingFleet, steadyCountOf } from "./scaling-fleet.ts";
 import type { Inbox } from "./stage-resources.ts";
 import { isMoreLoad, type LostInstances, type Stage } from "./stages.ts";
 
@@ -140,7 +140,13 @@ export class TimelineRun {
 
   #readyOf(node: string): number {
     const fleet = this.#fleets.get(node);
-    return fleet === undefined ? 1 : Math.max(1e-6, this.#servingCount(fleet)) / fleet.max;
+    if (fleet === undefined) return 1;
+    // An outage removes the failed instances of an auto count from the model, but not those of a policy.
+    const modeled =
+      fleet.isAssumed && this.#lost.some((lost) => lost.node === node)
+        ? steadyCountOf(this.network.variant, node)
+        : fleet.max;
+    return Math.max(1e-6, this.#servingCount(fleet)) / modeled;
   }
 
   #servingCount({ node, ready }: ScalingFleet): number {
@@ -150,7 +156,7 @@ export class TimelineRun {
   #growthOf(node: string, nowMs: number): Growth {
     const fleet = this.#fleets.get(node);
     if (fleet === undefined || this.#servingCount(fleet) === 0) return [];
-    const starting = this.#known?.get(node)?.filter(({ atMs }) => atMs > this.atMs) ?? fleet.starting;
+    const starting = (this.#known?.get(node) ?? fleet.starting).filter(({ atMs }) => atMs > this.atMs);
     const arrivals = [
       ...starting.map(({ atMs, count }, index) => ({
         atMs,

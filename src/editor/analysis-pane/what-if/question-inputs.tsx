@@ -1,4 +1,3 @@
-import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { ChevronDown } from "lucide-react";
 import { type ComponentProps, type ReactNode, useMemo, useState } from "react";
 import { catalog } from "#library/catalog.ts";
@@ -12,6 +11,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { dayMs, hourMs, minuteMs } from "#src/core/util/time-units.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
 import { questionTitle } from "#src/core/what-if/saved-questions.ts";
+import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { openQuestionSlice, updateOpenQuestion } from "#src/editor/ui-store/open-question.ts";
 import { changePlanSettings, maxScalingLoad, planSettingsSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";

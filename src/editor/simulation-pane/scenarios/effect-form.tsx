@@ -1,8 +1,8 @@
-import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { Trash2 } from "lucide-react";
 import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { JourneySelect } from "#src/editor/shared/journey-select.tsx";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { NumberField } from "#src/editor/widgets/fields/number-field.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
@@ -45,8 +45,8 @@ export function EffectForm({ design, effect, onChange, onCommit, onRemove }: Eff
         }}
       />
       {targetType === null ? (
-<JourneySelect design={design} value={effect} onChange={onChange} />
-) : (
+        <JourneySelect design={design} value={effect} onChange={onChange} />
+      ) : (
         <SelectField
           label={targetType === "edge" ? "Connection" : "Target"}
           value={effect.target ?? ""}
