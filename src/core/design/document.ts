@@ -252,9 +252,7 @@ export interface ScenarioEffect {
   readonly journey?: string;
   /**
    * The meaning depends on `type`:
-   * - slow: latency multiplier
-   * - errors: error rate
-   * - traffic: rate multiplier
+   * - slow, traffic, errors: latency multiplier, rate multiplier, error rate
    * - down: number of failed instances (default: all)
    * - release: instances replaced at a time (default: 25%)
    * - scale: minimum instances of an autoscaled node (default: its maximum)
