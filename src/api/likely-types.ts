@@ -1,14 +1,18 @@
 // The public API's likely ranges and questions. This file ships in the type declarations with result-types.ts.
 
 export interface LikelyRanges {
-  /** Max throughput in req/s. */
+  /** Max throughput without scaling, in req/s: the limit of the current instance counts. */
   readonly maxPerSecond: LikelyRange;
+  /** Max throughput as displayed, in req/s. Auto-sized counts follow the load. */
+  readonly maxThroughputPerSecond: LikelyRange;
   /** For the worst journey. Covers only the samples without an overload. */
   readonly p99Ms: LikelyRange;
   /** Fraction of the samples in which that journey is overloaded. */
   readonly overloadChance: number;
-  /** For the worst journey. */
+  /** For the worst journey. Like a journey's `availability`, it counts only outages. */
   readonly availability: LikelyRange;
+  /** For the worst journey. It counts all failed requests. */
+  readonly answeredRatio: LikelyRange;
   readonly monthlyCost: LikelyRange;
   /** The worst journeys, then those with SLOs. */
   readonly journeys: readonly {
@@ -16,6 +20,7 @@ export interface LikelyRanges {
     readonly p99Ms: LikelyRange;
     readonly overloadChance: number;
     readonly availability: LikelyRange;
+    readonly answeredRatio: LikelyRange;
     readonly targets: readonly { readonly percentile: number; readonly actualMs: LikelyRange }[];
   }[];
   /** The uncertain inputs that matter most. Measure the first one next. */

@@ -156,7 +156,7 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
       `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
   );
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
-  const likely = runToEnd(likelyRanges(state, { shown: report }));
+  const likely = runToEnd(likelyRanges(state, { shown: report, skipsUnscaled: true }));
   const budget = formatBudgetStatus(design, report);
   lines.push(
     `${costHeadline(design, report)}.${budget === null ? "" : ` ${budget}`}`,

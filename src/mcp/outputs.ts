@@ -46,7 +46,7 @@ export const analysisOutputs = {
   isCostLowerBound: field("boolean", "True if an item has no price or size"),
   likely: field(
     "object",
-    "[p10, p90] or null for maxPerSecond, monthlyCost, and the worst journey's availability and p99Ms, which excludes overloadChance. Measure inputs[0] next.",
+    "[p10, p90] or null for maxThroughputPerSecond (with scaling), maxPerSecond (without), monthlyCost, and the worst journey's answeredRatio, availability (outages only), and p99Ms, which excludes overloadChance. Measure inputs[0] next.",
   ),
   journeys: records(journey),
   risks: records({

@@ -1,12 +1,16 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { describeLoadInRange } from "#src/core/metrics/likely-text.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";
@@ -153,7 +157,7 @@ describe("defaults", () => {
     expect(inputs[0]).toMatchObject({ id: "api", setting: "capacityPerSecond", sharedWith: ["orders-api"] });
   });
 
-  test("auto-sized counts stay fixed, also in a scenario", () => {
+  test("the range without scaling keeps auto-sized counts, also in a scenario", () => {
     const design = sketchFrom("users 14k/s -> api");
     expectRange(rangesOf(design).maxPerSecond, [5000, 50_000]);
     expectRange(rangesOf(design, 0.1, [{ type: "slow", target: "api", amount: 2 }]).maxPerSecond, [2500, 25_000]);
@@ -197,6 +201,110 @@ describe("defaults", () => {
   });
 });
 
+function withSetting(design: Design, id: string, setting: string, value: number): Design {
+  const edited = applyEdit(design, { edit: { nodeSettings: { [id]: { [setting]: value } } }, kinds: kindDirectory });
+  if (!edited.ok) throw new Error(edited.problem.message);
+  return edited.value;
+}
+
+function fileAt(path: string): Design {
+  const read = readDesignFile(readFileSync(path, "utf8"), kindDirectory);
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  return read.value;
+}
+
+describe("auto-sized counts", () => {
+  const sketch = (rate: number, api = "api") => sketchFrom(`users ${rate}/s -> ${api} -> postgres (20000 rps each)`);
+
+  test("an uncertain capacity widens the cost instead of max throughput", () => {
+    const state = solve(sketch(12_000));
+    const [auto, fixed] = [runToEnd(likelyRanges(state)), rangesOf(sketch(12_000, "api x9"))];
+    const limit = Number(maxThroughputOf(state.report));
+    expectRange(auto.maxThroughputPerSecond, [limit, limit], 0.2);
+    expect([auto.overloadChance, describeLoadInRange(state.report, auto)]).toEqual([0, ""]);
+    expect(auto.inputs[0]).toMatchObject({ id: "api", setting: "capacityPerSecond", metric: "monthlyCost" });
+    expect(Number(auto.monthlyCost?.[1])).toBeGreaterThan(2 * Number(fixed.monthlyCost?.[1]));
+    expect(fixed.overloadChance).toBeGreaterThan(0.3);
+    expect(auto.maxPerSecond).toEqual(fixed.maxThroughputPerSecond);
+  });
+
+  test.each([
+    ["a data store", "users 1k/s -> api -> postgres", [0.37, 2.8]],
+    ["a data store on an assumed machine", "users writes 80/s -> api -> postgres", [0.37, 2.8]],
+    ["a data store behind blocking workers", "users writes 300/s -> api -> sqs -> worker -> postgres", [0.37, 2.8]],
+    ["a consumer with one instance per partition", "users writes 500/s -> kafka (3 partitions) -> worker", [0.33, 3]],
+  ])("max throughput has the range of %s", (_, text, multiples) => {
+    const limit = Number(maxThroughputOf(solve(sketchFrom(text)).report));
+    const expected = multiples.map((multiple) => multiple * limit);
+    expectRange(rangesOf(sketchFrom(text)).maxThroughputPerSecond, expected, 0.05);
+  });
+
+  test("a latency SLO limits each sample with the counts for that limit", () => {
+    const design = sketchFrom(
+      "users 500/s p99 < 250ms -> api (500 rps each, 10 ms) -> postgres (8000 rps each, 20 ms)",
+    );
+    const nodes = new Map(design.nodes);
+    const store = [...nodes.values()].at(-1);
+    if (store === undefined) throw new Error("The sketch has no components");
+    nodes.set(store.id, { ...store, ranges: { capacityPerSecond: [4800, 11_200] } });
+    const ends = [0.1, 0.9].map((p) => solve(withSetting(design, store.id, "capacityPerSecond", 80 * capacityAt(p))));
+    expect(ends.map(({ report }) => report.withScaling?.loadLimit?.cause)).toEqual(["latency", "latency"]);
+    const expected = ends.map(({ report }) => Number(maxThroughputOf(report)));
+    expectRange(rangesOf({ ...design, nodes }).maxThroughputPerSecond, expected, 0.05);
+  });
+
+  test("the slider gives the ranges of a typed rate", () => {
+    const [slid, typed] = [rangesOf(sizedFor(sketch(1000), 12), 12), rangesOf(sketch(12_000))];
+    for (const metric of ["maxThroughputPerSecond", "maxPerSecond", "monthlyCost", "p99Ms"] as const)
+      expectRange(slid[metric], typed[metric] ?? [0]);
+  });
+
+  test("entering either end of an input gives results in or near the ranges", () => {
+    const design = fileAt("tests/support/io/export-inputs/billing-31-final.plimsoll.json");
+    const likely = rangesOf(design);
+    const capacities = likely.inputs.filter(({ setting }) => setting === "capacityPerSecond");
+    expect(capacities.map(({ id }) => id)).toEqual(expect.arrayContaining(["auth-service", "api-gateway"]));
+    const lowest = withSetting(
+      withSetting(design, "auth-service", "capacityPerSecond", 370),
+      "ingest-api",
+      "capacityPerSecond",
+      500,
+    );
+    const entered = capacities.flatMap(({ id, setting, range }) =>
+      range.map((end) => withSetting(design, id, setting, end)),
+    );
+    for (const { report } of [lowest, ...entered].map((each) => solve(each))) {
+      const journey = itemById(report.journeys, likely.journeys[0]?.id ?? "");
+      const isOverloaded = report.verdict.overloaded;
+      // Each end is a 10th or 90th percentile, like those of the ranges, so only sampling noise separates them.
+      for (const [value, range] of [
+        [report.cost.monthlyTotal, likely.monthlyCost],
+        [maxThroughputOf(report), likely.maxThroughputPerSecond],
+        ...(isOverloaded ? [] : [[journey?.latencyMs.p99, likely.p99Ms] as const]),
+      ] as const) {
+        expect(value).toBeGreaterThan(0.9 * Number(range?.[0]));
+        expect(value).toBeLessThan(1.1 * Number(range?.[1]));
+      }
+      if (isOverloaded) expect(likely.overloadChance).toBeGreaterThan(0.1);
+    }
+  });
+});
+
+test("a journey's availability and success ratio each have their own range", () => {
+  const state = solve(fileAt("src/io/templates/rpc-services.plimsoll.json"));
+  const { journeys } = runToEnd(likelyRanges(state));
+  const order = itemById(state.report.journeys, "order");
+  const { availability, answeredRatio } = itemById(journeys, "order") ?? {};
+  expect(order?.availability).toBeGreaterThan(Number(answeredRatio?.[1]));
+  for (const [value, range] of [
+    [order?.availability, availability],
+    [order?.answeredRatio, answeredRatio],
+  ] as const) {
+    expect(value).toBeGreaterThan(Number(range?.[0]));
+    expect(value).toBeLessThan(Number(range?.[1]));
+  }
+});
+
 const realistic = (name: string) => realisticDesigns.find(({ id }) => id === name)?.open() ?? sketchFrom(name);
 
 test.each([
@@ -210,12 +318,12 @@ test.each([
   const design = realistic(name);
   const before = rangesOf(design);
   const { id = "", setting = "", value = 0, metric = "p99Ms" } = before.inputs[0] ?? {};
-  const edited = applyEdit(design, { edit: { nodeSettings: { [id]: { [setting]: value } } }, kinds: kindDirectory });
-  if (!edited.ok) throw new Error(edited.problem.message);
-  const [was, is] = [design, edited.value].map((each) => Number(maxThroughputOf(solve(each).report)));
+  const edited = withSetting(design, id, setting, value);
+  const [was, is] = [design, edited].map((each) => Number(maxThroughputOf(solve(each).report)));
   expect(Number(is) / Number(was)).toBeCloseTo(1, 2);
   const widthOf = (range: LikelyRange | null) => Number(range?.[1]) / Number(range?.[0]);
-  expect(widthOf(rangesOf(edited.value)[metric])).toBeLessThan(0.9 * widthOf(before[metric]));
+  const field = metric === "maxPerSecond" ? "maxThroughputPerSecond" : metric;
+  expect(widthOf(rangesOf(edited)[field])).toBeLessThan(0.9 * widthOf(before[field]));
 });
 
 test("other journeys and bands don't change the ranges, and a band passes through them", () => {

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { autoSizeCounts } from "#src/core/compile/auto-size-counts.ts";
+import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { costMeasure, latencyMeasure, throughputMeasure } from "#src/core/uncertainty/measures.ts";
 import { seededSamples, solveWith } from "#src/core/uncertainty/samples.ts";
@@ -24,11 +27,19 @@ test("ranges are close to those from solving every sample", () => {
     const likely = runToEnd(likelyRanges({ ...state, report: { ...state.report, journeys } }));
     const journey = journeys.find(({ id }) => id === likely.journeys[0]?.id);
     if (journey === undefined) throw new Error(likely.note);
-    const measures = [throughputMeasure(state), latencyMeasure(state, journey)];
-    const rows = range(bySize({ small: 400, full: samples.count })).map((index) => {
-      const variant = solveWith(state, inputs, (input) => samples.values(input)?.[index + 1] ?? input.value);
-      if (variant === null) throw new Error("A sample is invalid");
-      return measures.map((measure) => measure.solve(variant));
+    const [throughput, latency] = [throughputMeasure(state), latencyMeasure(state, journey)];
+    const rows = range(bySize({ small: 250, full: samples.count })).map((index) => {
+      const solveSample = (counts?: ReadonlyMap<string, number>) => {
+        const variant = solveWith(state, inputs, (input) => samples.values(input)?.[index + 1] ?? input.value, counts);
+        if (variant === null) throw new Error("A sample is invalid");
+        return variant;
+      };
+      const pinned = solveSample();
+      const auto = pinned.compiled.resolved.nodes.filter(({ node, kind }) => isAutoSized(node, kind));
+      const counts = [...autoSizeCounts(pinned.compiled, pinned.prepared, auto)];
+      const resized =
+        auto.length === 0 ? pinned : solveSample(new Map(counts.map(([{ node }, count]) => [node.id, count])));
+      return [throughput.solve(pinned), latency.solve(resized)];
     });
     for (const [index, ends] of [likely.maxPerSecond, likely.p99Ms].entries()) {
       const finite = rows.map((row) => Number(row[index])).filter(Number.isFinite);
@@ -56,10 +67,15 @@ test.each(generatedDesigns(bySize({ small: 6, full: 60 })))(
     expect(likely.note).toBeUndefined();
     const pairs = [
       [likely.maxPerSecond, throughputMeasure(state).central] as const,
+      [likely.maxThroughputPerSecond, maxThroughputOf(state.report)] as const,
       [likely.monthlyCost, costMeasure(state).central] as const,
-      ...likely.journeys.flatMap(({ id, p99Ms, availability }) => {
+      ...likely.journeys.flatMap(({ id, p99Ms, availability, answeredRatio }) => {
         const journey = state.report.journeys.find((each) => each.id === id);
-        return [[p99Ms, journey?.latencyMs.p99] as const, [availability, journey?.answeredRatio] as const];
+        return [
+          [p99Ms, journey?.latencyMs.p99] as const,
+          [availability, journey?.availability] as const,
+          [answeredRatio, journey?.answeredRatio] as const,
+        ];
       }),
     ];
     expect(likely.monthlyCost).not.toBeNull();

@@ -50,5 +50,5 @@ export function runSupportingAnalysis(
 /** Computes the likely ranges, with a band for each journey on the report's latency chart. */
 export function rangesForReport(state: SolvedState, shown: AnalysisReport): LikelyRanges {
   const journeys = chartedJourneys({ report: shown }).map(({ id }) => id);
-  return runToEnd(likelyRanges(state, { shown, journeys, withBands: true }));
+  return runToEnd(likelyRanges(state, { shown, journeys, withBands: true, skipsUnscaled: true }));
 }

@@ -77,6 +77,10 @@ export function minimumUtilizations(prepared: PreparedModel): readonly number[] 
   return prepared.model.stations.map((station, index) => utilizationOf(station, busy[index] ?? 0));
 }
 
+export function maxAutoCountOf({ kind }: ResolvedNode, { maxUseful }: Fleet): number {
+  return Math.min(maxUseful, kind.form.find(({ name }) => name === "instances")?.maximum ?? 1);
+}
+
 function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: readonly ResolvedNode[]): SizingTarget[] {
   const { resolved, model } = compiled;
   const fleetOf = fleetsOf(resolved);
@@ -89,13 +93,12 @@ function targetsOf(compiled: CompiledDesign, prepared: PreparedModel, nodes: rea
     const limit = kind.rateLimit(node.rawSettings);
     const limiter = compiled.rateLimits.get(index);
     const offered = limiter?.type === "limiter" ? (prepared.unthrottled.limiterArrivals[limiter.limiter] ?? 0) : 0;
-    const maximum = kind.form.find(({ name }) => name === "instances")?.maximum ?? serving.instances;
     return {
       node,
       station,
       pools: (resolved.outgoing[index] ?? []).flatMap((edge) => compiled.stationsOfEdge.get(edge.index)?.pool ?? []),
       limitLoad: limit?.growsWithInstances === true ? (offered * serving.instances) / limit.ratePerSecond : 0,
-      maxInstances: Math.min(maximum, fleet.maxUseful),
+      maxInstances: maxAutoCountOf(node, fleet),
       fleet,
       stationWith: (instances) => ({ ...declared, ...fleet.stationWith(instances) }),
     };

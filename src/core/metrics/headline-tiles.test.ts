@@ -315,7 +315,7 @@ test("the cost tile limits its range to the priced items, and rates the budget d
   const { design, report } = analyzeFile({ ...file, requirements: { monthlyBudget: 22_000 } });
   const partial = { ...report, cost: { ...report.cost, isLowerBound: true } };
   const none = { maxPerSecond: null, p99Ms: null, availability: null, overloadChance: 0, journeys: [], inputs: [] };
-  const likely = { ...none, monthlyCost: [13_000, 28_000] } as const;
+  const likely = { ...none, maxThroughputPerSecond: null, answeredRatio: null, monthlyCost: [13_000, 28_000] } as const;
   expect(withLikelyRanges(headlineTiles(design, partial, null), design, partial, likely).cost).toMatchObject({
     likely: "priced items: $13k to $28k",
     likelyInFull: "likely $13,000 to $28,000 for the priced items",

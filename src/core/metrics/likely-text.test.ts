@@ -6,6 +6,8 @@ import { formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { formatLikely, formatLikelyRange, formatOutlook } from "./likely-text.ts";
 
+const noRanges = { maxPerSecond: null, maxThroughputPerSecond: null, monthlyCost: null, inputs: [] };
+
 const plain = (text: string | null): string | null => text?.replaceAll("\u00a0", " ") ?? null;
 const numbersIn = (text: string): readonly number[] => (text.replaceAll(",", "").match(/[\d.]+/g) ?? []).map(Number);
 
@@ -80,9 +82,9 @@ it.each<[number | null, LikelyRange | null, number, string | null]>([
       actual,
       met: actual !== null && actual <= 100,
     };
-    const common = { p99Ms: null, availability: null, overloadChance };
+    const common = { p99Ms: null, availability: null, answeredRatio: null, overloadChance };
     const journeys = [{ ...common, id: "a", targets: [{ percentile: 95, actualMs }] }];
-    const likely: LikelyRanges = { ...common, maxPerSecond: null, monthlyCost: null, inputs: [], journeys };
+    const likely: LikelyRanges = { ...noRanges, ...common, journeys };
     expect(formatOutlook(slo, likely)).toBe(text);
   },
 );
@@ -92,9 +94,12 @@ it.each<[number, LikelyRange, number, string | null]>([
   [0.999, [0.998, 0.9999], 0.1, "likely met"],
   [0.8, [0.998, 0.9999], 0.6, "at risk (estimate misses it)"],
   [0.95, [0.9, 0.98], 0.3, null],
-])("rates a 0.99 SLO at %d in %j with an overload chance of %d as %s", (actual, availability, overloadChance, text) => {
-  const slo: SloResult = { type: "availability", journey: "a", target: 0.99, actual, met: actual >= 0.99 };
-  const common = { p99Ms: null, availability, overloadChance };
-  const journeys = [{ ...common, id: "a", targets: [] }];
-  expect(formatOutlook(slo, { ...common, maxPerSecond: null, monthlyCost: null, inputs: [], journeys })).toBe(text);
-});
+])(
+  "rates a 0.99 SLO at %d in %j with an overload chance of %d as %s",
+  (actual, answeredRatio, overloadChance, text) => {
+    const slo: SloResult = { type: "availability", journey: "a", target: 0.99, actual, met: actual >= 0.99 };
+    const common = { p99Ms: null, availability: null, answeredRatio, overloadChance };
+    const journeys = [{ ...common, id: "a", targets: [] }];
+    expect(formatOutlook(slo, { ...noRanges, ...common, journeys })).toBe(text);
+  },
+);

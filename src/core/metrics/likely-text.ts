@@ -113,8 +113,8 @@ type Spread = Readonly<{ metric: LikelyMetric; range: LikelyRange | null; overlo
 
 function spreadOf(slo: SloResult, likely: LikelyRanges): Spread {
   if (slo.type === "budget") return { metric: "monthlyCost", range: likely.monthlyCost, overloadChance: 0 };
-  const { availability = null, targets = [], overloadChance = 0 } = itemById(likely.journeys, slo.journey) ?? {};
-  if (slo.type === "availability") return { metric: "availability", range: availability, overloadChance };
+  const { answeredRatio = null, targets = [], overloadChance = 0 } = itemById(likely.journeys, slo.journey) ?? {};
+  if (slo.type === "availability") return { metric: "availability", range: answeredRatio, overloadChance };
   // The range covers successful requests, so it says nothing about a miss that errors cause.
   if (!isEvaluated(slo) || isMissedByErrors(slo)) return { metric: "p99Ms", range: null, overloadChance: 0 };
   const range = targets.find(({ percentile }) => percentile === slo.percentile)?.actualMs ?? null;
@@ -161,7 +161,7 @@ export function formatOutlook(slo: SloResult, likely: LikelyRanges | null): stri
 
 /** Returns a warning if the estimate handles the current load but the low end of its range doesn't, or else "". */
 export function describeLoadInRange(report: HeadlineReport, likely: LikelyRanges | null): string {
-  const [range, rate] = [likely?.maxPerSecond, peakRateOf(report) * report.load];
+  const [range, rate] = [likely?.maxThroughputPerSecond, peakRateOf(report) * report.load];
   return range && !isExact("maxPerSecond", range) && range[0] < rate && rate <= (maxThroughputOf(report) ?? 0)
     ? "The verdict uses the estimated max throughput. The current load is inside its likely range, so the design may not handle it."
     : "";
@@ -180,7 +180,7 @@ export function withLikelyRanges(
   );
   const { p99Ms = null, overloadChance = 0 } = itemById(likely.journeys, slowest) ?? {};
   const p99 = itemById(report.journeys, slowest)?.latencyMs.p99 ?? null;
-  const { availability = null, overloadChance: chance = 0 } = itemById(likely.journeys, leastAvailable) ?? {};
+  const { answeredRatio = null, overloadChance: chance = 0 } = itemById(likely.journeys, leastAvailable) ?? {};
   const { slos } = report.verdict;
 
   function withOutlook(tile: MetricTile, slo: SloResult | undefined): MetricTile {
@@ -197,7 +197,12 @@ export function withLikelyRanges(
     };
   }
 
-  const throughput = withRange(tiles.throughput, "maxPerSecond", likely.maxPerSecond, maxThroughputOf(report));
+  const throughput = withRange(
+    tiles.throughput,
+    "maxPerSecond",
+    likely.maxThroughputPerSecond,
+    maxThroughputOf(report),
+  );
   const warning = describeLoadInRange(report, likely);
   const status = throughput.status === "missed" ? "missed" : "near";
   return {
@@ -207,7 +212,7 @@ export function withLikelyRanges(
       displayedLatencySlo(report, slowest),
     ),
     availability: withOutlook(
-      withRange(tiles.availability, "availability", availability, null, chance >= 0.1 ? chance : 0),
+      withRange(tiles.availability, "availability", answeredRatio, null, chance >= 0.1 ? chance : 0),
       slos.find((slo) => slo.type === "availability" && slo.journey === leastAvailable),
     ),
     cost: withOutlook(

@@ -7,6 +7,10 @@ export type LikelyMetric = "maxPerSecond" | "p99Ms" | "availability" | "monthlyC
 
 /** How far the key metrics move over the ranges of their inputs. A range is null if its metric has no value. */
 export interface LikelyRanges extends Readonly<Record<LikelyMetric, LikelyRange | null>> {
+  /** The displayed max throughput. `maxPerSecond` is the limit of the current counts. */
+  readonly maxThroughputPerSecond: LikelyRange | null;
+  /** The displayed availability. `availability` counts only outages. */
+  readonly answeredRatio: LikelyRange | null;
   /** It applies to the journey that `p99Ms` describes. */
   readonly overloadChance: number;
   /** The worst journeys, then those with SLOs, then any others that were requested. */
@@ -24,6 +28,7 @@ export interface JourneyRanges {
   /** The fraction of samples in which a component that the journey waits for is overloaded. */
   readonly overloadChance: number;
   readonly availability: LikelyRange | null;
+  readonly answeredRatio: LikelyRange | null;
   /** The range at the percentile of each latency SLO, like `p99Ms`. */
   readonly targets: readonly { readonly percentile: number; readonly actualMs: LikelyRange | null }[];
   /** On request: `p99Ms` by load, not widened. The high end is infinite if the chance of overload is over 10%. */

@@ -24,7 +24,7 @@ export interface EstimatorModel {
   readonly state: SolvedState;
   readonly inputs: readonly UncertainInput[];
   readonly limits: readonly ResourceLimit[];
-  /** By term: a resource's key, `rate`, `cost`, or `latency` or `failures` followed by a journey's ID. */
+  /** By term: a resource's key, `rate`, `cost`, or `latency`, `failures`, or `outages` and a journey's ID. */
   readonly effects: ReadonlyMap<string, readonly MeasuredEffect[]>;
   /** Returns the standard deviation of the logarithm of the solver's latency for a journey. */
   solverError(journey: string): number;
@@ -70,12 +70,18 @@ export class Estimator {
 
   /** In multiples of the central peak rate. NaN if no load meets a latency SLO. */
   maxThroughput(withSlos: boolean): Sampled {
-    const [utilization, rate] = [this.#highestUtilization(this.#model.limits), this.#measured("rate")];
+    const [load, rate] = [this.maxLoad(withSlos), this.#measured("rate")];
+    return (sample) => load(sample) * rate(sample);
+  }
+
+  /** In multiples of the sample's peak rate. Resources with `growth` follow the load. */
+  maxLoad(withSlos: boolean): Sampled {
+    const utilization = this.#highestUtilization(this.#model.limits, true);
     const { journeys, load } = this.#model.state.report;
     const slos = journeys.flatMap((journey) =>
       journey.targets.flatMap(({ percentile, ms, actualMs, isNotEvaluated }) => {
         if (!withSlos || isNotEvaluated === true) return [];
-        const latency = this.latencyByLoad(journey, percentile);
+        const latency = this.latencyByLoad(journey, percentile, true);
         const bias = latency(0)(load) / Number(actualMs);
         return { latency, ms: Number.isFinite(bias) ? ms * bias : ms };
       }),
@@ -88,12 +94,19 @@ export class Estimator {
         if (at(0) > ms) return Number.NaN;
         limit = bisect(0, limit, 8, (tried) => at(tried) <= ms).middle;
       }
-      return limit * rate(sample);
+      return limit;
     };
   }
 
-  /** Returns the mean plus the root of the summed squares of each hop's tail. It's infinite in an overload. */
-  latencyByLoad(journey: JourneyReport, percentile: number): (sample: number) => (load: number) => number {
+  /**
+   * Returns the mean plus the root of the summed squares of each hop's tail. It's infinite in an overload.
+   * @param isResized whether auto counts are sized for each load, instead of once per sample
+   */
+  latencyByLoad(
+    journey: JourneyReport,
+    percentile: number,
+    isResized = false,
+  ): (sample: number) => (load: number) => number {
     const { state, limits, solverError } = this.#model;
     const { nodeById, incoming } = state.analysis.compiled.resolved;
     const isOverloaded = isJourneyOverloaded(state, journey);
@@ -107,6 +120,7 @@ export class Estimator {
       const queues = limits.filter(({ node, station }) => canQueue && node === id && station !== null);
       const { station, times, isBlocking } = maxBy(queues, (each) => each.utilization) ?? {};
       const utilization = this.#highestUtilization(queues);
+      const links = queues.some((each) => each.growth) ? queues.filter((each) => !each.growth) : [];
       const [demanded, actual] = [utilization(0) * state.report.load, itemById(state.report.nodes, id)];
       // An upstream limit holds back traffic, and a blocked server is less busy until its callees queue.
       const isBelowDemand = actual && journey.closed === null && !isOverloaded && (isBlocking || isHeldBack(actual));
@@ -119,10 +133,12 @@ export class Estimator {
         visits,
         admitted,
         utilization,
+        // Bandwidth doesn't grow with the count.
+        fixed: links.length > 0 ? this.#highestUtilization(links) : null,
+        growth: this.#growth(id),
+        isPooled,
         delayMs,
         servers,
-        // The chance of waiting is from H. Sakasegawa, Annals of the Institute of Statistical Mathematics 29, 1977.
-        waitExponent: Math.sqrt(2 * servers + 2) - 1,
         workMs: serviceMs / visits - delayMs,
         networkMs: networkMs / visits,
         deviation: serving.variability,
@@ -153,37 +169,46 @@ export class Estimator {
         idleMs += hop.visits * visitMs;
         if (reached > 0.5) idleSquares += (hop.visits / reached) * Math.max(0, tailMs) ** 2;
         else if (reached > tail) rareMs = Math.max(rareMs, tailMs);
-        const stepMs = (workMs * hop.occupancy * (1 + deviation ** 2)) / 2 / hop.servers;
+        const stepMs = (workMs * hop.occupancy * (1 + deviation ** 2)) / 2;
         return {
           hop,
           stepMs,
           slowMs: hop.visits * workMs + Math.max(0, tailMs),
           utilization: hop.admitted * hop.utilization(sample),
+          fixed: hop.admitted * (hop.fixed?.(sample) ?? 0),
+          growth: hop.growth(sample),
         };
       });
       const factor = measured(sample) * error(sample);
       return (load) => {
         let meanMs = idleMs;
         let squares = idleSquares + rareMs ** 2;
-        for (const { hop, stepMs, slowMs, utilization } of queues) {
-          const busy =
-            journey.closed === null ? utilization * load : Math.min(maxClosedUtilization, utilization * load);
+        let highest = 1;
+        for (const { hop, stepMs, slowMs, utilization, fixed, growth } of queues) {
+          const grown = isResized ? hop.growth(sample, load) : growth;
+          const offered = load * Math.max(utilization / grown, fixed);
+          const busy = journey.closed === null ? offered : Math.min(maxClosedUtilization, offered);
           if (busy >= 1) return Number.POSITIVE_INFINITY;
-          const waits = hop.visits * busy ** hop.waitExponent;
-          const waitMs = stepMs / (1 - busy);
+          highest = Math.max(highest, offered);
+          const servers = hop.isPooled ? hop.servers * Math.sqrt(grown) : hop.servers;
+          // The chance of waiting is from H. Sakasegawa, Annals of the Institute of Statistical Mathematics 29, 1977.
+          const waits = hop.visits * busy ** (Math.sqrt(2 * servers + 2) - 1);
+          const waitMs = stepMs / servers / (1 - busy);
           meanMs += waits * waitMs + slowMs * (1 / (1 - hop.crowding * busy) - 1);
           if (waits > tail) squares += (waitMs * (Math.log(waits / tail) - Math.min(1, waits))) ** 2;
         }
         // Past saturation, latency grows until the request rate equals the capacity.
-        if (journey.closed !== null)
-          meanMs += (thinkMs + idleMs) * Math.max(0, ...queues.map(({ utilization }) => utilization * load - 1));
+        meanMs += (thinkMs + idleMs) * (highest - 1);
         return factor * (meanMs + Math.sqrt(squares));
       };
     };
   }
 
   /** Returns the fraction of a journey's requests that fail. Only the outages among the causes are estimated. */
-  failures({ id, cutSets, availability, answeredRatio }: JourneyReport): Sampled {
+  failures(
+    term: string,
+    { cutSets, availability, answeredRatio }: Pick<JourneyReport, "cutSets" | "availability" | "answeredRatio">,
+  ): Sampled {
     const causes = cutSets.map(({ nodes, copies = [], shareOfDowntime: share }) => ({
       share,
       scales: nodes.map((node): Sampled => {
@@ -193,7 +218,7 @@ export class Estimator {
         return (sample) => (rate(sample) * time(sample)) ** (1 / together);
       }),
     }));
-    const [total, measured] = [sumBy(causes, ({ share }) => share), this.#measured(`failures ${id}`)];
+    const [total, measured] = [sumBy(causes, ({ share }) => share), this.#measured(term)];
     return (sample) => {
       const scaled = sumBy(causes, ({ share, scales }) => scales.reduce((all, scale) => all * scale(sample), share));
       return measured(sample) * (availability - answeredRatio + (1 - availability) * (total > 0 ? scaled / total : 1));
@@ -207,7 +232,8 @@ export class Estimator {
         line.resource === "function-time" ||
         (line.paidFor === "capacity" && analysis.compiled.resolved.nodeById.get(line.id)?.serving?.autoscaling);
       const limits = isElastic ? this.#model.limits.filter(({ node, station }) => node === line.id && station) : [];
-      const usage = limits.length > 0 ? this.#highestUtilization(limits) : one;
+      const count = line.paidFor === "capacity" ? this.#growth(line.id) : one;
+      const usage = limits.length > 0 ? this.#highestUtilization(limits) : count;
       return { amount: (line.monthlyCost ?? 0) / usage(0), usage, price: this.#price(line) };
     });
     const measured = this.#measured("cost");
@@ -223,25 +249,47 @@ export class Estimator {
     return this.#samples.multiples(`price ${list}`, list === "neutral" ? spreads.neutralPrice : spreads.vendorPrice);
   }
 
-  #highestUtilization(limits: readonly ResourceLimit[]): Sampled {
+  /** Returns the auto counts that differ in a sample, by node ID. */
+  counts(sample: number, load?: number): ReadonlyMap<string, number> {
+    return new Map(
+      this.#model.state.analysis.compiled.resolved.nodes.flatMap(({ node: { id }, serving }) => {
+        const growth = this.#growth(id)(sample, load);
+        return serving && growth !== 1 ? [[id, Math.round(serving.instances * growth)]] : [];
+      }),
+    );
+  }
+
+  /** Returns the multiple of its count that a node gets if it's sized for a load. */
+  #growth(id: string): (sample: number, load?: number) => number {
+    const limits = this.#model.limits.filter(({ node, growth }) => node === id && growth);
+    const growth = limits[0]?.growth;
+    if (growth === undefined) return one;
+    const [utilization, { sizingLoad = 1 }] = [this.#highestUtilization(limits), this.#model.state.design];
+    return (sample, load = sizingLoad) => growth(utilization(sample) * load);
+  }
+
+  #highestUtilization(limits: readonly ResourceLimit[], isAtMaxCount = false): Sampled {
     const highest = this.#column(0);
     for (const limit of limits)
       raiseTo(
         highest,
         getOrCreate(this.#utilizations, limit, () => this.#utilization(limit)),
+        (isAtMaxCount && limit.growth?.(Number.POSITIVE_INFINITY)) || 1,
       );
     return fromColumn(highest);
   }
 
   #utilization({ key, node, station, isBlocking, utilization, times }: ResourceLimit): Float64Array {
-    const column = this.#column(1);
-    for (const [quantity, share] of times) addChange(column, share, this.#scalesOf(this.#inputs.get(quantity)));
+    const column = this.#column(utilization);
+    for (const [quantity, share] of times)
+      addChange(column, utilization * share, this.#scalesOf(this.#inputs.get(quantity)));
     const hasWorkers = isBlocking && station?.edge === null;
     const [work, service] = hasWorkers ? [this.#scale(`${node} work`), this.#scale(`${node} service`)] : [one, one];
     const measured = this.#measured(key);
-    return hasWorkers || measured !== one
-      ? column.map((time, sample) => (utilization * time * measured(sample) * work(sample)) / service(sample))
-      : column.map((time) => utilization * time);
+    if (!hasWorkers && measured === one) return column;
+    for (let sample = 0; sample < column.length; sample++)
+      column[sample] = ((column[sample] ?? 0) * measured(sample) * work(sample)) / service(sample);
+    return column;
   }
 
   #scale(key: QuantityKey): Sampled {
@@ -276,8 +324,9 @@ export class Estimator {
 /** Dozens of estimators share each input's samples. */
 const scalesByValues = new WeakMap<Float64Array, Float64Array>();
 
-function raiseTo(column: Float64Array, other: Float64Array): void {
-  for (let index = 0; index < column.length; index++) column[index] = Math.max(column[index] ?? 0, other[index] ?? 0);
+function raiseTo(column: Float64Array, other: Float64Array, divisor: number): void {
+  for (let index = 0; index < column.length; index++)
+    column[index] = Math.max(column[index] ?? 0, (other[index] ?? 0) / divisor);
 }
 
 function addChange(column: Float64Array, share: number, scales: Float64Array): void {

@@ -5,7 +5,7 @@ import type { JourneyRanges, LikelyRange } from "#src/core/results/likely-ranges
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { clamp, finiteOrNull } from "#src/core/util/numbers.ts";
 import { Estimator, type EstimatorModel, isJourneyOverloaded } from "./estimator.ts";
-import { failureMeasure, latencyMeasure, latencyOf, resultOf } from "./measures.ts";
+import { failureMeasure, latencyMeasure, latencyOf, type Measure, outageMeasure, resultOf } from "./measures.ts";
 import { inputsAffecting } from "./rank-inputs.ts";
 import { one, type Samples } from "./samples.ts";
 import { sampleQuantile } from "./sampling.ts";
@@ -33,19 +33,32 @@ export function* journeyRanges(
     targets.push({ percentile, actualMs: around(range, measure, latencyOf(shown, percentile)) });
   }
   const failures = isOverloaded ? null : yield* failureRange(model, samples, journey, p99);
-  const toAvailability = (failing: number): number =>
-    clamp(1 - failing + shown.answeredRatio - journey.answeredRatio, 0, 1);
+  const outages = isOverloaded ? null : yield* fractionRange(model, samples, outageMeasure(journey));
+  const complementOf = (range: LikelyRange | null, field: "availability" | "answeredRatio"): LikelyRange | null => {
+    const complement = (failing: number): number => clamp(1 - failing + shown[field] - journey[field], 0, 1);
+    return including(range && [complement(range[1]), complement(range[0])], shown[field]);
+  };
   return {
     id: journey.id,
     p99Ms: around(p99.range, latency, latencyOf(shown, 99)),
     overloadChance: p99.unbounded,
-    availability: including(
-      failures && [toAvailability(failures[1]), toAvailability(failures[0])],
-      shown.answeredRatio,
-    ),
+    availability: complementOf(outages, "availability"),
+    answeredRatio: complementOf(failures, "answeredRatio"),
     targets,
     ...(withBand && { band: p99.range === null ? [] : bandOf(model, samples, journey, p99) }),
   };
+}
+
+function* fractionRange(
+  model: EstimatorModel,
+  samples: Samples,
+  measure: Measure,
+): Generator<undefined, LikelyRange | null, undefined> {
+  if (measure.central === 0) return [0, 0];
+  const inputs = inputsAffecting(model, measure, () => 0.05);
+  // Downtime is proportional to failure rates, so defaults alone need no solving.
+  const isLinear = inputs.every(({ basis, scales }) => basis === "default" && !scales.includes("repairs"));
+  return (yield* solveRange(model, samples, measure, isLinear ? [] : inputs)).range;
 }
 
 /** Covers both causes of failed requests: outages, and the timeouts and rejections of the slow samples. */
@@ -57,10 +70,7 @@ function* failureRange(
 ): Generator<undefined, LikelyRange | null, undefined> {
   const measure = failureMeasure(journey);
   if (measure.central === 0) return [0, 0];
-  const inputs = inputsAffecting(model, measure, () => 0.05);
-  // Downtime is proportional to failure rates, so defaults alone need no solving.
-  const isLinear = inputs.every(({ basis, scales }) => basis === "default" && !scales.includes("repairs"));
-  let { range } = yield* solveRange(model, samples, measure, isLinear ? [] : inputs);
+  let range = yield* fractionRange(model, samples, measure);
   for (const variants of latency.solved.filter(({ length }) => length > 0)) {
     const successes = variants.map(({ variant }) => resultOf(variant, journey.id)?.successFraction ?? 1);
     range = including(range, 1 - journey.availability * sampleQuantile(successes, 0.5));

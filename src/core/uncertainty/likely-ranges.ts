@@ -1,21 +1,28 @@
-import { reportAt } from "#src/core/compile/analyze.ts";
+import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
-import { maxThroughputOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { limitsOf, maxThroughputOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
-import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
+import type { AnalysisReport, JourneyReport, Limits } from "#src/core/results/analysis-report.ts";
 import type { JourneyRanges, LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import type { EstimatorModel } from "./estimator.ts";
+import { Estimator, type EstimatorModel } from "./estimator.ts";
 import { journeyRanges } from "./journey-ranges.ts";
 import { measureEffects, planProbes } from "./measure-effects.ts";
-import { costMeasure, failureMeasure, latencyMeasure, rateMeasure, throughputMeasure } from "./measures.ts";
+import {
+  costMeasure,
+  failureMeasure,
+  latencyMeasure,
+  outageMeasure,
+  rateMeasure,
+  throughputMeasure,
+} from "./measures.ts";
 import { omittedRanges, tooLarge } from "./omitted-ranges.ts";
 import { inputsAffecting, rankInputs, type WeightedMeasure } from "./rank-inputs.ts";
-import { resourceLimitsOf } from "./resource-limits.ts";
-import { type Samples, seededSamples } from "./samples.ts";
+import { resourceLimitsOf, withGrowth } from "./resource-limits.ts";
+import { centralSample, type Samples, seededSamples } from "./samples.ts";
 import { around, including, solveRange } from "./solve-range.ts";
 import { type UncertainInput, uncertainInputs } from "./uncertain-inputs.ts";
 
@@ -26,6 +33,8 @@ export interface LikelyOptions {
   readonly journeys?: readonly string[];
   /** Adds a load curve's band for `journeys` and the worst ones. */
   readonly withBands?: boolean;
+  /** Leaves out `maxPerSecond` if auto-sizing sets it apart from the displayed max throughput. */
+  readonly skipsUnscaled?: boolean;
 }
 
 const sampleCount = 1000;
@@ -52,7 +61,7 @@ export function* likelyRanges(
 
 function* computeRanges(
   state: SolvedState,
-  { shown = state.report, journeys: requested = [], withBands = false }: LikelyOptions,
+  { shown = state.report, journeys: requested = [], withBands = false, skipsUnscaled = false }: LikelyOptions,
 ): Generator<undefined, LikelyRanges, undefined> {
   const { report, design } = state;
   const inputs = uncertainInputs(state);
@@ -64,16 +73,21 @@ function* computeRanges(
   const cost = costMeasure(state);
   const samples = seededSamples(sampleCount);
   const analytic = yield* modelOf(state, inputs, [...worst, ...withSlos, ...requested]);
-  const model = { ...analytic, solverError: solverErrorsOf(shown) };
-  // Max throughput doesn't depend on the load, so neither may its range.
-  const peak = report.load === 1 ? null : reportAt(state.analysis, 1, { pathsOf: [], isTrial: true });
+  const model = { ...analytic, limits: withGrowth(state, analytic.limits), solverError: solverErrorsOf(shown) };
+  // Max throughput depends on the load only through the counts, and so may its range.
+  const peakLoad = report.withScaling ? (design.sizingLoad ?? 1) : 1;
+  const peak = report.load === peakLoad ? null : reportAt(state.analysis, peakLoad, { pathsOf: [], isTrial: true });
   const atPeak = peak === null ? analytic : yield* modelOf({ ...state, report: peak }, inputs, withSlos);
-  const maxPerSecond = yield* throughputRange(atPeak, samples, shown);
+  const scaled = limitsOf(shown) === shown ? undefined : report.withScaling;
+  const limited = scaled ? scaledModel(atPeak, scaled) : atPeak;
+  const maxPerSecond =
+    scaled && skipsUnscaled ? null : yield* throughputRange(atPeak, samples, atPeak.state.report, shown, shown);
+  const maxThroughputPerSecond = scaled ? yield* throughputRange(limited, samples, scaled, shown) : maxPerSecond;
   const costs = yield* solveRange(
     model,
     samples,
     cost,
-    inputsAffecting(model, cost, () => 0.05),
+    inputsAffecting(analytic, cost, () => 0.05),
   );
   const monthlyCost = around(costs.range, cost);
   const journeys: JourneyRanges[] = [];
@@ -86,21 +100,28 @@ function* computeRanges(
 
   const [slowest, leastAvailable] = worst.map((id) => itemById(report.journeys, id ?? ""));
   const { p99Ms = null, overloadChance = 0 } = itemById(journeys, slowest?.id ?? "") ?? {};
-  const availability = itemById(journeys, leastAvailable?.id ?? "")?.availability ?? null;
-  const isAmple = (maxPerSecond?.[0] ?? 0) > 10 * report.load * peakRateOf(report);
+  const { availability = null, answeredRatio = null } = itemById(journeys, leastAvailable?.id ?? "") ?? {};
+  const isAmple = (maxThroughputPerSecond?.[0] ?? 0) > 10 * report.load * peakRateOf(report);
   // Failure rates take years to measure, so they rank low although their ranges are wide.
   const weighted: readonly (WeightedMeasure | null | undefined)[] = [
-    maxPerSecond && { metric: "maxPerSecond", measure: throughputMeasure(state), weight: isAmple ? 0.1 : 1 },
-    p99Ms && slowest && { metric: "p99Ms", measure: latencyMeasure(state, slowest), weight: 0.25 },
-    monthlyCost && { metric: "monthlyCost", measure: cost, weight: 0.5 },
-    availability && leastAvailable && { metric: "availability", measure: failureMeasure(leastAvailable), weight: 0.01 },
+    maxThroughputPerSecond && {
+      metric: "maxPerSecond",
+      model: limited,
+      measure: throughputMeasure(state),
+      weight: isAmple ? 0.1 : 1,
+    },
+    p99Ms && slowest && { metric: "p99Ms", model, measure: latencyMeasure(state, slowest), weight: 0.25 },
+    monthlyCost && { metric: "monthlyCost", model, measure: cost, weight: 0.5 },
+    answeredRatio &&
+      leastAvailable && { metric: "availability", model, measure: failureMeasure(leastAvailable), weight: 0.01 },
   ];
   const ranked = rankInputs(
     model,
     samples,
     weighted.flatMap((each) => each ?? []),
   );
-  return { maxPerSecond, p99Ms, availability, monthlyCost, overloadChance, journeys, inputs: ranked };
+  const ranges = { maxPerSecond, maxThroughputPerSecond, p99Ms, availability, answeredRatio, monthlyCost };
+  return { ...ranges, overloadChance, journeys, inputs: ranked };
 }
 
 type JourneyIds = readonly (string | undefined)[];
@@ -121,25 +142,42 @@ function* modelOf(
   const measures = [
     rateMeasure(state),
     costMeasure(state),
-    ...journeys.flatMap((each) => [latencyMeasure(state, each), failureMeasure(each)]),
+    ...journeys.flatMap((each) => [latencyMeasure(state, each), failureMeasure(each), outageMeasure(each)]),
   ];
   return { ...model, effects: yield* measureEffects(model, planProbes(inputs), measures) };
 }
 
+/** Returns the model for a limit with scaling. */
+function scaledModel(unscaled: EstimatorModel, { loadLimit, maxLoad }: Limits): EstimatorModel {
+  const model = { ...unscaled, limits: withGrowth(unscaled.state, unscaled.limits) };
+  const estimate = new Estimator(model, centralSample).maxLoad(false)(0);
+  if (!loadLimit?.load || Math.abs(estimate / Number(maxLoad) - 1) < 0.02) return model;
+  // Near the limit, the design has other machines, quotas, or hit ratios.
+  const design = { ...model.state.design, sizingLoad: 0.9 * loadLimit.load };
+  const analysis = prepareAnalysis(design, model.state.catalog);
+  if (!analysis.ok) return model;
+  const report = reportAt(analysis.value, design.sizingLoad, { pathsOf: [], isTrial: true, mayBePending: true });
+  const state = { ...model.state, design, analysis: analysis.value, report };
+  return { ...model, state, limits: withGrowth(state, resourceLimitsOf(state)) };
+}
+
+/** `limits` are the analytic counterpart of `shownLimits`, which a simulation may have refined. */
 function* throughputRange(
   model: EstimatorModel,
   samples: Samples,
+  { loadLimit }: Limits,
   shown: AnalysisReport,
+  shownLimits = limitsOf(shown),
 ): Generator<undefined, LikelyRange | null, undefined> {
-  const [measure, value] = [throughputMeasure(model.state), maxThroughputOf(shown)];
+  const [measure, value] = [throughputMeasure(model.state, true, loadLimit), maxThroughputOf(shown, shownLimits)];
   if (!value) return null;
-  const { loadLimit, retrySafeUpToLoad } = model.state.report;
-  const solved = throughputMeasure(model.state, loadLimit?.cause !== "saturation" || retrySafeUpToLoad !== null);
+  const hasRetries = model.state.report.retrySafeUpToLoad !== null;
+  const solved = throughputMeasure(model.state, loadLimit?.cause !== "saturation" || hasRetries, loadLimit);
   // Any component can be the bottleneck of a sample, even if it has no effect near the central values.
   const inputs = inputsAffecting(model, solved, ({ setting }) => (setting === "variability" ? 0.01 : -1));
   const { range } = yield* solveRange(model, samples, solved, inputs, measure);
   // The report's load limit is just below saturation.
-  return including(around(range, measure, value), throughputMeasure({ ...model.state, report: shown }).central);
+  return including(around(range, measure, value), Number(shownLimits.loadLimit?.load) * peakRateOf(shown));
 }
 
 /** The assumed error where no formula comes close, and no simulation has replaced it. */

@@ -3,7 +3,7 @@ import { clamp } from "#src/core/util/numbers.ts";
 import { Estimator, type EstimatorModel, isEstimated, type MeasuredEffect } from "./estimator.ts";
 import type { Measure } from "./measures.ts";
 import { resourcesOf } from "./resource-limits.ts";
-import { one, type Samples, solveWith } from "./samples.ts";
+import { centralSample, solveWith } from "./samples.ts";
 import type { UncertainInput } from "./uncertain-inputs.ts";
 
 /** One variant, in which a group of inputs is at one percentile. */
@@ -40,7 +40,6 @@ export function* measureEffects(
 ): Generator<undefined, EstimatorModel["effects"], undefined> {
   const points = new Map<string, Point[]>();
   const central = new Map(resourcesOf(model.state.analysis).map(({ key, utilization }) => [key, utilization]));
-  const samples: Samples = { count: 0, values: () => null, multiples: () => one };
   for (const { group, probability } of probes) {
     const [input] = group;
     const variant = solveWith(model.state, group, ({ quantile }) => quantile(probability));
@@ -56,8 +55,8 @@ export function* measureEffects(
       changes.set(key, [{ input, at: () => multiple }]);
     }
     // The estimate already follows the utilizations, so record only what they don't explain.
-    const before = new Estimator({ ...model, effects: new Map() }, samples);
-    const after = new Estimator({ ...model, effects: changes }, samples);
+    const before = new Estimator({ ...model, effects: new Map() }, centralSample);
+    const after = new Estimator({ ...model, effects: changes }, centralSample);
     for (const { term, central: value, estimate, solve } of measures)
       record(term, solve(variant) / value / (estimate(after)(0) / estimate(before)(0)));
     yield;

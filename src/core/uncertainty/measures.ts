@@ -18,6 +18,8 @@ export interface Measure {
   readonly central: number;
   estimate(estimator: Estimator): Sampled;
   solve(variant: Variant): number;
+  /** The load to size a sample's auto counts for, if it isn't the design's. */
+  sizingLoad?(estimator: Estimator): Sampled;
 }
 
 export function rateMeasure({ analysis }: SolvedState): Measure {
@@ -26,14 +28,19 @@ export function rateMeasure({ analysis }: SolvedState): Measure {
 }
 
 /** Without `withSlos`, it measures the saturation point, which takes no search to solve. */
-export function throughputMeasure(state: SolvedState, withSlos = true): Measure {
+export function throughputMeasure(state: SolvedState, withSlos = true, limit = state.report.loadLimit): Measure {
   const limitOf = ({ analysis }: Variant): number | undefined =>
     withSlos ? analysis.loadLimit()?.load : (analysis.maxLoad() ?? 0) * BELOW_SATURATION;
   const [rate, peak] = [rateMeasure(state), peakRateOf(state.report)];
   return {
     term: "throughput",
-    central: (state.report.loadLimit?.load ?? Number.NaN) * peak,
+    central: (limit?.load ?? Number.NaN) * peak,
     estimate: (estimator) => estimator.maxThroughput(withSlos),
+    sizingLoad(estimator) {
+      const limit = estimator.maxLoad(withSlos);
+      // With spare instances, callers that block on the bottleneck don't saturate ahead of it.
+      return (sample) => limit(sample) * (withSlos ? 1 : 4);
+    },
     solve: (variant) => ((limitOf(variant) || Number.NaN) * peak * rate.solve(variant)) / rate.central,
   };
 }
@@ -73,12 +80,24 @@ export function latencyMeasure(state: SolvedState, journey: JourneyReport, perce
   };
 }
 
-/** Measures 1 − availability. */
+/** Measures 1 − `availability`, which counts only outages. */
+export function outageMeasure({ id, availability, cutSets }: JourneyReport): Measure {
+  const term = `outages ${id}`;
+  return {
+    term,
+    central: 1 - availability,
+    estimate: (estimator) => estimator.failures(term, { cutSets, availability, answeredRatio: availability }),
+    solve: ({ analysis, compiled }) =>
+      1 - Number(analysis.loadIndependent.journeyAvailability[compiled.model.journeyIds.indexOf(id)]),
+  };
+}
+
+/** Measures 1 − `answeredRatio`. */
 export function failureMeasure(journey: JourneyReport): Measure {
   return {
     term: `failures ${journey.id}`,
     central: 1 - journey.answeredRatio,
-    estimate: (estimator) => estimator.failures(journey),
+    estimate: (estimator) => estimator.failures(`failures ${journey.id}`, journey),
     solve(variant) {
       const [result, index] = [resultOf(variant, journey.id), variant.compiled.model.journeyIds.indexOf(journey.id)];
       if (!result?.distribution) return Number.POSITIVE_INFINITY;

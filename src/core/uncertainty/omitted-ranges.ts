@@ -5,8 +5,8 @@ import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 const maxNodes = 150;
 
 export const tooLarge: LikelyRanges = {
-  ...{ maxPerSecond: null, p99Ms: null, availability: null, monthlyCost: null },
-  ...{ overloadChance: 0, journeys: [], inputs: [] },
+  ...{ maxPerSecond: null, maxThroughputPerSecond: null, p99Ms: null, availability: null, answeredRatio: null },
+  ...{ monthlyCost: null, overloadChance: 0, journeys: [], inputs: [] },
   note: "Likely ranges are left out because this design takes too much computation.",
 };
 const unsolved: LikelyRanges = {

@@ -18,6 +18,8 @@ import type { UncertainInput } from "./uncertain-inputs.ts";
 export interface WeightedMeasure {
   readonly metric: LikelyMetric;
   readonly measure: Measure;
+  /** It has the same inputs as the other measures' models. */
+  readonly model: EstimatorModel;
   readonly weight: number;
 }
 
@@ -64,17 +66,16 @@ const swingWeight = 0.1;
 
 /** Ranks inputs by how much a range would narrow if they were known. */
 export function rankInputs(
-  model: EstimatorModel,
+  { inputs, state }: EstimatorModel,
   samples: Samples,
   measures: readonly WeightedMeasure[],
 ): readonly RankedInput[] {
-  const { inputs, state } = model;
   const effects = measures.flatMap((each) => {
-    const swings = swingsOf(model, each.measure);
+    const swings = swingsOf(each.model, each.measure);
     return inputs.map((input, index) => ({ ...each, input, swing: swings[index] ?? 0 }));
   });
   const strength = ({ swing, weight }: (typeof effects)[number]): number => (swing > minSwing ? swing * weight : 0);
-  function widthOf(measure: Measure, known: UncertainInput | null): number {
+  function widthOf(model: EstimatorModel, measure: Measure, known: UncertainInput | null): number {
     const values: Samples["values"] = (input) => (input === known ? null : samples.values(input));
     const estimate = measure.estimate(new Estimator(model, { ...samples, count: samplesPerInput, values }));
     const finite = valuesOf(estimate, samplesPerInput).filter(Number.isFinite);
@@ -86,8 +87,9 @@ export function rankInputs(
     .filter((effect) => strength(effect) > 0)
     .sort(descending(strength))
     .slice(0, maxInputs)
-    .map(({ input, metric, measure, weight, swing }) => {
-      const narrowing = getOrCreate(widths, measure, () => widthOf(measure, null)) - widthOf(measure, input);
+    .map(({ input, metric, model, measure, weight, swing }) => {
+      const narrowing =
+        getOrCreate(widths, measure, () => widthOf(model, measure, null)) - widthOf(model, measure, input);
       return { input, metric, score: weight * (Math.max(0, narrowing) + swingWeight * swing) };
     })
     .sort(descending(({ score }) => score))

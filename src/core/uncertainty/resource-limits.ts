@@ -1,9 +1,12 @@
 import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
-import { minimumUtilizations } from "#src/core/compile/auto-size-counts.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
+import { maxAutoCountOf, minimumUtilizations } from "#src/core/compile/auto-size-counts.ts";
+import { fleetsOf } from "#src/core/compile/fleet.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ScaledQuantity } from "#src/core/compile/resolve/scaled-nodes.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
 import type { Station } from "#src/core/engine/model/analysis-model.ts";
+import { recommendInstances } from "#src/core/engine/sizing/sizing-policy.ts";
 import { limiterSaturationLoads } from "#src/core/engine/solve/limits/saturation-loads.ts";
 import { addTo, groupBy, sum } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -26,6 +29,8 @@ interface Resource {
 export interface ResourceLimit extends Resource {
   /** The fractions of the time that a request occupies it. Empty if no time affects it, as for a disk or a quota. */
   readonly times: ReadonlyMap<QuantityKey, number>;
+  /** If it grows with an auto count, returns the multiple of that count that a utilization calls for. */
+  readonly growth?: (utilization: number) => number;
 }
 
 /** Lists the queues and rate limits that have traffic. */
@@ -80,6 +85,32 @@ export function resourceLimitsOf(state: SolvedState): readonly ResourceLimit[] {
     const point = report.breakingLoads.find((each) => each.node === node && each.waitsFor === undefined);
     const factor = point === undefined ? 1 : 1 / point.load / Math.max(...own.map((each) => each.utilization));
     return own.map((each) => ({ ...each, utilization: each.utilization * factor }));
+  });
+}
+
+/** Adds `growth` to the resources of auto-sized components. */
+export function withGrowth({ design, analysis }: SolvedState, limits: readonly ResourceLimit[]): ResourceLimit[] {
+  const { resolved } = analysis.compiled;
+  const fleetOf = fleetsOf(resolved);
+  return [...groupBy(limits, ({ node }) => node)].flatMap(([id, own]) => {
+    const [drawn, node] = [design.nodes.get(id), resolved.nodeById.get(id)];
+    if (!drawn || !node?.serving || !isAutoSized(drawn, node.kind) || node.serving.instances < 2) return own;
+    const grows = ({ station, isBlocking }: Resource): boolean =>
+      station === null
+        ? node.kind.rateLimit(node.rawSettings)?.growsWithInstances === true
+        : station.edge === null || isBlocking;
+    const [fleet, min] = [fleetOf(node), Number(node.settings["minInstances"] ?? 1)];
+    const [max, policy] = [maxAutoCountOf(node, fleet), { zones: fleet.zones }];
+    const countFor = (busy: number): number => Math.max(min, Math.min(max, recommendInstances(busy, policy)));
+    const current = Math.max(...own.filter(grows).map(({ utilization }) => utilization)) * (design.sizingLoad ?? 1);
+    // Sizing ignores time that's blocked on an overloaded dependency, which the utilization includes.
+    const { instances } = node.serving;
+    let working = instances;
+    while (working > 0.01 && countFor(current * working) > instances) working *= 0.98;
+    const skew = instances / countFor(current * working);
+    const growth = (utilization: number): number =>
+      Math.min(max, Math.round(skew * countFor(utilization * working))) / instances;
+    return own.map((limit) => (grows(limit) ? { ...limit, growth } : limit));
   });
 }
 

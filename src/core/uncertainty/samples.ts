@@ -6,7 +6,7 @@ import { checksum } from "#src/core/util/checksum.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
-import { applyVariations } from "./apply-variations.ts";
+import { applyVariations, type Variation } from "./apply-variations.ts";
 import { stratifiedSample } from "./sampling.ts";
 import { multipleAt, scaleAt, type UncertainInput } from "./uncertain-inputs.ts";
 
@@ -23,6 +23,8 @@ export interface Samples {
 }
 
 export const one: Sampled = () => 1;
+
+export const centralSample: Samples = { count: 0, values: () => null, multiples: () => one };
 
 /** Each group of inputs has its own seed, so setting one input leaves the samples of the others unchanged. */
 export function seededSamples(count: number): Samples {
@@ -52,20 +54,26 @@ export function valuesOf(sampled: Sampled, count: number): number[] {
   return Array.from({ length: count }, (_, index) => sampled(index + 1));
 }
 
-/** Evaluates the design with other values for some inputs. Returns null if they conflict. */
+/**
+ * Evaluates the design with other values for some inputs. Returns null if they conflict.
+ * @param counts instances by node ID. Other auto counts and machines stay as they are.
+ */
 export function solveWith(
   state: SolvedState,
   inputs: readonly UncertainInput[],
   valueFor: (input: UncertainInput) => number,
+  counts: ReadonlyMap<string, number> = new Map(),
 ): Variant | null {
   const { catalog, whatIfEffects, report } = state;
-  // Pin auto-sized counts and machines, because resizing would absorb each variation and hide its effect.
   const design = withAutoSizes(state.design, catalog);
   const scales = new Map<string, NodeScale>();
   for (const input of inputs)
     for (const quantity of input.scales)
       scales.set(input.id, { ...scales.get(input.id), [quantity]: scaleAt(input, valueFor(input)) });
-  const variations = inputs.flatMap((input) => (input.scales.length > 0 ? [] : { input, value: valueFor(input) }));
+  const variations: Variation[] = inputs.flatMap((input) =>
+    input.scales.length > 0 ? [] : { input, value: valueFor(input) },
+  );
+  for (const [id, value] of counts) variations.push({ input: { of: "node", id, setting: "instances" }, value });
   const base = { design, catalog, whatIfEffects, scenario: { ...baselineState(design), scales } };
   return evaluateVariant(base, { design: applyVariations(design, variations, catalog) }, report.load);
 }

@@ -56,8 +56,11 @@ export function* solveRange(
   // A variant has no price level or solver error, so compare it with an estimate that has only the same changes.
   const varied = new Set(inputs);
   const values: Samples["values"] = (input) => (varied.has(input) ? samples.values(input) : null);
-  const comparable = measure.estimate(new Estimator(model, { ...samples, values, multiples: () => one }));
-  const sorted = valuesOf(comparable, inputs.length === 0 ? 0 : samples.count)
+  const count = inputs.length === 0 ? 0 : samples.count;
+  const estimator = new Estimator(model, { count, values, multiples: () => one });
+  const comparable = measure.estimate(estimator);
+  const sizingLoad = measure.sizingLoad?.(estimator);
+  const sorted = valuesOf(comparable, count)
     .map((value, index) => ({ value, sample: index + 1 }))
     .filter(({ value }) => Number.isFinite(value))
     .sort(ascending(({ value }) => value));
@@ -69,7 +72,8 @@ export function* solveRange(
     const found: number[] = [];
     for (const offset of sorted.length < minSamples ? [] : offsets) {
       const sample = sorted[Math.round(probability * (sorted.length - 1)) + offset]?.sample ?? 0;
-      const variant = solveWith(model.state, inputs, (input) => samples.values(input)?.[sample] ?? input.value);
+      const valueFor = (input: UncertainInput): number => samples.values(input)?.[sample] ?? input.value;
+      const variant = solveWith(model.state, inputs, valueFor, estimator.counts(sample, sizingLoad?.(sample)));
       const correction = variant === null ? Number.NaN : measure.solve(variant) / comparable(sample);
       yield;
       if (variant === null || !isUsable(correction)) continue;

@@ -146,7 +146,11 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
       />
       <div className={styles["likelyLegend"]}>
         {low === undefined ? likely?.note : <p data-mark="band">Likely p99 (to the top if overload chance &gt; 10%)</p>}
-        {limitText === null ? null : <p>Likely max throughput: {limitText}</p>}
+        {limitText === null ? null : (
+          <p>
+            Likely max throughput{isRaisedByScaling(report) ? " without scaling" : ""}: {limitText}
+          </p>
+        )}
       </div>
     </>
   );
