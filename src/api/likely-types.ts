@@ -33,6 +33,8 @@ export interface LikelyRanges {
     readonly value: number;
     /** Your own bounds if `basis` is `range`. */
     readonly range: NonNullable<LikelyRange>;
+    /** The settings that store `value` in a design file, unless `setting` alone does. */
+    readonly storedAs?: Readonly<Record<string, unknown>>;
     readonly basis: "default" | "range" | "calibrated";
     readonly source: string;
     /** IDs of the components or connections that vary with it. */

@@ -5,9 +5,9 @@ import service from "#library/service/definition.ts";
 import { analysisOf } from "#src/api/results.ts";
 import { listGuesses } from "#src/core/assumptions/list-guesses.ts";
 import { withCapacity } from "#src/core/component-api/deployment/varied-speed.ts";
+import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import { findHostedModel } from "#src/core/component-api/models/find-hosted-model.ts";
 import speedClasses from "#src/core/component-api/models/hosted-models.json" with { type: "json" };
-import { withBatchedCapacity } from "#src/core/component-api/models/model-server.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, type DesignText, reportAfter, reportOf } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
@@ -145,7 +145,7 @@ it("doesn't auto-size a model that doesn't fit its GPU", () => {
   expect(nodes.at(-1)).toMatchObject({ instances: 1, instancesNeeded: null });
 });
 
-it("shows the solved capacity of a model server, to three digits", () => {
-  const shown = withBatchedCapacity(service.resolve({ productId: "vllm" }))["capacityPerSecond"];
+it("shows the solved capacity of a model server", () => {
+  const shown = displayedSettings(service, { productId: "vllm" })["capacityPerSecond"];
   expectNear(reportOf(server({})).node("it").capacityPerSecond, Number(shown), 0.005);
 });

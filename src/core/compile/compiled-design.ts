@@ -46,6 +46,8 @@ export interface MachineLimits {
   }[];
   /** The factor by which they lower the node's capacity. */
   readonly slowdown: number;
+  /** The time that a request waits for disk reads. */
+  readonly delayMs: number;
   /** The working set and the memory for it, in bytes. */
   readonly memory: { readonly used: number; readonly available: number } | null;
 }

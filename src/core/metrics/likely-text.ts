@@ -300,7 +300,8 @@ export function formatLikelyLines(
     // Reading a file replaces the values that it marks as guesses.
     const isGuess = input.of === "node" && isGuessed(design.nodes.get(input.id) ?? {}, input.setting);
     const unmark = isGuess ? ` If you edit the file, also remove ${input.setting} from "guessed".` : "";
-    return `${sentence} ${describeHowToSet(input, calibrator)}${unmark}${withAllInputs ? ` Source: ${input.source}` : ""}`;
+    const stored = input.storedAs ? ` In a file, the current value is ${JSON.stringify(input.storedAs)}.` : "";
+    return `${sentence} ${describeHowToSet(input, calibrator)}${stored}${unmark}${withAllInputs ? ` Source: ${input.source}` : ""}`;
   });
   return [
     ...(ranges.length === 0 ? [] : ["Likely ranges (10th to 90th percentile):", ...ranges]),

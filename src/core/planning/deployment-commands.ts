@@ -175,7 +175,8 @@ export const clearMachineOverrides = nodeCommand<{ readonly keep?: readonly stri
     const overrides = machineOverrides(node, kind).filter((key) => !keep?.includes(key));
     // A worker count that was set along with a capacity would still keep the capacity from following the machine.
     const setsCapacity = overrides.includes("capacityPerSecond") || overrides.includes("serviceTimeDistribution");
-    const settings = without(node.settings, setsCapacity ? [...overrides, "concurrency"] : overrides);
+    const related = ["concurrency", ...(node.settings?.["productId"] ? ["writeWork"] : [])];
+    const settings = without(node.settings, setsCapacity ? [...overrides, ...related] : overrides);
     return replaceSettings(design, omit(node, "monthlyCost"), settings, []);
   },
 );

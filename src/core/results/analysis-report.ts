@@ -9,7 +9,7 @@ import type { JourneyFlowReport } from "./journey-flow-report.ts";
 import type { InstanceImbalance, NodeDemand } from "./loads-report.ts";
 import type { Omission } from "./omission.ts";
 import type { DesignOutageReport, JourneyOutageReport } from "./outage-report.ts";
-import type { ResourceReport } from "./resource-report.ts";
+import type { RequestWork, ResourceReport } from "./resource-report.ts";
 import type {
   CircuitBreakerReport,
   PeakBacklogReport,
@@ -208,6 +208,7 @@ export interface NodeReport extends NodeDemand {
   readonly resources?: readonly ResourceReport[];
   /** The `title` of the resource that runs out first as traffic grows. */
   readonly limitingResource?: string;
+  readonly work?: RequestWork;
   /** The saturated resource, or null if there's none. */
   readonly saturatedBy: { readonly resource: LimitingResource; readonly edge: string | null } | null;
   /**

@@ -1,3 +1,4 @@
+import type { Settings } from "#src/core/design/document.ts";
 import type { Unit } from "#src/core/design/setting-builders.ts";
 
 /** The 10th and 90th percentiles, widened to include the central value. */
@@ -48,6 +49,8 @@ export interface RankedInput extends InputReference {
   readonly title: string;
   readonly unit: Unit;
   readonly value: number;
+  /** The settings that store `value`, unless `setting` alone does. For example, a stored capacity is that of reads. */
+  readonly storedAs?: Settings;
   /** The user's bounds if `basis` is `range`, and otherwise the 10th and 90th percentiles. */
   readonly range: LikelyRange;
   readonly basis: "default" | "range" | "calibrated";

@@ -12,3 +12,15 @@ export interface ResourceReport {
   /** You can raise a `provisioned` quota, the vendor can raise an `adjustable` one, and a `hard` one is fixed. */
   readonly quotaType?: "provisioned" | "adjustable" | "hard";
 }
+
+/** The work of a component's requests, as multiples of the plain read that its `capacityPerSecond` setting describes. */
+export interface RequestWork {
+  /** Divide the setting by this to get the capacity in use. It includes `slowdown`, payloads, and the cost of writes. */
+  readonly mean: number;
+  /** Above 1 if the disk or the network runs out before the CPU. */
+  readonly slowdown: number;
+  /** The time that a request waits for disk reads. */
+  readonly delayMs: number;
+  readonly readPayload: number;
+  readonly writePayload: number;
+}

@@ -1,16 +1,17 @@
-import { withAutoSizes } from "#src/core/compile/auto-size.ts";
+import { settingsToEnter } from "#src/core/assumptions/enter-setting.ts";
+import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { LikelyMetric, RankedInput } from "#src/core/results/likely-ranges.ts";
 import { addTo, descending, getOrCreate, groupBy, maxBy } from "#src/core/util/collections.ts";
 import { inSentence } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
-import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { Estimator, type EstimatorModel } from "./estimator.ts";
 import type { Measure } from "./measures.ts";
-import { resourcesOf } from "./resource-limits.ts";
 import { one, type Samples, valuesOf } from "./samples.ts";
 import { sampleQuantile } from "./sampling.ts";
 import type { UncertainInput } from "./uncertain-inputs.ts";
@@ -96,10 +97,11 @@ export function rankInputs(
     .map(({ input, metric }) => {
       const { of, id, setting, field, value, range, basis, source, group } = input;
       const sharedWith = inputs.filter((other) => other.group === group && other !== input).map((other) => other.id);
-      const factor = setting === "capacityPerSecond" && basis === "default" ? sustainedFraction(state, input) : 1;
+      const inUse = valueInUse(state, input);
+      const factor = inUse.value / value || 1;
       const shown = (amount: number): number =>
-        basis === "default" && field.unit !== "ratio" ? roundToDigits(amount * factor, 4) : roundToDigits(amount, 10);
-      const described = { title: titleOf(state.design, input), unit: field.unit, value: shown(value) };
+        roundToDigits(amount * factor, basis === "default" && field.unit !== "ratio" ? 4 : 10);
+      const described = { ...inUse, title: titleOf(state.design, input), unit: field.unit, value: shown(value) };
       return {
         of,
         id,
@@ -114,26 +116,18 @@ export function rankInputs(
     });
 }
 
-/**
- * A configured capacity already includes the cost of payloads, batches, disks, and tokens, but a default doesn't.
- * Returns the fraction of the default that, if configured, leaves the component's utilization unchanged.
- */
-function sustainedFraction(
-  { design, catalog, analysis, whatIfEffects }: SolvedState,
-  { id, value }: UncertainInput,
-): number {
-  const { resolved, model, machineLimits } = analysis.compiled;
-  const { index = -1, settings } = resolved.nodeById.get(id) ?? {};
-  const hasPayloads = model.routines.some(({ node, payloadWork = 1 }) => node === index && payloadWork !== 1);
-  if (!hasPayloads && !settings?.["model"] && (machineLimits?.get(index)?.slowdown ?? 1) === 1) return 1;
-  const variant = evaluateVariant(
-    { design: withAutoSizes(design, catalog), catalog, whatIfEffects },
-    { edits: [{ nodeSettings: { [id]: { capacityPerSecond: value } } }] },
-  );
-  const [before, after] = [analysis, variant?.analysis ?? analysis].map(
-    (each) => resourcesOf(each).find(({ node }) => node === id)?.utilization,
-  );
-  return before && after ? after / before : 1;
+/** Returns a component's value as its inspector shows it, and the settings that store it unless it's stored as is. */
+function valueInUse(
+  { design, catalog, report }: SolvedState,
+  { of, id, setting: key, value, basis }: UncertainInput,
+): Pick<RankedInput, "value" | "storedAs"> {
+  const node = withGuessedMachines(design, catalog).nodes.get(id);
+  const [kind, work] = [catalog.get(node?.kind ?? ""), itemById(report.nodes, id)?.work];
+  if (of !== "node" || basis === "range" || !node || !kind) return { value };
+  const shown = Number(displayedSettings(kind, node.settings, work)[key] ?? value);
+  const storedAs = settingsToEnter(node, kind, { key, value: shown, work });
+  const isPlain = Object.keys(storedAs).length === 1 && Math.abs(Number(storedAs[key]) / shown - 1) < 1e-6;
+  return isPlain ? { value: shown } : { value: shown, storedAs };
 }
 
 function titleOf(design: Design, { of, id, field }: UncertainInput): string {

@@ -44,7 +44,8 @@ export function NodeInspector({ design, node, kind }: NodeInspectorProps): JSX.E
   const load = useSession((state) => state.load);
   const analyzed = withGuessedMachines(sizedFor(design, load), catalog).nodes.get(node.id) ?? node;
   const [names, onFocusChange] = useMainSettings(kind, analyzed.settings);
-  const form = { ...nodeSettingsForm(session, analyzed, kind), onFocusChange };
+  const report = useSession((state) => state.report);
+  const form = { ...nodeSettingsForm(session, analyzed, kind, { design, report }), onFocusChange };
   const name = nodeName(design, node.id);
   return (
     <InspectorFrame

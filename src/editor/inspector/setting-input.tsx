@@ -85,17 +85,19 @@ function SettingRow({
   const likely = ranges?.likelyOf(field);
   const range = ranges?.bySetting?.[name];
   // Some defaults depend on other settings, as capacity does on concurrency.
-  const derived = explicitValue === undefined && typeof likely === "number" && likely !== field.defaultValue;
-  const resolved = explicitValue === undefined ? form.resolved?.[name] : undefined;
+  const inUse = form.resolved?.[name];
+  const resolved = explicitValue === undefined ? inUse : undefined;
+  const shownNumber = explicitValue === undefined ? (resolved ?? likely) : undefined;
+  const derived = typeof shownNumber === "number" && shownNumber !== field.defaultValue;
   const derivedDefault = typeof resolved === "string" || typeof resolved === "boolean" ? resolved : field.defaultValue;
-  const shownNumber = Number(name === "capacityPerSecond" ? (resolved ?? likely) : likely);
   const effective = {
     ...field,
     defaultValue: fallback ?? (derived ? roundToDigits(shownNumber, 4) : derivedDefault),
   };
   const isFitted =
     ["concurrency", "capacityPerSecond", "latencyMs"].includes(name) &&
-    Math.abs(Number(likely) / Number(explicitValue) - 1) > 0.02;
+    Math.abs(Number(inUse) / Number(explicitValue) - 1) > 0.02;
+  const isOfReads = name === "capacityPerSecond" && Math.abs(Number(likely) / Number(inUse) - 1) > 0.02;
   const tools = (
     <>
       {isGuessed ? (
@@ -116,7 +118,7 @@ function SettingRow({
       )}
       {ranges === undefined || likely === undefined ? null : (
         <RangeEditor
-          title={title}
+          title={isOfReads ? `${title} (plain reads)` : title}
           unit={field.unit}
           integer={field.input === "integer"}
           likely={likely}
@@ -161,9 +163,13 @@ function SettingRow({
       </FieldRow>
       {field.input === "distribution" ? <DistributionDetails form={form} onWrite={write} /> : null}
       {isFitted ? (
-        <p className={styles["remark"]}>Adjusted to {formatNumber(Number(likely))} to fit your other values</p>
+        <p className={styles["remark"]}>Adjusted to {formatNumber(Number(inUse))} to fit your other values</p>
       ) : null}
-      {range === undefined ? null : <p className={styles["remark"]}>Range: {formatBounds(range, field.unit)}</p>}
+      {range === undefined ? null : (
+        <p className={styles["remark"]}>
+          Range{isOfReads ? " for plain reads" : ""}: {formatBounds(range, field.unit)}
+        </p>
+      )}
     </>
   );
 }

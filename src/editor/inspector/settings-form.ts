@@ -1,7 +1,13 @@
 import { kindDirectory } from "#library/catalog.ts";
-import { displayedSettings } from "#src/core/component-api/displayed-settings.ts";
+import { type EnteredSetting, enterSetting } from "#src/core/assumptions/enter-setting.ts";
+import { missCallsOf } from "#src/core/assumptions/miss-calls.ts";
+import {
+  describeUnusedDefault,
+  displayedSettings,
+  storedAsDisplayed,
+} from "#src/core/component-api/displayed-settings.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
-import { type SetSettingArgs, setRange, setSetting } from "#src/core/design/commands/setting-commands.ts";
+import { setRange } from "#src/core/design/commands/setting-commands.ts";
 import type {
   Command,
   DesignNode,
@@ -15,7 +21,8 @@ import { type CalibrationStatus, calibrationStatusOf } from "#src/core/design/me
 import type { SettingField } from "#src/core/design/setting-builders.ts";
 import { chooseHosting, chooseMachine, chooseProduct } from "#src/core/planning/deployment-commands.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import type { Session } from "#src/editor/session/session.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import type { Session, SessionState } from "#src/editor/session/session.ts";
 
 /** The settings of the selection, and the means to edit them. Each edit returns an error message, or null on success. */
 export interface SettingsForm {
@@ -28,7 +35,7 @@ export interface SettingsForm {
   readonly guessed?: Guesses | undefined;
   readonly calibrationOf?: (name: string) => CalibrationStatus | null;
   /** Placeholders for unset settings whose values the analysis infers. */
-  readonly inferred?: ReadonlyMap<string, string>;
+  readonly inferred?: { get(name: string): string | null | undefined };
   /** The names of settings that differ across the selected components. */
   readonly mixed?: ReadonlySet<string>;
   /** Undefined resets the setting. */
@@ -42,22 +49,30 @@ export interface SettingsForm {
   };
 }
 
-export function nodeSettingsForm({ run }: Session, node: DesignNode, kind: ComponentKind): SettingsForm {
+export function nodeSettingsForm(
+  { run }: Pick<Session, "run">,
+  node: DesignNode,
+  kind: ComponentKind,
+  state: Pick<SessionState, "design" | "report">,
+): SettingsForm {
   const { id, name = id, settings = {} } = node;
-  const resolved = displayedSettings(kind, settings);
+  const work = itemById(state.report?.nodes ?? [], id)?.work;
+  const hasMissCalls = !state.report || missCallsOf(state.design, state.report, id).length > 0;
+  const resolved = displayedSettings(kind, settings, work);
   // A model's tokens replace its workload. One that's already set stays, so that the user can reset it.
   const hidesWorkload = resolved["model"] && !settings["workload"];
   return {
     fields: hidesWorkload ? kind.form.filter((field) => field.name !== "workload") : kind.form,
-    values: settings,
+    values: storedAsDisplayed(kind, settings, work),
     resolved,
+    inferred: { get: (setting) => describeUnusedDefault(settings, kind, setting, hasMissCalls) },
     guessed: node.guessed,
     calibrationOf: (setting) => calibrationStatusOf(node, setting),
     onChange: (field, value) =>
       run(
         `Set ${inSentence(field.title)} of ${name}`,
         setNodeSetting,
-        { id, key: field.name, value },
+        { id, key: field.name, value, work },
         field.input === "choice" ? undefined : `${id} ${field.name}`,
       ),
     ranges: {
@@ -75,10 +90,11 @@ export function nodeSettingsForm({ run }: Session, node: DesignNode, kind: Compo
 }
 
 /** A product, hosting, or machine also changes the settings that depend on it. */
-export const setNodeSetting: Command<Omit<SetSettingArgs, "kinds">> = (design, { id, key, value }) => {
+export const setNodeSetting: Command<EnteredSetting> = (design, args) => {
+  const { id, key, value } = args;
   const text = String(value ?? "");
   if (key === "productId") return chooseProduct(design, { id, productId: text });
   if (key === "hosting") return chooseHosting(design, { id, hosting: text });
   if (key === "machine") return chooseMachine(design, { id, choice: text });
-  return setSetting(design, { id, key, value, kinds: kindDirectory });
+  return enterSetting(design, args);
 };

@@ -9,7 +9,9 @@ import { capitalize, formatPercent, formatRateOf } from "#src/core/util/format.t
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { settingsToEnter } from "../enter-setting.ts";
 import { guessId } from "../guess.ts";
+import { missCallsOf } from "../miss-calls.ts";
 import { findSingleRate } from "../rate-guesses.ts";
 import { type GuessTrials, tryGuesses } from "../try-guesses.ts";
 import type { ImpactEstimator } from "./impact.ts";
@@ -86,9 +88,7 @@ function hitRatioCandidate(
   const [node, assumed] = [design.nodes.get(id), settings["hitRatio"]];
   const isOpen = node?.guessed !== undefined && !("hitRatio" in userSettings(node)) && cache?.computed == null;
   if (!isOpen || kind.role !== "cache" || typeof assumed !== "number") return null;
-  const misses = report.edges.filter(
-    (edge) => edge.condition === `miss of ${id}` || design.edges.get(edge.id)?.source === id,
-  );
+  const misses = missCallsOf(design, report, id);
   const missed = sumBy(misses, ({ callsPerSecond }) => callsPerSecond);
   const requests = itemById(report.nodes, id)?.arrivalsPerSecond ?? 0;
   const isCdn = kind.id === "cdn";
@@ -115,14 +115,17 @@ function capacityCandidate(
 ): Candidate | null {
   const node = maxBy(withReplicaLoads(report.nodes), (each) => (each.autoSized ? -1 : each.demandUtilization));
   const isOpen = setting === "capacityPerSecond" && basis === "default" && design.nodes.get(id)?.guessed;
-  if (!isOpen || node?.id !== id || node.autoSized) return null;
-  // Setting a capacity drops the product's cost of a write, so the answer repeats it.
-  const writeWork = Number(analysis.compiled.resolved.nodeById.get(id)?.settings["writeWork"]);
+  const [analyzed, work] = [analysis.compiled.resolved.nodeById.get(id), itemById(report.nodes, id)?.work];
+  if (!isOpen || !analyzed || node?.id !== id || node.autoSized) return null;
   return {
     ...aboutNode("capacity", id),
-    question: `How many ${writeWork > 1 ? "reads" : "requests"} can one instance of ${nodeName(design, id)} handle?`,
-    options: [value, ...range.map((each) => roundToDigits(each, 2))].map((capacityPerSecond) =>
-      settingsOption(id, formatRateOf(capacityPerSecond), { capacityPerSecond, ...(writeWork > 1 && { writeWork }) }),
+    question: `How many requests can one instance of ${nodeName(design, id)} handle?`,
+    options: [value, ...range.map((each) => roundToDigits(each, 2))].map((each) =>
+      settingsOption(
+        id,
+        formatRateOf(each),
+        settingsToEnter(analyzed.node, analyzed.kind, { key: setting, value: each, work }),
+      ),
     ),
     // A default capacity is always uncertain, and mustn't crowd out the traffic, which every result depends on.
     doubt: 0.3,

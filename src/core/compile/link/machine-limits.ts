@@ -53,10 +53,10 @@ export function withMachineLimits(
   const nodes = resolved.nodes.map((node) => {
     const deployment = node.kind.deployment(node.rawSettings);
     if (!candidates.has(node) || deployment === null || node.serving === null) return node;
-    const { limits, delayMs } = limitsOf(resolved, node, node.serving, deployment, usageOf(node.index));
+    const limits = limitsOf(resolved, node, node.serving, deployment, usageOf(node.index));
     machineLimits.set(node.index, limits);
-    if (limits.slowdown === 1 && delayMs === 0) return node;
-    return { ...node, serving: slowed(node.serving, limits.slowdown, delayMs) };
+    if (limits.slowdown === 1 && limits.delayMs === 0) return node;
+    return { ...node, serving: slowed(node.serving, limits) };
   });
   const isChanged = nodes.some((node, index) => node !== resolved.nodes[index]);
   return { ...(isChanged ? relink(nodes) : compiled), machineLimits };
@@ -135,7 +135,7 @@ function limitsOf(
   serving: ServingSettings,
   { machine, workload, overrides }: Deployment,
   usage: Usage,
-): { readonly limits: MachineLimits; readonly delayMs: number } {
+): MachineLimits {
   const { settings, kind } = node;
   const stored = storedPerInstance(resolved, node);
   const workingSetBytes = stored * (resolved.design.requirements.hotDataShare ?? defaultRequirements.hotDataShare);
@@ -164,13 +164,15 @@ function limitsOf(
   ];
   const slowdown = Math.max(1, ...rates.map(({ relativeUse }) => relativeUse));
   return {
-    limits: { rates, slowdown, memory: stored > 0 ? { used: workingSetBytes, available: memoryBytes } : null },
+    rates,
+    slowdown,
+    memory: stored > 0 ? { used: workingSetBytes, available: memoryBytes } : null,
     delayMs: overrides.length > 0 || usage.reads === 0 ? 0 : pages * pageMs[isLocal ? "local" : "network"],
   };
 }
 
 /** Lowers the capacity by serving fewer requests at a time, so that a request on an idle machine is no slower. */
-function slowed(serving: ServingSettings, slowdown: number, delayMs: number): ServingSettings {
+function slowed(serving: ServingSettings, { slowdown, delayMs }: MachineLimits): ServingSettings {
   const { cpuQuota, ...plain } = serving;
   const throttling = cpuQuota?.slowdown ?? 1;
   const delayed = { ...serving, latencyMs: serving.latencyMs + delayMs };

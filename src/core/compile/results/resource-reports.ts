@@ -5,13 +5,12 @@ import { assumedMachineOf } from "#src/core/design/guesses.ts";
 import type { Solution, StationResult } from "#src/core/engine/model/solution.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { ResourceReport } from "#src/core/results/resource-report.ts";
-import { addTo } from "#src/core/util/collections.ts";
-import { once } from "#src/core/util/once.ts";
+import { definedFields } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compiled-design.ts";
 import { hasAutoPartitions, partitionSharesOf } from "../link/consumer-partitions.ts";
 import { quotaUtilization } from "../link/rate-limits.ts";
-import { serviceDemandOf } from "../link/visit-request.ts";
 import type { AppliedQuota, ResolvedNode } from "../resolve/resolved-design.ts";
+import { requestWorkReporter } from "./request-work.ts";
 
 type Load = Pick<NodeReport, "demandPerSecond" | "demandUtilization" | "rateLimit" | "limitBasis">;
 
@@ -60,8 +59,12 @@ function modelRows({ kind, rawSettings, settings }: ResolvedNode, utilization: n
 export function resourceReporter(
   compiled: CompiledDesign,
   solution: Solution,
-): (node: ResolvedNode, station: StationResult, load: Load) => Pick<NodeReport, "resources" | "limitingResource"> {
-  const ownTimes = once(() => meanOwnTimes(compiled, solution));
+): (
+  node: ResolvedNode,
+  station: StationResult,
+  load: Load,
+) => Pick<NodeReport, "resources" | "limitingResource" | "work"> {
+  const workOf = requestWorkReporter(compiled, solution);
   return (node, station, { demandPerSecond, demandUtilization, rateLimit, limitBasis }) => {
     const { serving, kind, rawSettings, settings } = node;
     if (serving === null) return {};
@@ -82,13 +85,13 @@ export function resourceReporter(
         resources.push(row("quota", rateLimit.ratePerSecond, rateLimit.utilization));
       return { resources, ...limitOf(resources) };
     }
-    const isBlocking = serving.holdsWorkerWhileWaiting;
-    const ownMs = isBlocking ? (ownTimes().get(node.index) ?? serviceTimeMs(serving)) : 0;
+    const work = workOf(node, station.meanServiceMs);
+    const { rates = [], slowdown = 1, memory = null } = compiled.machineLimits?.get(node.index) ?? {};
+    const ownMs = serviceTimeMs(serving) * (work ? work.mean / slowdown : 1);
     // A blocked worker is busy, but uses no other resource.
-    const working = isBlocking
+    const working = serving.holdsWorkerWhileWaiting
       ? busy * Math.min(1, (ownMs * station.capacityPerSecond) / 1000 / station.servers)
       : busy;
-    const { rates = [], slowdown = 1, memory = null } = compiled.machineLimits?.get(node.index) ?? {};
     const processing = working / slowdown;
     const deployment = kind.deployment(rawSettings);
     const [cpu, quota] = [deployment?.cpu ?? null, kind.serving(rawSettings)?.cpuQuota];
@@ -125,7 +128,7 @@ export function resourceReporter(
       !compiled.resolved.incoming[node.index]?.some(({ source }) => hasAutoPartitions(source.node))
     )
       resources.unshift({ ...row("workers", partitions, busy), title: "Partitions", unit: "partitions" });
-    return { resources, ...limitOf(resources) };
+    return { resources, ...limitOf(resources), ...definedFields({ work }) };
   };
 }
 
@@ -135,16 +138,4 @@ function limitOf(resources: readonly ResourceReport[]): Pick<NodeReport, "limiti
   const highest = Math.max(...rates.map(({ utilization }) => utilization));
   const limit = rates.find(({ utilization }) => utilization * rounding >= highest);
   return limit === undefined ? {} : { limitingResource: limit.title };
-}
-
-/** Returns the mean processing time of each node that blocks, by node index. */
-function meanOwnTimes({ model, resolved }: CompiledDesign, solution: Solution): ReadonlyMap<number, number> {
-  const [times, rates] = [new Map<number, number>(), new Map<number, number>()];
-  model.routines.forEach((routine, index) => {
-    const [node, rate] = [resolved.nodes[routine.node], solution.routines[index]?.visitsPerSecond ?? 0];
-    if (routine.edge !== null || rate === 0 || node?.serving?.holdsWorkerWhileWaiting !== true) return;
-    addTo(times, node.index, rate * serviceDemandOf(node, node.serving, routine).meanMs);
-    addTo(rates, node.index, rate);
-  });
-  return new Map([...times].map(([node, ms]) => [node, ms / (rates.get(node) ?? 1)]));
 }

@@ -2,9 +2,8 @@ import * as v from "valibot";
 import type { Settings } from "#src/core/design/document.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { choice, estimate, optionalQuantity } from "#src/core/design/setting-builders.ts";
-import { relativeCapacity } from "#src/core/engine/queueing/universal-scalability.ts";
 import { maxBy } from "#src/core/util/collections.ts";
-import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { clamp } from "#src/core/util/numbers.ts";
 import { findHosting, machinesFor } from "../deployment/hostings.ts";
 import { findMachine, type Machine } from "../deployment/machines.ts";
 import type { Product, SettingValues } from "../deployment/product.ts";
@@ -111,15 +110,6 @@ export function exceedsModelMemory(resolved: SettingValues): boolean {
   const job = resolved["model"] ? servedModelOf(resolved) : null;
   const machine = job && findMachine(textSetting(resolved, "machine"));
   return job !== null && machine !== null && requiredBytes(job) > usableBytes(machine);
-}
-
-/** Returns resolved settings for display. A model server's derived capacity becomes its throughput with a full batch. */
-export function withBatchedCapacity(resolved: SettingValues, configured: SettingValues = {}): SettingValues {
-  const contention = resolved["model"] ? positiveSetting(resolved, "contention") : undefined;
-  if (contention === undefined || "capacityPerSecond" in configured || "contention" in configured) return resolved;
-  const batch = Number(resolved["concurrency"]);
-  const efficiency = relativeCapacity({ contention, coherency: 0 }, batch) / batch;
-  return { ...resolved, capacityPerSecond: roundToDigits(efficiency * Number(resolved["capacityPerSecond"]), 3) };
 }
 
 /** Derives a model server's machine and speed. */

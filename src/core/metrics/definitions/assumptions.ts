@@ -8,6 +8,8 @@ import { autoSizeRule, isGuessed } from "#src/core/design/guesses.ts";
 import { calibrationStatusOf } from "#src/core/design/measurements.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatSetting } from "../format-setting.ts";
 import type { Explanation } from "./explanation.ts";
 
@@ -27,8 +29,9 @@ export function settingAssumptions(
   node: DesignNode,
   kind: ComponentKind,
   names: readonly string[],
+  report?: Pick<AnalysisReport, "nodes">,
 ): Explanation["assumptions"] {
-  const values = displayedSettings(kind, node.settings);
+  const values = displayedSettings(kind, node.settings, itemById(report?.nodes ?? [], node.id)?.work);
   const preset = presetOf(node, kind);
   const product = kind.products.find(({ id }) => id === values["productId"]);
   const defaultSource = ({ name, source }: SettingField): string =>

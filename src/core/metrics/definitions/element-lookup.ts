@@ -21,14 +21,18 @@ export function findReportedNode({ design, report, catalog }: ExplanationContext
   const kind = node === undefined ? undefined : catalog.get(node.kind);
   const found = itemById(report.nodes, id);
   if (node === undefined || kind === undefined || found === undefined) return null;
-  const assume = (settings: readonly string[]) => settingAssumptions(node, kind, settings);
+  const assume = (settings: readonly string[]) => settingAssumptions(node, kind, settings, report);
   return { node, kind, report: found, name: nodeName(design, id), assume };
 }
 
-export function nodeAssumptions({ design, catalog }: ExplanationContext, id: string, settings: readonly string[]) {
+export function nodeAssumptions(
+  { design, catalog, report }: ExplanationContext,
+  id: string,
+  settings: readonly string[],
+) {
   const node = design.nodes.get(ownerId(id));
   const kind = node === undefined ? undefined : catalog.get(node.kind);
-  return node === undefined || kind === undefined ? [] : settingAssumptions(node, kind, settings);
+  return node === undefined || kind === undefined ? [] : settingAssumptions(node, kind, settings, report);
 }
 
 export interface ReportedEdge {

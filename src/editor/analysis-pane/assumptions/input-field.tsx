@@ -7,6 +7,7 @@ import type { DesignNode, Ranges } from "#src/core/design/document.ts";
 import { inputFieldOf } from "#src/core/uncertainty/input-field.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { formatNumber, inSentence } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import { fieldUnit, toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { calibrationPortSlice, showCalibration } from "#src/editor/shared/calibration-port.ts";
 import { RangeEditor } from "#src/editor/shared/range-editor.tsx";
@@ -27,7 +28,8 @@ interface InputProps {
 export function InputField({ input }: InputProps): ReactElement {
   const session = useSessionCommands();
   const isReadOnly = useIsReadOnly();
-  const userValue = useSession(({ design }) => userValueOf(design, catalog, input));
+  const work = useSession(({ report }) => itemById(report?.nodes ?? [], input.id)?.work);
+  const userValue = useSession(({ design }) => userValueOf(design, catalog, input, work));
   const field = useSession(({ design }) => inputFieldOf(design, catalog, input));
   const original = useRef<DesignNode>(undefined);
   const { of, id, setting: key, title, unit } = input;
@@ -60,7 +62,7 @@ export function InputField({ input }: InputProps): ReactElement {
     const args = { id, key, kinds: kindDirectory };
     if (value === undefined) return session.run(label, restoreValue, { ...args, original: original.current });
     if (userValue === undefined) original.current = session.store.getState().design.nodes.get(id);
-    return session.run(label, setExactValue, { ...args, value, catalog });
+    return session.run(label, setExactValue, { ...args, value, catalog, work });
   }
 
   const assumed = toDisplayUnit(input.value, unit);

@@ -21,7 +21,7 @@ const formatTime = (ms: number | null): string => formatDurationMs(ms !== null &
  * Lists the settings behind the metrics, with explicit values and defaults in separate columns. Identical components
  * share a row, and sources are numbered footnotes.
  */
-export function assumptionAppendix({ design, catalog }: ReportContext): Blocks {
+export function assumptionAppendix({ design, catalog, report }: ReportContext): Blocks {
   const sources: string[] = [];
   const footnoteOf = (source: string) =>
     sources.includes(source) ? sources.indexOf(source) + 1 : sources.push(source);
@@ -32,7 +32,7 @@ export function assumptionAppendix({ design, catalog }: ReportContext): Blocks {
       .filter((field) => !field.advanced || node.settings?.[field.name] !== undefined)
       .map((field) => field.name);
     // Skips optional settings that default to "none", because there's nothing to review.
-    const all = settingAssumptions(node, kind, fieldNames).filter(
+    const all = settingAssumptions(node, kind, fieldNames, report).filter(
       ({ isDefault, value }) => !isDefault || value !== "none",
     );
     const [explicit = "", defaults = ""] = [false, true].map((wantsDefaults) =>

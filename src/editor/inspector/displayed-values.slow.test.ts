@@ -1,0 +1,145 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { withGuessedMachines } from "#src/core/compile/guess-machines.ts";
+import type { Command, Design, JsonValue } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { withCurrentProducts } from "#src/core/inference/current-products.ts";
+import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
+import { client, designOf, serves } from "#tests/models/design-reports.ts";
+import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
+import { sampleOf } from "#tests/support/sample-size.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
+import { nodeSettingsForm } from "./settings-form.ts";
+
+function reportOf(design: Design): AnalysisReport {
+  const variant = evaluateVariant({ design, catalog });
+  if (variant === null) throw new Error("The design is invalid.");
+  return variant.report();
+}
+
+/** Opens a component's inspector on a design that its edits update. */
+function inspect(state: { design: Design; readonly report: AnalysisReport }, id: string) {
+  const node = withGuessedMachines(state.design, catalog).nodes.get(id);
+  const kind = catalog.get(node?.kind ?? "");
+  if (!node || !kind) throw new Error(`No component ${id}.`);
+  function run<Args>(label: string, command: Command<Args>, args: Args): null {
+    const edited = command(state.design, args);
+    if (!edited.ok) throw new Error(`${label}: ${edited.problem.message}`);
+    state.design = edited.value;
+    return null;
+  }
+  const form = nodeSettingsForm({ run }, node, kind, state);
+  return {
+    /** Typing an auto count fixes it, and choosing a product applies a preset. */
+    names: form.fields
+      // Each entry in a sketch runs inference, so only the test of each type covers the advanced settings.
+      .filter(({ name, advanced }) => !advanced || !node.guessed || enteredAlone.includes(name) || name in form.values)
+      .map(({ name }) => name)
+      .filter((name) => !["instances", "productId", "hosting", "machine"].includes(name))
+      .filter((name) => name !== "partitions" || !node.guessed?.[name]),
+    shown(name: string): JsonValue | undefined {
+      const value = form.values[name] ?? (form.inferred?.get(name) ? null : (form.resolved?.[name] as JsonValue));
+      return typeof value === "number" && name === "capacityPerSecond" ? roundToDigits(value, 4) : (value ?? undefined);
+    },
+    type(name: string, value: JsonValue | undefined): void {
+      const field = form.fields.find((each) => each.name === name);
+      if (field) form.onChange(field, value);
+    },
+  };
+}
+
+/** Results are shown to two digits, and latencies to 0.5 ms at best. */
+function differences(before: AnalysisReport, after: AnalysisReport): readonly string[] {
+  const [old, next] = [before, after].map(({ maxLoad, cost, journeys, nodes }) => ({
+    maxLoad,
+    cost: cost.monthlyTotal,
+    ...Object.fromEntries(nodes.map(({ id, demandUtilization }) => [`${id} utilization`, demandUtilization])),
+    ...Object.fromEntries(journeys.map(({ id, answeredRatio }) => [`${id} downtime`, 1 - answeredRatio])),
+    ...Object.fromEntries(journeys.map(({ id, latencyMs }) => [`${id} ms`, latencyMs.p99])),
+  })) as readonly Record<string, number | null>[];
+  return Object.entries(old ?? {}).flatMap(([metric, value]) => {
+    const tolerance = Math.max(0.01 * Number(value), metric.endsWith(" ms") ? 0.5 : 1e-9);
+    return Math.abs(Number(next?.[metric]) - Number(value)) > tolerance
+      ? `${metric}: ${value} to ${next?.[metric]}`
+      : [];
+  });
+}
+
+/** These store other settings too, which could hide the effect of entering those. */
+const enteredAlone = ["capacityPerSecond", "latencyMs", "concurrency", "mtbfHours"];
+
+function expectNoChange(design: Design, ids: readonly string[]): void {
+  const report = reportOf(design);
+  for (const alone of [...enteredAlone, null]) {
+    const state = { design, report };
+    for (const id of ids) {
+      const { names, shown, type } = inspect(state, id);
+      for (const name of names.filter((each) => (alone ? each === alone : !enteredAlone.includes(each))))
+        if (shown(name) !== undefined && shown(name) !== "") type(name, shown(name));
+    }
+    expect(differences(report, reportOf(finishEdit(design, state.design))), alone ?? "other settings").toEqual([]);
+  }
+}
+
+const smallSketch =
+  "users 15/s -> lb -> rails api -> redis, postgres; postgres -> replica; rails api -> kafka -> worker";
+
+describe("entering a displayed setting changes no result", () => {
+  test.each(sampleOf(realisticDesigns, 10))("in $id", ({ open }) => {
+    expectNoChange(withCurrentProducts(open()), [...open().nodes.keys()]);
+  });
+
+  test("on the guessed machines of a small sketch", () => {
+    expectNoChange(sketchFrom(smallSketch), [...sketchFrom(smallSketch).nodes.keys()]);
+  });
+
+  test.each([...catalog.values()].filter(({ isContainer, role }) => !isContainer && role !== "source"))(
+    "for the type $id",
+    ({ id, presets }) => {
+      for (const settings of sampleOf([{}, ...presets.map((preset) => preset.settings)], 1000)) {
+        const design = designOf({
+          journeys: [
+            { id: "read", source: "client", ratePerSecond: 3 },
+            { id: "write", source: "client", ratePerSecond: 1, operation: "write" },
+          ],
+          nodes: [client, ["it", id, settings], ["next", "service", serves(1, 100)]],
+          edges: [
+            ["client", "it"],
+            ["it", "next"],
+          ],
+        });
+        expectNoChange(design, ["it"]);
+      }
+    },
+  );
+});
+
+test("a database has one capacity in its field, its metrics, and the least certain input", () => {
+  const file = new URL("../../../tests/support/realistic/billing-31-unsized.plimsoll.json", import.meta.url);
+  const opened = readDesignFile(readFileSync(file, "utf8"), kindDirectory);
+  if (!opened.ok) throw new Error("The design didn't open.");
+  const [id, key, solved] = ["usage-postgres", "capacityPerSecond", solve(opened.value)];
+  const capacityIn = ({ nodes }: AnalysisReport): number => Number(itemById(nodes, id)?.capacityPerSecond);
+  const input = runToEnd(likelyRanges(solved)).inputs.find((each) => each.id === id && each.setting === key);
+  const state = { design: solved.design, report: solved.report };
+  expect([inspect(state, id).shown(key), input?.value]).toEqual(
+    [1, 1].fill(roundToDigits(capacityIn(state.report), 4)),
+  );
+  expect(input?.storedAs).toMatchObject({ writeWork: 5.7 });
+
+  // Each keystroke commits before the report catches up.
+  for (const typed of [1, 12, 120, 1200, 12_000]) inspect(state, id).type(key, typed);
+  const typed = { design: finishEdit(solved.design, state.design), report: reportOf(state.design) };
+  expect(capacityIn(typed.report)).toBeCloseTo(12_000, 1);
+  expect(inspect(typed, id).shown(key)).toBe(12_000);
+  inspect(typed, id).type(key, undefined);
+  expect(typed.design.nodes.get(id)?.settings).toEqual(solved.design.nodes.get(id)?.settings);
+});
