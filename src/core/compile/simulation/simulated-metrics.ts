@@ -1,5 +1,3 @@
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
-import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import type { SimulationBehavior } from "#src/core/engine/simulation/plan.ts";
 import {
   failureCauses,
@@ -20,6 +18,7 @@ import type {
 } from "#src/core/results/simulation-report.ts";
 import { sum, sumBy } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { fansOutToInstances, skipsServers } from "./server-arrivals.ts";
 import { byCause } from "./simulation-series.ts";
 
 const unknown: Measured = { value: null, halfWidth95: null };
@@ -34,9 +33,11 @@ export function simulatedNodes(
     const of = pooled.node(index);
     const { station, places: queues } = nodeStationsOf(compiled, pooled, index);
     const fanOutStation =
-      station !== null && (kind.isContainer || fansOutToInstances(compiled, index)) ? station : null;
+      station !== null && (kind.isContainer || fansOutToInstances(compiled, index) || skipsServers(compiled, index))
+        ? station
+        : null;
     // To match the analytic model, count each subrequest of a fan-out as an arrival, and all work sent to a shared
-    // machine.
+    // machine. Don't count a request that skips the servers.
     const arrivals = pooled.perSecond(
       fanOutStation === null
         ? (record) => of(record).arrivals
@@ -88,20 +89,6 @@ export function simulatedNodes(
 const impatient = failureCauses.indexOf("impatient");
 /** Failure causes that reject a request before it queues. */
 const preQueueCauses = [failureCauses.indexOf("limited"), failureCauses.indexOf("error")];
-
-/** Whether a request goes to several of the node's replicas or shards in parallel. */
-function fansOutToInstances({ model }: CompiledDesign, node: number): boolean {
-  const serves = (program: Program | undefined): boolean =>
-    program?.op === "work" || program?.op === "hold" || (program?.op === "sequence" && serves(program.steps[0]));
-  let hasFanOut = false;
-  for (const routine of model.routines) {
-    if (routine.node !== node) continue;
-    forEachStep(routine.program, (step) => {
-      if (step.op === "parallel") hasFanOut ||= step.branches.some(serves);
-    });
-  }
-  return hasFanOut;
-}
 
 /** Returns simulation results for a node's server pool, and for each of its queues, including its rate limit. */
 function nodeStationsOf(compiled: CompiledDesign, pooled: PooledRecords, node: number) {

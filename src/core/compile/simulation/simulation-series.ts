@@ -12,6 +12,7 @@ import { sum } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { maxRateOf } from "../link/rate-limits.ts";
 import { busiestOverMean } from "../results/instance-imbalance.ts";
+import { skipsServers } from "./server-arrivals.ts";
 
 /** Returns the nonzero values by failure cause. `valueAt` takes an index into `failureCauses`. */
 export function byCause(valueAt: (cause: number) => number): ByCause {
@@ -97,9 +98,11 @@ interface NodeStations {
   readonly imbalance: number;
   /** A provider's quota, which is its capacity for this design. Infinite for other nodes. */
   readonly ratePerSecond: number;
+  readonly skipsServers: boolean;
 }
 
-function stationsByNode({ model, resolved, stationOfNode, rateLimits }: CompiledDesign): readonly NodeStations[] {
+function stationsByNode(compiled: CompiledDesign): readonly NodeStations[] {
+  const { model, resolved, stationOfNode, rateLimits } = compiled;
   const queues = resolved.nodes.map((): number[] => []);
   model.stations.forEach(({ node, edge }, station) => {
     if (edge === null) queues[node]?.push(station);
@@ -112,7 +115,7 @@ function stationsByNode({ model, resolved, stationOfNode, rateLimits }: Compiled
     const limit = kind?.role === "external" ? rateLimits.get(node) : undefined;
     const limiter = limit?.type === "limiter" ? model.limiters[limit.limiter] : undefined;
     const ratePerSecond = limiter === undefined ? Math.min(...quotas.map(maxRateOf)) : limitPerSecond(limiter);
-    return { servers, queues: stations, imbalance, ratePerSecond };
+    return { servers, queues: stations, imbalance, ratePerSecond, skipsServers: skipsServers(compiled, node) };
   });
 }
 
@@ -142,7 +145,7 @@ function nodePoint(
   // The measured imbalance includes sampling noise, and the configured one ignores that a hot shard can be down.
   const imbalance = Math.max(1, Math.min(nodeStations?.imbalance ?? 1, atServers("imbalance")));
   const [completed, failed] = [atNode("completed"), atNode("failed")];
-  const arrivalsPerSecond = (atNode("arrivals") * 1000) / widthMs;
+  const arrivalsPerSecond = ((nodeStations?.skipsServers ? arrivals : atNode("arrivals")) * 1000) / widthMs;
   const limitUtilization = nodeStations === undefined ? 0 : arrivalsPerSecond / nodeStations.ratePerSecond;
   return {
     id,
