@@ -84,6 +84,30 @@ describe("the disk and network limits", () => {
     expect(nodeOf(withFix(fix?.edit.nodeSettings?.["it"])).utilization).toBeLessThanOrEqual(0.7);
   });
 
+  it("count a write's log flush with group commit, and an update's page in a B-tree", () => {
+    const iopsOf = (kind: string, settings: object, ratePerSecond = 100): number =>
+      Number(
+        usedOf(one(kind, { storedBytes: 2e12, ...settings }, {}, { operation: "write", ratePerSecond }), "Disk IOPS"),
+      );
+    // A busy instance commits 5,600 writes/s, so 1 + 5.6 × 0.6 of them share a flush.
+    const flushes = 100 / 4.36;
+    expectNear(iopsOf("relational-database", {}), flushes, 0.01);
+    expectNear(iopsOf("relational-database", {}, 1000), 10 * flushes, 0.01);
+    // Half of the 400 GB working set is cached, and 1.7% of the updates find their page already dirty.
+    const updates = { newRecordRatio: 0, memoryBytes: 200e9 };
+    expectNear(iopsOf("relational-database", updates), flushes + 50 + 98.3, 0.01);
+    // Updates dirty all 2,441 hot pages in each checkpoint.
+    expectNear(iopsOf("relational-database", { ...updates, storedBytes: 1e8 }), flushes + 2441 / 300 / 56, 0.01);
+    expect(iopsOf("wide-column-store", updates)).toBe(iopsOf("wide-column-store", {}));
+    const limited = one(
+      "relational-database",
+      { ...updates, storedBytes: 2e12, diskIops: 3000 },
+      {},
+      { operation: "write" },
+    );
+    expectNear(maxRate(limited), 3000 / 1.712, 0.01);
+  });
+
   it("don't apply once shards fit the working set in memory", () => {
     expect(nodeOf(one("relational-database", { ...database, shards: 4 })).limitingResource).toBe("CPU");
   });

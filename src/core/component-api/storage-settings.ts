@@ -74,7 +74,7 @@ export const diskAndMemorySettings = {
     unit: "per second",
     minimum: 1,
     maximum: 1e9,
-    help: "Limits the reads that miss memory. Defaults to the machine's local disks, or else to 3,000, and 12,000 from 400 GiB. The machine's own limit always applies.",
+    help: "Limits writes, and the reads that miss memory. Defaults to the machine's local disks, or else to 3,000, and 12,000 from 400 GiB. The machine's own limit always applies.",
     source: byDefinition,
     group,
     advanced: true,

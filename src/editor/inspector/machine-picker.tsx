@@ -182,8 +182,7 @@ interface CellsProps {
 function Cells({ option: { name, cpus, memoryBytes, machine }, outcome, showsCount }: CellsProps): JSX.Element {
   const missing = outcome === undefined ? "…" : NO_VALUE;
   const { utilization = 0, memoryUtilization: memory = 0 } = outcome ?? {};
-  // Memory pressure must not hide a resource that's above its target.
-  const showsMemory = memory > utilization && utilizationState(utilization) === "ok";
+  const pressure = memory > 1 ? `Memory ${formatUtilization(memory)}` : undefined;
   return (
     <>
       <span title={name}>
@@ -200,16 +199,17 @@ function Cells({ option: { name, cpus, memoryBytes, machine }, outcome, showsCou
         {cpus === null ? NO_VALUE : formatNumber(cpus)}
         <VisuallyHidden> vCPUs,</VisuallyHidden>
       </span>
-      <span>{memoryBytes === null ? NO_VALUE : formatMemory(memoryBytes)}</span>
+      <span title={pressure} data-state={pressure && "near"}>
+        {memoryBytes === null ? NO_VALUE : formatMemory(memoryBytes)}
+        {pressure && <VisuallyHidden> {pressure},</VisuallyHidden>}
+      </span>
       <span>
         {outcome ? formatMoney(outcome.monthlyCost) : missing}
         <VisuallyHidden> a month,</VisuallyHidden>
       </span>
       <span>
-        <small>{showsMemory ? "Memory" : outcome?.limitingResource}</small>{" "}
-        <b data-state={showsMemory && memory > 1 ? "near" : utilizationState(utilization)}>
-          {outcome ? formatUtilization(showsMemory ? memory : utilization) : missing}
-        </b>
+        <small>{outcome?.limitingResource}</small>{" "}
+        <b data-state={utilizationState(utilization)}>{outcome ? formatUtilization(utilization) : missing}</b>
         <VisuallyHidden> utilization</VisuallyHidden>
       </span>
     </>

@@ -19,11 +19,17 @@ const fallback = { networkBytesPerSecond: 1.25e9, diskBytesPerSecond: 1e9, memor
 /** Estimates of the random pages that a read needs, and of the time to fetch one from an SSD. */
 const pagesPerRead = { light: 1, typical: 5, heavy: 25 };
 const pageMs = { local: 0.1, network: 0.6 };
+/** PostgreSQL's page size, and its default `checkpoint_timeout`. */
+const [pageBytes, checkpointSeconds] = [8192, 300];
+/** These update B-tree pages in place. Log-structured stores only append. */
+const bTreeKinds = ["relational-database", "shard", "document-store", "graph-database"];
 
 /** Amounts per second, for all instances. */
 interface Usage {
   busyMs: number;
   reads: number;
+  writes: number;
+  records: number;
   received: number;
   sent: number;
   written: number;
@@ -79,7 +85,7 @@ function measureUsage(
 ): (node: number) => Usage {
   const usages = new Map<number, Usage>();
   const of = (node: number): Usage =>
-    getOrCreate(usages, node, () => ({ busyMs: 0, reads: 0, received: 0, sent: 0, written: 0 }));
+    getOrCreate(usages, node, () => ({ busyMs: 0, reads: 0, writes: 0, records: 0, received: 0, sent: 0, written: 0 }));
   const nonBlocking = new Set<number>();
   for (const [step, rate] of traffic.arrivalsByStep) {
     if (step.op !== "work") continue;
@@ -99,8 +105,11 @@ function measureUsage(
     const { request, response } = payloadSizeOf(sizesOf(resolved, edge), routine);
     const payloads = rate * payloadsOf(routine);
     const copies = routine.operation === "write" ? copiesOf(target) : 1;
-    if (routine.operation === "write") to.written += payloads * request * copies;
-    else to.reads += rate * (routine.calls ?? 1) * (routine.work ?? 1);
+    if (routine.operation === "write") {
+      to.written += payloads * request * copies;
+      to.writes += rate * copies;
+      to.records += payloads * copies;
+    } else to.reads += rate * (routine.calls ?? 1) * (routine.work ?? 1);
     from.sent += payloads * request;
     from.received += payloads * response;
     to.received += payloads * request * copies;
@@ -122,11 +131,31 @@ function copiesOf({ kind, rawSettings, settings, serving }: ResolvedNode): numbe
 }
 
 /** Returns 0 if the size is unknown, or if the node doesn't read from a disk. */
-function storedPerInstance({ incoming }: ResolvedDesign, node: ResolvedNode): number {
+function storedPerInstance(resolved: ResolvedDesign, node: ResolvedNode): number {
   if (!("diskIops" in node.settings)) return 0;
-  const primary = node.kind.role === "replica" ? incoming[node.index]?.[0]?.primary : undefined;
-  const bytes = Number(node.settings["storedBytes"] ?? primary?.settings["storedBytes"] ?? 0);
+  const bytes = Number(node.settings["storedBytes"] ?? primaryOf(resolved, node).settings["storedBytes"] ?? 0);
   return bytes && (bytes * copiesOf(node)) / (node.serving?.instances ?? 1);
+}
+
+function primaryOf({ incoming }: ResolvedDesign, node: ResolvedNode): ResolvedNode {
+  return (node.kind.role === "replica" && incoming[node.index]?.[0]?.primary) || node;
+}
+
+/**
+ * Returns the disk operations per second of an instance's writes. Commits that arrive during a flush of the write-ahead
+ * log share the next one. An update or an index entry dirties a random page, which is read if it isn't cached and
+ * written once per checkpoint. Appends are merged. Source: the PostgreSQL manual, "WAL Configuration".
+ */
+function writeIops(
+  { kind, settings }: ResolvedNode,
+  { writes, records }: Pick<Usage, "writes" | "records">,
+  disk: { readonly workingSetBytes: number; readonly missRatio: number; readonly operationMs: number },
+): number {
+  const { newRecordRatio = 1, indexes = 0 } = bTreeKinds.includes(kind.id) ? settings : {};
+  const touched = records * (1 - Number(newRecordRatio) + Number(indexes));
+  const hotPages = disk.workingSetBytes / pageBytes;
+  const dirtied = -hotPages * Math.expm1((-touched * checkpointSeconds) / hotPages) || 0;
+  return writes / (1 + (writes * disk.operationMs) / 1000) + touched * disk.missRatio + dirtied / checkpointSeconds;
 }
 
 function limitsOf(
@@ -142,7 +171,8 @@ function limitsOf(
   const memoryBytes = Number(
     settings["memoryBytes"] ?? dataMemoryShare * fallback.memoryBytesPerCpu * Number(settings["cpusPerInstance"]),
   );
-  const pages = workingSetBytes > memoryBytes ? pagesPerRead[workload] * (1 - memoryBytes / workingSetBytes) : 0;
+  const missRatio = workingSetBytes > memoryBytes ? 1 - memoryBytes / workingSetBytes : 0;
+  const pages = pagesPerRead[workload] * missRatio;
   const isLocal = machine !== null && machine.localDiskBytes > 0;
   const volumeIops = includedIops(Math.max(stored, Number(settings["diskBytes"] ?? 0)));
   const isElastic = isLocal || settings["replication"] === "shared-storage";
@@ -156,9 +186,14 @@ function limitsOf(
   const row = (resource: MachineLimits["rates"][number]["resource"], used: number, available: number) => [
     { resource, available, relativeUse: busyInstances > 0 ? used / available / busyInstances : 0 },
   ];
+  const operationMs = pageMs[isLocal ? "local" : "network"];
+  // Writes share more flushes as the load grows, so count them at the rate of a busy instance.
+  const ofBusy = { writes: usage.writes / busyInstances, records: usage.records / busyInstances };
+  const forWrites =
+    busyInstances * writeIops(primaryOf(resolved, node), ofBusy, { workingSetBytes, missRatio, operationMs });
   const transferred = Math.max(usage.sent, usage.received);
   const rates = [
-    ...(stored > 0 ? row("disk-iops", usage.reads * pages, iops) : []),
+    ...(stored > 0 ? row("disk-iops", usage.reads * pages + forWrites, iops) : []),
     ...(isDurable && usage.written > 0 ? row("disk", usage.written, diskBytesPerSecond) : []),
     ...(transferred > 0 ? row("network", transferred, networkBytesPerSecond) : []),
   ];
@@ -167,7 +202,7 @@ function limitsOf(
     rates,
     slowdown,
     memory: stored > 0 ? { used: workingSetBytes, available: memoryBytes } : null,
-    delayMs: overrides.length > 0 || usage.reads === 0 ? 0 : pages * pageMs[isLocal ? "local" : "network"],
+    delayMs: overrides.length > 0 || usage.reads === 0 ? 0 : pages * operationMs,
   };
 }
 

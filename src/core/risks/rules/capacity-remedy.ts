@@ -39,7 +39,7 @@ export function capacityRemedy(context: RemedyContext, node: NodeReport): Remedy
       diskReadFix(resolved, component.name, limit, memory.used) ??
       scaleOutFix(component) ??
       addInstancesFix(component).fix;
-    const prevention = `Reads that miss memory use up the disk's IOPS. Add IOPS, memory, a cache, or shards to ${goal}.`;
+    const prevention = `Writes and reads that miss memory use up the disk's IOPS. Add IOPS, memory, a cache, or shards to ${goal}.`;
     return { prevention, ...(fix && { fix }) };
   }
   const prevention = describeScalingOut(component, node);
