@@ -151,10 +151,12 @@ async function formatSummary(state: SolvedState, report: AnalysisReport, showAll
   const missed = missedSlos(report.verdict);
   if (missed.length > 1 && !report.verdict.overloaded)
     lines.push(...missed.slice(1).map((slo) => `Also missed: ${formatSlo(design, slo)}.`));
-  const bottlenecks = bottleneckRows(design, report, 3).map(
-    ({ name, saturatesAtPerSecond }, index) =>
-      `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
-  );
+  const bottlenecks = bottleneckRows(design, report, 3)
+    .filter((row) => row.saturatesAtPerSecond !== null)
+    .map(
+      ({ name, saturatesAtPerSecond }, index) =>
+        `${name} ${index === 0 ? "saturates at" : "at"} ${formatThroughput(report, saturatesAtPerSecond)}`,
+    );
   if (bottlenecks.length > 0) lines.push(`Bottlenecks: ${bottlenecks.join(", then ")}.`);
   const likely = runToEnd(likelyRanges(state, { shown: report, skipsUnscaled: true }));
   const budget = formatBudgetStatus(design, report);

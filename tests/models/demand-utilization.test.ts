@@ -1,8 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
+import { cardAppearance } from "#src/core/appearance/card-appearance.ts";
+import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { countBadge } from "#src/core/appearance/node-appearance.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
@@ -32,6 +35,29 @@ describe("displayed utilization", () => {
     });
     expect(shown).toMatchObject({ database: "150%, over", worker: "blocked by Database, near" });
     expect(report.nodes).toMatchObject(loadsAt(analysis, 1).parts);
+  });
+
+  it("pairs a card's utilization with the rate that it counts, behind an overloaded caller", () => {
+    const { design, report } = analyzeSketch("users 12000/s -> api x2 -> database");
+    const [node, row] = [design.nodes.get("database"), report.nodes.find(({ id }) => id === "database")];
+    const kind = catalog.get(node?.kind ?? "");
+    if (!node || !kind || !row) throw new Error("No database.");
+    expect(row.arrivalsPerSecond).toBeCloseTo(4000, 0);
+    expect(cardAppearance(node, kind, { facts: designFactsOf(design, catalog, node.id), metrics: row })).toMatchObject({
+      throughput: { value: "12,000" },
+      status: { value: "214%" },
+    });
+  });
+
+  it("gives no saturation point for a worker whose calls a quota rejects", () => {
+    const rowsAt = (rate: number) => {
+      const { design, report } = analyzeSketch(`users writes ${rate}/s -> sqs -> worker x300 -> stripe`);
+      return bottleneckRows(design, report, 9);
+    };
+    expect(rowsAt(50).find(({ id }) => id === "worker")?.saturatesAtPerSecond).toBeGreaterThan(1500);
+    expect(rowsAt(1500).find(({ id }) => id === "worker")?.saturatesAtPerSecond).toBeNull();
+    for (const { utilization, saturatesAtPerSecond } of rowsAt(1500))
+      if (saturatesAtPerSecond !== null) expect(utilization * saturatesAtPerSecond).toBeCloseTo(1500, 0);
   });
 
   it("blames a worker that has too few threads to keep its database busy", () => {

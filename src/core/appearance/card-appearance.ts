@@ -101,7 +101,8 @@ export function cardAppearance(node: DesignNode, kind: ComponentKind, inputs: Ca
   };
   if (metrics === undefined) return card;
   if (metrics.availability === 0) return downAppearance(card);
-  const throughput = throughputMetric(metrics.arrivalsPerSecond, facts.rateNoun);
+  // Utilization counts the requests that an overloaded caller holds back, so the rate does too.
+  const throughput = throughputMetric(metrics.demandPerSecond, facts.rateNoun);
   if (kind.role === "source")
     return { ...card, throughput, status: { value: "", label: formatUnits(facts.journeyCount, "journey") } };
   const state = metrics.capacityPerSecond === null ? "ok" : loadStateOf(metrics);

@@ -18,7 +18,7 @@ export interface BottleneckRow {
   readonly state: LoadState;
   /** The name of the overloaded component that this one waits for. Show it instead of the utilization. */
   readonly blockedBy?: string;
-  /** The total request rate at which the component saturates. Null if it's unknown. */
+  /** The total request rate at which the component saturates. Null if it's unknown, or if it assumes other traffic. */
   readonly saturatesAtPerSecond: number | null;
 }
 
@@ -26,11 +26,14 @@ export interface BottleneckRow {
 export function bottleneckRows(design: Design, report: HeadlineReport, count: number): readonly BottleneckRow[] {
   const peakRate = peakRateOf(report);
   const nodes = indexById(report.nodes);
-  return firstToSaturate(report, count).map((point) => {
+  const isRejecting = report.nodes.some(({ exceedsRateLimit }) => exceedsRateLimit);
+  return firstToSaturate(report, count).map((point, index) => {
     const node = nodes.get(point.node);
     const resource = formatLimitingResource(design, point, node);
     const name = nodeName(design, point.node);
     const utilization = utilizationOf(report, point, node);
+    // A saturation point assumes that no request is rejected, but the utilization counts only what a rate limit lets by.
+    const isRelieved = isRejecting && index > 0 && utilization < (0.9 * report.load) / point.load;
     return {
       id: point.node,
       name: resource === null ? name : `${name}: ${resource}`,
@@ -38,7 +41,7 @@ export function bottleneckRows(design: Design, report: HeadlineReport, count: nu
       ...(node === undefined
         ? { state: utilizationState(utilization) }
         : statusOf(design, { ...node, demandUtilization: utilization })),
-      saturatesAtPerSecond: point.load * peakRate,
+      saturatesAtPerSecond: isRelieved ? null : point.load * peakRate,
     };
   });
 }

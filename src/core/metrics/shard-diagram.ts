@@ -3,6 +3,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { replicaSetId } from "#src/core/design/replica-set-id.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { readDemandOf } from "#src/core/results/loads-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -73,7 +74,7 @@ export function analyzedLoad(report: AnalysisReport, id: string, { shards }: Top
   const down = reportedUtilizations(report, id).filter((utilization) => utilization === null).length;
   return {
     primaries: {
-      ratePerSecond: primaries.arrivalsPerSecond,
+      ratePerSecond: primaries.demandPerSecond,
       utilization: primaries.demandUtilization,
       shardsDown: shards === 1 ? Number(primaries.availability === 0) : down,
     },
@@ -81,7 +82,7 @@ export function analyzedLoad(report: AnalysisReport, id: string, { shards }: Top
       replicas === undefined
         ? null
         : {
-            ratePerSecond: replicas.readsPerSecond ?? 0,
+            ratePerSecond: readDemandOf(replicas),
             utilization: replicas.demandUtilization,
             shardsDown: replicas.availability === 0 ? shards : 0,
           },

@@ -17,10 +17,10 @@ export function describeUtilization(design: Design, demand: Demand): string {
   return `${formatNodeUtilization(design, demand)}${demand.blockedBy === undefined ? " utilization" : ""}`;
 }
 
-/** Explains a utilization that's higher than the card's rate implies. Returns null if all demand arrives. */
+/** Explains a card's rate that's higher than that of its connections. Returns null if all demand arrives. */
 export function describeHeldBackDemand(node: NodeLoad): string | null {
   if (!isHeldBack(node) || node.blockedBy !== undefined) return null;
-  return `Utilization counts the full demand of ${formatRate(node.demandPerSecond)}. Only ${formatRate(node.arrivalsPerSecond)} arrive, because the rest fail or wait upstream.`;
+  return `The rate and utilization count the full demand of ${formatRate(node.demandPerSecond)}. Only ${formatRate(node.arrivalsPerSecond)} arrive, because the rest fail or wait upstream.`;
 }
 
 export type LoadState = "ok" | "near" | "over";

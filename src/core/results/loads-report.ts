@@ -60,6 +60,11 @@ export interface NodeCanvasMetrics extends NodeLoad {
   readonly availability: number;
 }
 
+/** Returns the reads that replicas get, plus those that an overloaded caller holds back. */
+export function readDemandOf({ readsPerSecond = 0, demandPerSecond, arrivalsPerSecond }: NodeLoad): number {
+  return readsPerSecond * (arrivalsPerSecond > 0 ? demandPerSecond / arrivalsPerSecond : 1);
+}
+
 /**
  * Merges each database's metrics with its replicas', because the canvas shows them as one node. The result has their
  * total request rate, the higher utilization, and the rate at which the busier one saturates.
@@ -74,10 +79,7 @@ export function withReplicaLoads<Row extends NodeLoad>(rows: readonly Row[]): re
     if (replicas === undefined) return row;
     const busier = replicas.demandUtilization > row.demandUtilization ? replicas : row;
     const arrivalsPerSecond = row.arrivalsPerSecond + (replicas.readsPerSecond ?? 0);
-    const demandPerSecond =
-      row.demandPerSecond +
-      (replicas.readsPerSecond ?? 0) *
-        (replicas.arrivalsPerSecond > 0 ? replicas.demandPerSecond / replicas.arrivalsPerSecond : 1);
+    const demandPerSecond = row.demandPerSecond + readDemandOf(replicas);
     return {
       ...busier,
       ...("availability" in row && { availability: row.availability }),

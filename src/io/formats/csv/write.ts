@@ -34,6 +34,7 @@ const tables: Readonly<Record<TableName, (design: Design, report: AnalysisReport
         "availability",
         "monthlyCost",
         "blockedBy",
+        "demandPerSecond",
       ],
       nodes.map((node) => ({
         ...node,

@@ -66,7 +66,7 @@ export function bottleneckSection({ design, catalog, report }: ReportContext, li
     ...caption(
       // The verdict already names the load limit.
       ...describeBottlenecks(design, report, shown.length, false),
-      next === undefined
+      next?.saturatesAtPerSecond == null
         ? ""
         : `No other component saturates below ${formatThroughput(report, next.saturatesAtPerSecond)}.`,
     ),
