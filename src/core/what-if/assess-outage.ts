@@ -312,8 +312,15 @@ export function failoverTimes(
   });
 }
 
-/** Returns how long routers keep using each node's failed instances, unless their retries hide nearly every error. */
-export function detectionTimes(variant: Variant, left: ReadonlyMap<string, number>): Detections {
+/**
+ * Returns how long routers keep using each node's failed instances, unless their retries hide nearly every error.
+ * @param running The instance counts before the failure, for the nodes that autoscale.
+ */
+export function detectionTimes(
+  variant: Variant,
+  left: ReadonlyMap<string, number>,
+  running?: ReadonlyMap<string, number>,
+): Detections {
   const { resolved, model, state } = variant.compiled;
   const found = new Map<string, Detections[number]>();
   for (const call of model.calls) {
@@ -325,7 +332,7 @@ export function detectionTimes(variant: Variant, left: ReadonlyMap<string, numbe
     if (!proxy && model.calls.some((other) => other.edge === edge && other.proxy)) continue;
     const ms = source.kind.detectionMs(withEdgeHealthCheck(source.kind, source.rawSettings, record)) ?? 0;
     if (ms === 0) continue;
-    const total = instanceCountOf(target) / (state.instancesLeft.get(id) ?? 1);
+    const total = running?.get(id) ?? instanceCountOf(target) / (state.instancesLeft.get(id) ?? 1);
     const lost = 1 - (left.get(id) ?? 1);
     const failed = undetectedErrorRate(variant, call, lost * total, total);
     if (proxy?.retries && failed < Math.min(lost, minErrorRate)) continue;

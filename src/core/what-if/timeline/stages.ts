@@ -104,7 +104,10 @@ export function* stagesOf(
     const lost = lostInstances(rest, state, change.effects, failedAtMs, runningOf);
     const left = new Map(state.instancesLeft);
     for (const { node, count } of lost) left.set(node, 1 - count / runningOf(node));
-    const checks = detectionTimes(during.value, left).filter(([id]) => !rest.compiled.state.instancesLeft.has(id));
+    const running = new Map(lost.map(({ node }) => [node, runningOf(node)]));
+    const checks = detectionTimes(during.value, left, running).filter(
+      ([id]) => !rest.compiled.state.instancesLeft.has(id),
+    );
     const switches = [...failovers, ...checks]
       .map(([, ms]) => failedAtMs + ms)
       .concat(lost.map(({ untilMs }) => untilMs));
