@@ -122,6 +122,12 @@ export interface Verdict {
   readonly overloaded: boolean;
   /** ID of a connection that closes an infinite call loop. If set, the metrics count only one round of that loop. */
   readonly unboundedLoopEdge?: string;
+  /** The consumers that fall behind, or whose messages are never processed. Largest rate first. */
+  readonly messages?: readonly {
+    readonly node: string;
+    readonly outcome: "backlog" | "dead-lettered" | "lost";
+    readonly perSecond: number;
+  }[];
   /** Set if random bursts start a retry storm at the component `node` within a day on average. */
   readonly collapse?: { readonly node: string; readonly meanSeconds: number };
   /** Set if too many of a journey's requests fail without any outage. `errorRate` is that fraction. */
@@ -255,6 +261,8 @@ export interface Simulation {
   readonly seed: number;
   readonly seconds: number;
   readonly events: number;
+  /** Counts for one run. `lostMessages` expire, overflow, or fail with no retry, and `deadLetters` run out of attempts. */
+  readonly totals: Readonly<{ requests: number; failedRequests: number; lostMessages: number; deadLetters: number }>;
   /** Set if any run ended in a self-sustaining retry storm. */
   readonly collapse?: {
     /** ID of the component that retries overloaded. */

@@ -86,6 +86,10 @@ export interface TimedImpact {
   /** In US dollars, compared with normal traffic for the same time. */
   readonly extraCost: number;
   readonly lostMessages: number;
+  /** Messages that run out of delivery attempts. */
+  readonly deadLetters: number;
+  /** IDs of components so busy that random timeouts can open a circuit breaker. The totals ignore that. */
+  readonly mayCollapse: readonly string[];
   readonly backlogs: readonly Readonly<{ node: string; peak: number; recoveryMs: number | null }>[];
   /** The components that add instances. `isAssumed` means that one has no autoscaling policy. */
   readonly scaled: readonly Readonly<{ node: string; from: number; to: number; afterMs: number; isAssumed: boolean }>[];

@@ -75,6 +75,8 @@ export const simulationOutputs = {
 
 const impact = record({
   failedRequests: field("number", "Errors and timeouts beyond those of normal traffic"),
+  lostMessages: field("number", "Messages that expire, overflow, or fail with no retry"),
+  deadLetters: field("number", "Messages that run out of delivery attempts"),
   peakBacklog: field("number", "Most messages and requests queued at one time"),
   recoveryMs: nullableNumber("From the end of the spike or failure. Null if recovery isn't automatic."),
   extraCost: field("number", "US dollars"),

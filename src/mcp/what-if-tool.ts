@@ -28,6 +28,7 @@ export async function answerWhatIf(design: Design, args: ToolArguments, context:
   };
 }
 
-function totalsOf({ failedRequests, peakBacklog, recoveryMs, extraCost }: TimedImpact): Partial<TimedImpact> {
-  return { failedRequests, peakBacklog, recoveryMs, extraCost };
+function totalsOf(impact: TimedImpact): Partial<TimedImpact> {
+  const { failedRequests, lostMessages, deadLetters, peakBacklog, recoveryMs, extraCost } = impact;
+  return { failedRequests, lostMessages, deadLetters, peakBacklog, recoveryMs, extraCost };
 }

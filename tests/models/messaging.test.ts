@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
-import { deadLettersPerSecond } from "#src/core/engine/messaging/backlog.ts";
 import { batchFill } from "#src/core/engine/messaging/batch-fill.ts";
 import { solveBatchStation } from "#src/core/engine/messaging/batch-station.ts";
 import { consumerFractions, partitionFractions } from "#src/core/engine/messaging/partition-load.ts";
@@ -198,7 +197,6 @@ describe("backlogs", () => {
   });
 
   it("dead-letter the λ·f^(r + 1) messages that fail every attempt", () => {
-    expect(deadLettersPerSecond(100, 1, 3)).toBe(25);
     const text = brokerDesign(["queue", {}], [serves(1e-3)], 100, { retries: 2 });
     const scenario = { id: "bad", effects: [{ type: "errors", target: "w0", amount: 0.5 }] };
     const { node } = reportOf({ ...text, scenarios: [scenario] }, { scenario: "bad" });

@@ -10,7 +10,7 @@ const item = v.looseObject({ kind: v.optional(v.string()), settings: v.optional(
 const journey = v.looseObject({ ratePerSecond: v.optional(v.number()) });
 const tables = v.looseObject({ nodes: v.array(item), edges: v.array(item), journeys: v.array(journey) });
 
-/** Settings that affect the simulation but not the analysis. */
+/** Settings whose effects vary over time. */
 const simulationOnlySettings = fc.record({
   nodes: fc.record(
     {

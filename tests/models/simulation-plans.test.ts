@@ -35,7 +35,6 @@ const simulationOnlySettings = fc.record({
       shedAfterMs: fc.constantFrom(0, 50),
       healthCheckIntervalMs: fc.constantFrom(0, 5000),
       standbys: fc.constantFrom(0, 2),
-      visibilityTimeoutMs: fc.constant(30_000),
       coalesceMisses: fc.boolean(),
     },
     { requiredKeys: [] },

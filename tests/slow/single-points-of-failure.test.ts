@@ -38,17 +38,17 @@ function unwrap<Value>(result: Result<Value, unknown>): Value {
 function simulateOutage(design: Design, load: number, effects: readonly ScenarioEffect[]): readonly SimulatedJourney[] {
   const options = { load: 1, seed: 1, seconds, warmUpSeconds, intervalMs: 1e6, scenario: null, tracedRequests: 0 };
   const planned = unwrap(planDesignRun(design, catalog, { ...options, whatIf: effects }));
-  const { model, behavior } = planned.plan;
+  const { model } = planned.plan;
   const journeys = model.journeys.map((journey) => ({
     ...journey,
     ratePerSecond: Math.min(maxRatePerSecond, load * journey.ratePerSecond),
   }));
   // Endless redelivery doesn't affect the producers, and would take most of the run time.
-  const nodes = behavior.nodes.map((node) => ({
-    ...node,
-    delivery: node.delivery && { ...node.delivery, maxReceives: 1 },
+  const calls = model.calls.map((call) => ({
+    ...call,
+    delivery: call.delivery && { ...call.delivery, maxAttempts: 1 },
   }));
-  const plan = { ...planned.plan, model: { ...model, journeys }, behavior: { ...behavior, nodes } };
+  const plan = { ...planned.plan, model: { ...model, journeys, calls } };
   const run = new SimulationRun(plan, 1);
   while (!run.advance(1_000_000));
   return simulationReport({ ...planned, plan }, run.result, 0).journeys;

@@ -6,7 +6,7 @@ export const redeliverySettings = {
     unit: "ms",
     minimum: 1,
     maximum: 1e9,
-    help: "A message that isn't acknowledged within this time is redelivered, even if a consumer is still processing it. If not set, only failed messages are redelivered. Affects only simulations.",
+    help: "A message that isn't acknowledged within this time is redelivered, even if a consumer is still processing it. If not set, consumers are assumed to extend it while they work, so only failed messages are redelivered.",
     source: published(
       "No timeout by default. Amazon SQS defaults to 30 s, and Google Pub/Sub to a 10 s acknowledgment deadline.",
       "vendor",
@@ -21,7 +21,7 @@ export const redeliverySettings = {
     minimum: 1,
     maximum: 1000,
     integer: true,
-    help: "After this many failed deliveries, a message moves to the dead-letter queue. If not set, it's retried forever. The analysis uses this only if a dead-letter queue is connected. The simulator always does.",
+    help: "After this many failed deliveries, a message moves to the dead-letter queue. If not set, it's retried forever.",
     source: published(
       "No limit by default. Google Pub/Sub uses 5 if dead lettering is on. Amazon SQS accepts 1 to 1,000.",
       "vendor",
@@ -31,3 +31,14 @@ export const redeliverySettings = {
     advanced: true,
   }),
 };
+
+const productTimeouts = [
+  { product: /sqs/, timeoutMs: 30_000, redeliveryMs: 30_000 },
+  // RabbitMQ requeues a rejected message without waiting for its acknowledgment timeout.
+  { product: /rabbitmq/, timeoutMs: 1_800_000, redeliveryMs: undefined },
+];
+
+/** Returns a product's own visibility timeout. Unless the user sets one, consumers are assumed to extend it. */
+export function productTimeoutOf({ productId, managedService }: Readonly<Record<string, unknown>>) {
+  return productTimeouts.find(({ product }) => product.test(`${productId} ${managedService}`));
+}

@@ -180,6 +180,16 @@ export function describeThrottling(design: Design, { nodes }: HeadlineReport): s
   return node === undefined ? null : `${formatExceededLimit(design, node)}.`;
 }
 
+/** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */
+export function describeUnprocessed(design: Design, { messages = [] }: Verdict): string | null {
+  const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
+  if (worst === undefined) return null;
+  const [name, rate] = [nodeName(design, worst.node), formatRateOf(worst.perSecond, "messages")];
+  return worst.outcome === "backlog"
+    ? `The backlog for ${name} grows by ${rate}.`
+    : `${rate} for ${name} are ${worst.outcome}.`;
+}
+
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "May be overloaded", "Unstable". */
 export function formatVerdict(design: Design, report: HeadlineReport): string {
   const { verdict } = report;
@@ -223,7 +233,7 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
   }
   const overload = findOverloadedNode(design, report);
   const overloaded = itemById(report.nodes, overload?.node);
-  if (overloaded?.limitBasis === "quota" && !overloaded.saturated) return formatExceededLimit(design, overloaded);
+  if (overloaded?.limitBasis !== undefined && !overloaded.saturated) return formatExceededLimit(design, overloaded);
   if (overload !== null)
     return `${nodeName(design, overload.node)} is saturated${overload.isAssumed ? " at its assumed capacity" : ""}`;
   const { id = "", answeredRatio = 0 } = journeys.find(isStalled) ?? {};
@@ -300,7 +310,9 @@ export function formatOutcome(design: Design, report: HeadlineReport, atLoad: st
   // An idle component looks healthy, so a pass would say little about this design.
   const result = verdict.passed && coverage !== null ? null : formatResult(design, report, atLoad);
   const throttling = verdict.overloaded ? null : describeThrottling(design, report);
-  return [result, coverage, throttling].filter((sentence) => sentence !== null).join(" ");
+  return [result, coverage, throttling, describeUnprocessed(design, verdict)]
+    .filter((sentence) => sentence !== null)
+    .join(" ");
 }
 
 function formatResult(design: Design, report: HeadlineReport, atLoad: string): string {

@@ -101,6 +101,8 @@ export interface BacklogReport {
   readonly rebalance: { readonly pauseMs: number; readonly backlog: number; readonly drainMs: number | null } | null;
   /** Messages dead-lettered after their last attempt. */
   readonly deadLettersPerSecond: number;
+  /** Messages that don't fit in the broker. Set if it drops them. */
+  readonly droppedPerSecond?: number;
   /**
    * Time until the broker fills or drops messages, at the current growth rate and during a consumer outage. Null if it
    * never does.

@@ -11,6 +11,8 @@ export interface NodeDemand {
   readonly blockedBy?: string;
   /** Set if first attempts exceed the rate limit. Just below it, retries can raise `demandUtilization` above 1. */
   readonly exceedsRateLimit?: true;
+  /** Set if that limit fails a consumer's messages, which then pile up or run out of attempts. */
+  readonly failsMessages?: true;
   /** Set if another component is blocked by this one. */
   readonly blocksCallers?: true;
 }
@@ -33,8 +35,14 @@ export type NodeLoad = Pick<
 };
 
 /** Whether demand exceeds a capacity or quota, so that requests queue without bound or are rejected. */
-export function isOverloaded({ saturated, demandUtilization, limitBasis, exceedsRateLimit }: NodeLoad): boolean {
-  if (saturated) return true;
+export function isOverloaded({
+  saturated,
+  demandUtilization,
+  limitBasis,
+  exceedsRateLimit,
+  failsMessages,
+}: NodeLoad): boolean {
+  if (saturated || failsMessages) return true;
   // A fixed number of users can keep a component at exactly 100% without overloading it.
   return limitBasis === undefined ? demandUtilization > 1 + 1e-6 : limitBasis === "quota" && exceedsRateLimit === true;
 }

@@ -64,6 +64,10 @@ export interface RunTotals extends RequestCounts {
   readonly worstPeriod: (RequestCounts & { readonly fromSeconds: number; readonly toSeconds: number }) | null;
   /** The most requests and messages that are queued at one time. `node` has the longest queue. */
   readonly peakBacklog: { readonly count: number; readonly node: string; readonly atSeconds: number } | null;
+  /** Messages that run out of delivery attempts. */
+  readonly deadLetters: number;
+  /** Messages that expire, don't fit in a queue, or fail their only attempt, and async calls that fail. */
+  readonly lostMessages: number;
   /** The end of the last errors and backlogs. Null if there were none, or if they last until the end. */
   readonly recoveredAtSeconds: number | null;
 }

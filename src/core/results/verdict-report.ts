@@ -49,6 +49,12 @@ export interface Verdict {
   readonly collapse?: { readonly node: string; readonly meanSeconds: number };
   /** The journey with the highest unacceptable error rate, excluding outages and intentional rejections. */
   readonly failing?: { readonly journey: string; readonly errorRate: number; readonly timeout?: FailingTimeout };
+  /** The consumers that fall behind, or whose messages run out of attempts. Largest rate first. */
+  readonly messages?: readonly {
+    readonly node: string;
+    readonly outcome: "backlog" | "dead-lettered" | "lost";
+    readonly perSecond: number;
+  }[];
   /** Doesn't affect `passed`. */
   readonly coverage: Coverage;
   readonly slos: readonly SloResult[];

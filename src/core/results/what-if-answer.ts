@@ -80,8 +80,12 @@ export interface TimedImpact {
   readonly recoveryMs: number | null;
   /** In US dollars, compared with normal traffic for the same time. */
   readonly extraCost: number;
-  /** Messages that expire or don't fit in a queue, and async calls that fail. */
+  /** Messages that expire, don't fit in a queue, or fail their only attempt, and async calls that fail. */
   readonly lostMessages: number;
+  /** Messages that run out of delivery attempts. */
+  readonly deadLetters: number;
+  /** Components so busy that random timeouts can open a circuit breaker. The totals ignore that, so simulate it. */
+  readonly mayCollapse: readonly string[];
   readonly journeys: readonly TimedJourney[];
   /** Largest first. `node` has to process it, and `broker` is set for messages. */
   readonly backlogs: readonly {

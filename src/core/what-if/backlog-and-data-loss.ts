@@ -2,6 +2,7 @@ import { sharesStorage } from "#src/core/compile/resolve/replica-topology.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerRates, flushedFraction, flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import type { ScenarioState } from "#src/core/compile/scenario.ts";
+import { retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
 import { backlogAfterOutage, drainMs } from "#src/core/engine/messaging/backlog.ts";
 import type { ReplicaReport } from "#src/core/results/data-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -45,8 +46,12 @@ export function computeBacklogs(
     const index = baseline.analysis.compiled.resolved.nodeById.get(consumer.node.id)?.index ?? -1;
     const rates = consumerRates(baseline.analysis, baseline.solution, index);
     if (rates === null) return [];
+    const policy = compiled.model.calls.find(({ edge }) => edge === feeding[0]?.index)?.delivery;
+    const windowMs = policy ? retryWindowMs(policy) : Number.POSITIVE_INFINITY;
     const accumulated =
-      repairMs === null ? null : backlogAfterOutage({ ...rates, arrivalsPerSecond: growthPerSecond }, repairMs);
+      repairMs === null
+        ? null
+        : backlogAfterOutage({ ...rates, arrivalsPerSecond: growthPerSecond }, Math.min(repairMs, windowMs));
     const retained = maxRetainedMessages(
       feeding.map(({ source }) => source),
       growthPerSecond,
@@ -62,6 +67,7 @@ export function computeBacklogs(
         messages,
         drainMs: messages === null ? null : drainMs(rates, messages),
         lostMessages: accumulated === null ? 0 : Math.max(0, accumulated - retained),
+        ...(windowMs < (repairMs ?? Number.MAX_VALUE) && { runsOutOfAttempts: true }),
         ...(senders !== undefined && senders !== "drop" && { senders }),
       },
     ];

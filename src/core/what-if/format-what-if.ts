@@ -254,8 +254,10 @@ export function describeLoadImpact(
 }
 
 export function describeBacklogs(design: Design, { backlogs, loss, aftermath }: Consequence): readonly string[] {
-  return backlogs.map(({ node, growthPerSecond, messages, drainMs, lostMessages, senders }) => {
+  return backlogs.map(({ node, growthPerSecond, messages, drainMs, lostMessages, senders, runsOutOfAttempts }) => {
     const name = nodeName(design, node);
+    if (runsOutOfAttempts)
+      return `${formatRateOf(growthPerSecond, "messages")} for ${name} run out of delivery attempts.`;
     if (messages === null) return `The backlog for ${name} grows by ${formatRateOf(growthPerSecond, "messages")}.`;
     // Omit the drain time if the sentence about the recovery delay already gives it.
     const isReported = aftermath?.by === "messages" && aftermath.node === node;

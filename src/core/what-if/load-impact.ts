@@ -1,8 +1,6 @@
-import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
-import { flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import { edgeCallRate, edgeFailureRate } from "#src/core/compile/results/edge-reports.ts";
 import { loadReports } from "#src/core/compile/results/load-reports.ts";
-import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
+import { unbufferedSendsOf } from "#src/core/compile/results/unbuffered-sends.ts";
 import { addTo, descending, getOrCreate } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Baseline } from "./baseline.ts";
@@ -84,30 +82,6 @@ export function findFailedOptionalCalls(
     addTo(found, target.node.id, increase);
   }
   return [...found].map(([node, callsPerSecond]) => ({ node, callsPerSecond }));
-}
-
-/**
- * Returns the async calls and optional publishes that nothing repeats if they fail. Replicas and caches catch up by
- * themselves.
- */
-export function unbufferedSendsOf(compiled: SettledCascade["compiled"]): readonly number[] {
-  const { resolved, model } = compiled;
-  const edgeOf = (call: number): ResolvedEdge | undefined => resolved.edges[model.calls[call]?.edge ?? -1];
-  const sends = new Set<number>();
-  for (const { program } of model.routines)
-    forEachStep(program, (step) => {
-      if (step.op === "send") sends.add(step.call);
-      if (step.op !== "fallback" || step.attempt.op !== "call") return;
-      const isIgnored = step.otherwise.op === "sequence" && step.otherwise.steps.length === 0;
-      if (isIgnored && edgeOf(step.attempt.call)?.target.kind.role === "broker") sends.add(step.attempt.call);
-    });
-  for (const delivery of model.calls.keys()) for (const { call } of flushesOf(compiled, delivery)) sends.delete(call);
-  return [...sends].filter((call) => {
-    const { source, target } = edgeOf(call) ?? {};
-    return (
-      ["server", "router"].includes(source?.kind.role ?? "") && !["cache", "replica"].includes(target?.kind.role ?? "")
-    );
-  });
 }
 
 const lossyEdges = new WeakMap<SettledCascade["compiled"], ReadonlySet<number>>();

@@ -121,6 +121,8 @@ export interface BacklogConsequence {
   readonly drainMs: number | null;
   /** Additional messages that exceed the broker's retention or size limit. */
   readonly lostMessages: number;
+  /** Set if the backlog stops growing because messages are dead-lettered or dropped, at `growthPerSecond`. */
+  readonly runsOutOfAttempts?: true;
   /** How producers behave when the queue is full, if the queue doesn't drop messages. */
   readonly senders?: "refuse" | "wait";
 }

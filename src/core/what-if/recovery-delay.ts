@@ -1,3 +1,4 @@
+import { upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
 import type { ResolvedEdge, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { edgeCallRate } from "#src/core/compile/results/edge-reports.ts";
 import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
@@ -175,20 +176,6 @@ function maxQueuedWorkMs(
     ...edges.map(({ cancelOnTimeout, timeoutMs }) => (cancelOnTimeout ? timeoutMs : null)),
   ];
   return Math.min(...limits.filter((ms) => ms !== null));
-}
-
-/** Returns the synchronous calls that lead to a node, directly or indirectly. */
-export function upstreamEdges(edges: readonly ResolvedEdge[], node: ResolvedNode): readonly ResolvedEdge[] {
-  const reached = new Set([node.index]);
-  const found: ResolvedEdge[] = [];
-  for (const index of reached) {
-    for (const edge of edges) {
-      if (edge.target.index !== index || edge.mode !== "synchronous") continue;
-      found.push(edge);
-      reached.add(edge.source.index);
-    }
-  }
-  return found;
 }
 
 function flowsOf(baseline: Baseline): Flows {

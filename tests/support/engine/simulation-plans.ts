@@ -1,6 +1,7 @@
 import type {
   AnalysisModel,
   CallSite,
+  DeliveryPolicy,
   JourneyEntry,
   Program,
   Routine,
@@ -68,6 +69,11 @@ const defaultCall: Omit<CallSite, "edge" | "routine"> = {
   hedgeAfterMs: null,
   circuitBreaker: null,
 };
+
+export function deliveryOf(maxAttempts: number | null, visibilityTimeoutMs: number | null): DeliveryPolicy {
+  const redeliveryMs = visibilityTimeoutMs ?? 1000;
+  return { maxAttempts, visibilityTimeoutMs, redeliveryMs, discards: false, repeatsFailures: false };
+}
 
 export function planOf(partial: PartialPlan): SimulationPlan {
   return {

@@ -1,4 +1,5 @@
 import { assumedScalingMs } from "#src/core/compile/auto-count-scaling.ts";
+import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import { isTargetedBy } from "#src/core/compile/scenario.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
@@ -17,7 +18,6 @@ import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeDataLoss, describeFallbacks, formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
-import { maxRequestWaitMs } from "#src/core/what-if/timeline/stage-resources.ts";
 import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
@@ -108,17 +108,19 @@ function sentenceOf(
 ): Pick<WhatIfAnswer, "outcome" | "result" | "reason"> {
   const { design } = state;
   const { impact, usual } = timed;
-  const { recoveryMs, peakBacklog, lostMessages, journeys } = impact;
+  const { recoveryMs, peakBacklog, lostMessages, deadLetters, mayCollapse, journeys } = impact;
   const more = usual.errorRate >= minErrorRate ? " more" : "";
   const errors = errorsOf(design, timed, more);
   const slowdown = slowdownOf(state, timed);
   const others = [
+    deadLetters > 1 && `about ${count(deadLetters)} messages are dead-lettered`,
     errors === null && (slowdown ?? (peakBacklog > 0 && `the backlog reaches ${count(peakBacklog)}`)),
     errors === null && hasFallbacks && "some calls fall back",
     lostMessages > 1 && `${count(lostMessages)} messages are lost`,
     recoveryMs === null
       ? "the backlog never drains"
       : recoveryMs >= Math.max(1000, 0.01 * impact.durationMs) && `recovery takes ${duration(recoveryMs)}`,
+    mayCollapse.length > 0 && `${formatShortList(nodeNames(design, mayCollapse))} may collapse`,
   ].filter((clause) => clause !== false);
   const failures = effects.filter(({ type }) => type !== "traffic").map((effect) => describeEffect(design, effect));
   const [none, near] = impact.failedRequests > 1 ? ["Almost no", "near"] : ["No", "at"];
@@ -140,7 +142,7 @@ function sentenceOf(
   const result = errors === null ? `${unchanged}, but ${joinWithAnd(others)}` : joinWithAnd([errors, ...others]);
   const isBad =
     recoveryMs === null ||
-    lostMessages > 1 ||
+    lostMessages + deadLetters > 1 ||
     journeys.some((each) => failedFraction(each) >= 0.05 || (each.p99Ms === null && !each.isDown));
   const outcome = isBad ? "bad" : "warning";
   return causes.length > 0
@@ -297,6 +299,16 @@ function notesOf(
   const deadlineMs = Math.max(
     ...network.pools.map(({ queue }) => (queue.expiring > 0 ? 1000 * queue.settings.maxWaitSeconds : 0)),
   );
+  const burstable = network.pools.flatMap(({ station, queue }) =>
+    station.cpuQuota?.earnsCredits && queue.length > 0 ? queue.settings.node : [],
+  );
+  const paced = timed.normalNetwork.inboxes.flatMap(({ policy, drainLimits, queue: { settings } }) =>
+    policy.maxAttempts &&
+    drainLimits.some(({ of }) => of === "limiters") &&
+    impact.backlogs.some(({ node }) => node === settings.node)
+      ? settings.node
+      : [],
+  );
   const cold = effects.find(({ type }) => type === "cold");
   const unplaced = listOutages(analysis).flatMap(({ target, withoutZones = [] }) =>
     effects.some((effect) => effect.target === target) ? withoutZones : [],
@@ -333,7 +345,12 @@ function notesOf(
       "Assumes that traffic jumps at once. Counts that you set need an autoscaling policy to change.",
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. One that waits less stalls, but counts as a success.`,
-    network.inboxes.some(({ success }) => success < 0.99) && "Assumes unlimited redelivery of failed messages.",
+    burstable.length > 0 &&
+      `Assumes that ${names(burstable)} has no CPU credits left. A simulation never runs out of them.`,
+    paced.length > 0 &&
+      `Assumes that ${names(paced)} drains its backlog within the quotas that it uses. Otherwise, more messages run out of attempts.`,
+    impact.mayCollapse.length > 0 &&
+      `Random timeouts at ${names(impact.mayCollapse)} can open a circuit breaker, which these totals only average or omit. Simulate to count the failed requests.`,
     (impact.recoveryMs ?? 0) > 3_600_000 && "Recovery assumes the current load all day. Off-peak hours shorten it.",
     [...settled.compiled.state.instancesLeft.keys()].some((id) => !undetected.has(id)) &&
       "Assumes that callers other than load balancers avoid a failed instance at once.",

@@ -251,7 +251,7 @@ function describeScaling(
 export function scaleAheadFix({ impact, normal, fleets }: TimedResult): CandidateFix | null {
   // A consumer can catch up later, unless its broker drops messages.
   const canWait = (id: string): boolean =>
-    impact.lostMessages === 0 &&
+    impact.lostMessages + impact.deadLetters === 0 &&
     normal.compiled.resolved.edges.every(
       ({ source, target }) => target.node.id !== id || source.kind.role === "broker",
     );

@@ -1,3 +1,4 @@
+import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import { createKindDirectory } from "#src/core/component-api/kind-directory.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { DesignEdit } from "#src/core/design/design-edit.ts";
@@ -15,7 +16,6 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { maxRequestWaitMs } from "#src/core/what-if/timeline/stage-resources.ts";
 import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixes.ts";
@@ -167,7 +167,7 @@ function isRelieved({ id, capacityPerSecond }: NodeLoad, after: TimedResult): bo
 
 /** Returns the measures of an impact, most important first. One that's too small to act on is 0. */
 function harmsOf({ report }: SolvedState, result: TimedResult): readonly number[] {
-  const { journeys, failedRequests, lostMessages, peakBacklog, recoveryMs } = result.impact;
+  const { journeys, failedRequests, lostMessages, deadLetters, peakBacklog, recoveryMs } = result.impact;
   const slowdown = sumBy(journeys, ({ id, p99Ms }) => {
     const { latencyMs, targets = [] } = itemById(report.journeys, id) ?? {};
     if (!latencyMs?.p99) return 0;
@@ -178,7 +178,7 @@ function harmsOf({ report }: SolvedState, result: TimedResult): readonly number[
   return [
     journeys.some((journey) => journey.failedRequests > minErrorRate * journey.requests) ? failedRequests : 0,
     Number(recoveryMs === null),
-    Math.floor(lostMessages),
+    Math.floor(lostMessages + deadLetters),
     Math.floor(peakBacklog),
     slowdown,
     overloadedBy(result).length,

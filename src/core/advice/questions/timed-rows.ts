@@ -87,9 +87,14 @@ export function timedRows(state: SolvedState, result: TimedResult, fixed?: Fixed
     row("Peak backlog", usual.growing.length > 0 ? "Growing" : "0", ({ peakBacklog }, of) =>
       peakBacklog === 0 && of.usual.growing.length > 0 ? ["Growing", false] : count(peakBacklog),
     ),
-    ...([result, fixed].some((each) => each?.impact.lostMessages)
-      ? [row("Lost messages", "0", ({ lostMessages }) => count(lostMessages))]
-      : []),
+    ...(
+      [
+        ["Lost messages", "lostMessages"],
+        ["Dead-lettered messages", "deadLetters"],
+      ] as const
+    ).flatMap(([label, key]) =>
+      result.impact[key] || fixed?.impact[key] ? row(label, "0", (impact) => count(impact[key])) : [],
+    ),
     row("Time to recover", NO_VALUE, ({ recoveryMs }) => {
       if (recoveryMs === null) return ["Never", true];
       return recoveryMs < 1000 ? ["Immediate", false] : [formatDurationMs(recoveryMs, { digits }), true];

@@ -25,13 +25,18 @@ export function boundedQueueAt(
   resolved: ResolvedDesign,
   { kind, rawSettings, index }: ResolvedNode,
 ): BoundedQueue | string | null {
-  const { whenFull, maxMessages = null } = (kind.role === "broker" ? kind.messageLog(rawSettings) : null) ?? {};
+  const {
+    whenFull,
+    maxMessages = null,
+    maxReceives,
+  } = (kind.role === "broker" ? kind.messageLog(rawSettings) : null) ?? {};
   const [edge, another] = resolved.outgoing[index] ?? [];
   if (whenFull === undefined || edge === undefined) return null;
   if (maxMessages === null) return "it has no message limit";
   const { serving } = edge.target;
   const isPlain =
     edge.retries === 0 &&
+    (maxReceives ?? 1) === 1 &&
     edge.batch === 1 &&
     edge.callsPerTrip === 1 &&
     edge.connectionPool === null &&

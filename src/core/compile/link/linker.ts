@@ -27,6 +27,7 @@ import type { ScenarioState } from "../scenario.ts";
 import { applyQueueBounds } from "./bounded-queues.ts";
 import { newConnectionFraction, withConnectionSetup } from "./connection-setup.ts";
 import { quotaSpeedup, withSupportedQuotas } from "./cpu-quotas.ts";
+import { deliveryPolicyOf } from "./delivery-policy.ts";
 import {
   dispatchSteps,
   type EdgeStations,
@@ -372,18 +373,20 @@ export class Linker {
     if (existing !== undefined) return existing;
     const index = this.calls.length;
     this.callIndex.set(key, index);
+    const delivery = deliveryPolicyOf(this.resolved, edge, this.state);
     this.calls.push({
       edge: edge.index,
       callIndex: edge.callIndex,
       routine,
       networkMs,
       payloadBytes: payloadSizeOf(edge, this.routines[routine]).total * payloadsOf(this.routines[routine]),
-      timeoutMs: edge.timeoutMs,
-      retries: edge.retries,
+      timeoutMs: delivery ? null : edge.timeoutMs,
+      retries: delivery ? 0 : edge.retries,
       backoffMs: edge.backoffMs,
       jitter: edge.jitter,
       hedgeAfterMs: edge.hedgeAfterMs,
       circuitBreaker: edge.circuitBreaker,
+      delivery,
     });
     this.callsOfEdge[edge.index]?.push(index);
     return index;

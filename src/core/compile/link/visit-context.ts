@@ -15,7 +15,6 @@ import {
 import { callerWaits } from "../resolve/caller-waits.ts";
 import { groupCopies, isRoutedByJourney, routeToCopy } from "../resolve/copies.ts";
 import { branchOnMisses, drawCacheOutcome, sequenceOf } from "../resolve/program-steps.ts";
-import { maxReceivesOf } from "../resolve/resolve-edges.ts";
 import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
 import { routeToShard } from "../resolve/shard-routes.ts";
 import type { Branches } from "./partition-layout.ts";
@@ -242,19 +241,12 @@ function deliver(
   const applicable = outgoing.filter((edge) =>
     edge.condition === "miss" ? edge.of === node.node.id : edge.condition !== "hit" && edge.condition !== "fallback",
   );
-  const deadLetterCall = deadLettersOf(node, outgoing, plan);
+  const fallback = outgoing.find(({ condition }) => condition === "fallback");
+  const deadLetterCall =
+    fallback && node.kind.role === "broker" ? plan.linker.link({ ...fallback, batch: 1 }, null) : null;
   const send = (edge: ResolvedEdge): Program => withDeadLetters(edgeProgram(edge, plan, false), deadLetterCall);
   if (to === "each") return sequenceOf(applicable.map(send));
   return routeToCopy(applicable, "random", send) ?? sequenceOf([]);
-}
-
-/**
- * Returns the index of a broker's call to its dead-letter queue. Null unless it has a fallback edge and a max delivery
- * count.
- */
-function deadLettersOf(node: ResolvedNode, outgoing: readonly ResolvedEdge[], plan: PlanContext): number | null {
-  const edge = outgoing.find(({ condition }) => condition === "fallback");
-  return edge === undefined || maxReceivesOf(node) === null ? null : plan.linker.link({ ...edge, batch: 1 }, null);
 }
 
 function withDeadLetters(program: Program, deadLetters: number | null): Program {

@@ -6,7 +6,7 @@ import { type EdgeSettings, edgeDefaults, edgeSettingsOf } from "#src/core/desig
 import { isGuessed } from "#src/core/design/guesses.ts";
 import type { CircuitBreaker } from "#src/core/engine/model/analysis-model.ts";
 import { findAdmissionChecks } from "./admission-checks.ts";
-import { resolveConditions, type UnresolvedCall } from "./call-conditions.ts";
+import { resolveConditions } from "./call-conditions.ts";
 import { withCopyGroups } from "./copies.ts";
 import { inferNetworkMs } from "./network-distance.ts";
 import { poolerConnections } from "./pooler-stations.ts";
@@ -29,7 +29,6 @@ export function resolveEdgesOf(
     return { edge, index, target, primary, cache, settings, mode: inferMode(source, target, settings, isDestination) };
   });
   const conditions = resolveConditions(design, source, calls, targetsOf);
-  const redeliveries = redeliveriesOf(source, calls);
   const admissionChecks = findAdmissionChecks(design, source, calls, targetsOf);
   const resolved = calls.map((call, position): ResolvedEdge => {
     const { edge, index, target, primary, cache, settings, mode } = call;
@@ -60,25 +59,10 @@ export function resolveEdgesOf(
       networkMs: settings.networkMs ?? inferNetworkMs(design, source.node, target.node),
       connectionPool: settings.connectionPool ?? (mode === "synchronous" ? poolerConnections(source, target) : null),
       networkInferred: settings.networkMs === undefined,
-      retries: settings.retries ?? (inferred.condition === "fallback" ? 0 : redeliveries),
       circuitBreaker: breakerOf(settings, source),
     };
   });
   return withCopyGroups(resolved);
-}
-
-/** Returns a broker's max delivery attempts per message. Null if unlimited, or if the node isn't a broker. */
-export function maxReceivesOf({ kind, rawSettings }: ResolvedNode): number | null {
-  return kind.role === "broker" ? (kind.messageLog(rawSettings)?.maxReceives ?? null) : null;
-}
-
-/** A broker with a dead-letter queue redelivers a failed message until it reaches the max delivery attempts. */
-function redeliveriesOf(source: ResolvedNode, calls: readonly UnresolvedCall[]): number {
-  const maxReceives = maxReceivesOf(source);
-  const hasDeadLetters = calls.some(
-    ({ target, settings }) => (settings.condition ?? target.expectations.incomingCondition) === "fallback",
-  );
-  return maxReceives === null || !hasDeadLetters ? 0 : maxReceives - 1;
 }
 
 type CallEnd = Pick<ResolvedNode, "kind" | "expectations">;

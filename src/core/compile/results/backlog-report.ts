@@ -1,11 +1,9 @@
 import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import type { Traffic } from "#src/core/engine/flow/traffic-equations.ts";
-import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
 import {
   backlogAfterOutage,
   backlogDelayMs,
   type ConsumerRates,
-  deadLettersPerSecond,
   drainMs,
   timeToExpiryMs,
   timeToOverflowMs,
@@ -21,7 +19,7 @@ import { minBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { batchSize } from "../resolve/batches.ts";
-import type { ResolvedEdge, ResolvedNode } from "../resolve/resolved-design.ts";
+import type { ResolvedNode } from "../resolve/resolved-design.ts";
 import { weightedLimiterArrivals } from "../vendor-quotas.ts";
 import { busiestOverMean } from "./instance-imbalance.ts";
 import type { ResourceUsage, SolvedDesign } from "./solved-design.ts";
@@ -44,9 +42,18 @@ export function backlogReportAt(
   );
   const rates = brokerEdges.length === 0 ? null : consumerRates(analysis, solution, node.index);
   if (modelStation === undefined || station === undefined || rates === null) return null;
-  const growth = station.backlogGrowthPerSecond;
-  const afterMinute = backlogAfterOutage(rates, minuteMs);
   const logs = brokerEdges.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
+  const deliveries = brokerEdges.flatMap((edge) => compiled.callsOfEdge[edge.index] ?? []);
+  const isStuck = rates.capacityPerSecond <= rates.arrivalsPerSecond && logs.every(({ whenFull }) => !whenFull);
+  const returned = sumBy(deliveries, (call) => {
+    const { delivery, routine = -1 } = compiled.model.calls[call] ?? {};
+    const isKept = delivery?.maxAttempts === null && (isStuck || delivery.repeatsFailures);
+    return isKept
+      ? (solution.calls[call]?.attemptsPerSecond ?? 0) * (solution.routines[routine]?.failureRatio ?? 0)
+      : 0;
+  });
+  const growth = station.backlogGrowthPerSecond + returned;
+  const afterMinute = backlogAfterOutage(rates, minuteMs);
   const pauseMs = Math.max(0, ...logs.map(({ rebalancePauseMs }) => rebalancePauseMs));
   const afterPause = backlogAfterOutage(rates, pauseMs);
   const timeToDataLoss = (growthPerSecond: number): number | null =>
@@ -78,7 +85,11 @@ export function backlogReportAt(
       longestWaitMs: Number.isFinite(rates.capacityPerSecond) ? backlogDelayMs(rates, afterMinute) : 0,
     },
     rebalance: pauseMs > 0 ? { pauseMs, backlog: afterPause, drainMs: drainMs(rates, afterPause) } : null,
-    deadLettersPerSecond: sumBy(brokerEdges, (edge) => deadLetterRate(compiled, solution, edge)),
+    deadLettersPerSecond: sumBy(deliveries, (call) => {
+      const { attemptsPerSecond = 0, failedPerSecond = 0 } = solution.calls[call] ?? {};
+      return failedPerSecond > 1e-12 * attemptsPerSecond ? failedPerSecond : 0;
+    }),
+    ...(logs.some(({ whenFull }) => whenFull === "drop") && { droppedPerSecond: station.rejectedPerSecond }),
     losesAfterMs: outlastsPeak ? null : timeToDataLoss(growth),
     losesAfterOutageMs: timeToDataLoss(rates.arrivalsPerSecond),
     idleInstances: Math.max(
@@ -159,23 +170,6 @@ function ratesOf(modelStation: Station, station: StationResult): ConsumerRates {
     ? queueCapacity / busiestFraction
     : station.completedPerSecond;
   return { arrivalsPerSecond: station.arrivalsPerSecond, capacityPerSecond: totalCapacity };
-}
-
-function deadLetterRate(compiled: CompiledDesign, solution: Solution, edge: ResolvedEdge): number {
-  return (compiled.callsOfEdge[edge.index] ?? []).reduce((sum, call) => {
-    const site = compiled.model.calls[call];
-    const routine = site === undefined ? undefined : solution.routines[site.routine];
-    const attempts = solution.calls[call]?.attemptsPerSecond ?? 0;
-    if (site === undefined || routine === undefined || attempts === 0) return sum;
-    const { timeoutMs, networkMs, retries } = site;
-    // Count timeouts only if the consumer keeps up. A message doesn't time out while it is in the backlog.
-    const timeoutProbability =
-      timeoutMs === null || routine.distribution === null
-        ? 0
-        : tailProbability(routine.distribution, Math.max(0, timeoutMs - networkMs));
-    const failure = Math.min(1, routine.failureRatio + routine.successRatio * timeoutProbability);
-    return sum + (failure < 1e-12 ? 0 : deadLettersPerSecond(attempts, failure, retries));
-  }, 0);
 }
 
 function minTime(times: readonly (number | null)[]): number | null {

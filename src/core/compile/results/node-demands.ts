@@ -9,6 +9,7 @@ import { limitPerSecond } from "#src/core/engine/rate-limiting/rate-limiter.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { NodeDemand } from "#src/core/results/loads-report.ts";
 import { maxBy } from "#src/core/util/collections.ts";
+import { reachableFrom } from "#src/core/util/graph.ts";
 import { once } from "#src/core/util/once.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { type LoadIndependent, stationResultOf } from "./solved-design.ts";
@@ -50,6 +51,7 @@ export function nodeDemands(
     if (limit?.type !== "limiter") return demands[limit?.station ?? -1] ?? 0;
     return (solution.limiters[limit.limiter]?.offeredUtilization ?? 0) * (admitted?.limiters[limit.limiter] ?? 1);
   };
+  const failingDeliveries = once(() => nodesBehindFailedDeliveries(compiled.model, solution));
   return (node, { arrivalsPerSecond, capacityPerSecond, offeredUtilization }) => {
     const highest = Math.max(demands[compiled.stationOfNode[node] ?? -1] ?? 0, limitDemandOf(node));
     // Threads that never return have no capacity to divide by, but all of them are in use.
@@ -60,10 +62,22 @@ export function nodeDemands(
     return {
       demandPerSecond: Math.max(arrivalsPerSecond, isHeldBack ? demand * capacityPerSecond : 0),
       demandUtilization: blockedBy === undefined ? utilization : Math.min(1, utilization),
-      ...(limitDemandOf(node) > 1 + rounding && { exceedsRateLimit: true }),
+      ...(limitDemandOf(node) > 1 + rounding && {
+        exceedsRateLimit: true,
+        ...(failingDeliveries().has(node) && { failsMessages: true }),
+      }),
       ...(blockedBy === undefined ? blocking.has(node) && { blocksCallers: true } : { blockedBy }),
     };
   };
+}
+
+/** Returns the nodes where requests fail, if their callers also fail, all the way up to a broker. */
+function nodesBehindFailedDeliveries(model: AnalysisModel, { routines }: Solution): ReadonlySet<number | undefined> {
+  const fails = (routine: number): boolean => (routines[routine]?.failureRatio ?? 0) > rounding;
+  const { syncCallees } = buildRoutineGraph(model);
+  const consumers = model.calls.flatMap(({ delivery, routine }) => (delivery && fails(routine) ? routine : []));
+  const reached = reachableFrom(consumers, (routine) => syncCallees[routine]?.filter(fails));
+  return new Set([...reached].map((routine) => model.routines[routine]?.node));
 }
 
 const ratio = (rate = 0, total = 0): number => (total > 0 ? Math.min(1, rate / total) : 1);

@@ -9,6 +9,7 @@ import {
   type SloResult,
   type Verdict,
 } from "#src/core/results/verdict-report.ts";
+import { descending } from "#src/core/util/collections.ts";
 import type { CompiledDesign } from "../compile-design.ts";
 import { trafficCoverage } from "./traffic-coverage.ts";
 
@@ -31,6 +32,7 @@ export function sloVerdict(
   const collapse = overloaded ? undefined : findCollapse(nodes);
   const failing = lacksCapacity ? undefined : findFailing(design, journeys, nodes);
   const timeout = failing && timeoutOf(failing.journey);
+  const messages = findUnprocessed(compiled, nodes);
   const passed =
     !overloaded &&
     failing === undefined &&
@@ -43,9 +45,31 @@ export function sloVerdict(
     ...(loopEdge !== undefined && { unboundedLoopEdge: loopEdge }),
     ...(collapse && { collapse }),
     ...(failing && { failing: { ...failing, ...(timeout && { timeout }) } }),
+    ...(messages.length > 0 && { messages }),
     coverage: trafficCoverage(compiled),
     slos,
   };
+}
+
+/** Ignores rates below 0.01% of a consumer's deliveries. */
+function findUnprocessed(
+  { model, resolved }: CompiledDesign,
+  nodes: AnalysisReport["nodes"],
+): NonNullable<Verdict["messages"]> {
+  return nodes
+    .flatMap(({ id: node, backlog, arrivalsPerSecond }, index) => {
+      if (backlog === null) return [];
+      const discards = model.calls.some(
+        ({ delivery, edge }) => delivery?.discards && resolved.edges[edge]?.target.index === index,
+      );
+      const outcome = discards ? "lost" : "dead-lettered";
+      return [
+        { node, outcome: "backlog", perSecond: backlog.growthPerSecond } as const,
+        { node, outcome: "lost", perSecond: backlog.droppedPerSecond ?? 0 } as const,
+        { node, outcome, perSecond: backlog.deadLettersPerSecond } as const,
+      ].filter(({ perSecond }) => perSecond > 1e-4 * arrivalsPerSecond);
+    })
+    .sort(descending(({ perSecond }) => perSecond));
 }
 
 function findFailing(

@@ -9,7 +9,10 @@ const minBacklog = { length: 100, seconds: 0.1 };
 type JourneyPoint = SeriesPoint["journeys"][number];
 
 /** Adds up a time series after its warm-up. The last point lasts until `endSeconds`. */
-export function runTotals(series: readonly SeriesPoint[], endSeconds: number): RunTotals {
+export function runTotals(
+  series: readonly SeriesPoint[],
+  endSeconds: number,
+): Omit<RunTotals, "deadLetters" | "lostMessages"> {
   const points = series.flatMap((point, index) =>
     point.isWarmUp ? [] : { ...point, end: series[index + 1]?.second ?? endSeconds },
   );

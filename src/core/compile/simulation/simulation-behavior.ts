@@ -165,8 +165,6 @@ function deliveryBehavior({ kind, rawSettings }: ResolvedNode): DeliveryBehavior
   if (kind.role !== "broker") return null;
   const log = kind.messageLog(rawSettings);
   return {
-    visibilityTimeoutMs: log?.visibilityTimeoutMs ?? null,
-    maxReceives: log?.maxReceives ?? null,
     retentionMs: log?.retentionMs ?? null,
     maxMessages: log?.maxMessages ?? null,
     ...(log?.whenFull !== undefined && { whenFull: log.whenFull }),

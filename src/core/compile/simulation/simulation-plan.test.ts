@@ -128,9 +128,11 @@ describe("time-dependent behavior", () => {
       autoscaling: { metricWindowMs: 30_000, startUpMs: 5000 },
     });
     expect(node("db")).toMatchObject({ failover: { detectionMs: 30_000, promotionMs: 30_000 }, detectionMs: 0 });
-    expect(node("queue").delivery).toEqual({
+    expect(plan.model.calls.find(({ delivery }) => delivery)?.delivery).toMatchObject({
       visibilityTimeoutMs: 9000,
-      maxReceives: 4,
+      maxAttempts: 4,
+    });
+    expect(node("queue").delivery).toEqual({
       retentionMs: 7_200_000,
       maxMessages: null,
       rebalancePauseMs: 0,

@@ -11,6 +11,7 @@ import { withAutoSizes } from "../auto-size.ts";
 import { baselineState } from "../baseline-state.ts";
 import { type CompiledDesign, compileDesign } from "../compile-design.ts";
 import { journeyRatePerSecond } from "../journey-rates.ts";
+import { requestDeadlineMs } from "../link/request-deadline.ts";
 import type { Catalog } from "../resolve/resolved-design.ts";
 import { type Flush, flushesOf } from "../results/backlog-report.ts";
 import { findScenario } from "../scenario.ts";
@@ -77,6 +78,8 @@ export function planSimulation(
       model: withStartInstances(atMeanRates(compiled.value), options.load),
       behavior: simulationBehavior(compiled.value, timeline, options.mayEmptyCaches ?? false),
       flushes: planFlushes(compiled.value),
+      // Like the analysis, a steady run lets an overloaded queue grow.
+      deadlinesMs: isTimed ? model.stations.map((_, index) => requestDeadlineMs(compiled.value, index)) : [],
       load: options.load,
       seed: options.seed,
       durationMs: options.durationMs,

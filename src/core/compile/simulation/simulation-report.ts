@@ -16,6 +16,7 @@ import type {
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import type { CompiledDesign } from "../compile-design.ts";
+import { unbufferedSendsOf } from "../results/unbuffered-sends.ts";
 import { runTotals } from "./run-totals.ts";
 import { simulatedEdges, simulatedNodes } from "./simulated-metrics.ts";
 import { byCause, seriesPoints, toSimulatedEvent } from "./simulation-series.ts";
@@ -54,7 +55,7 @@ export function simulationReport(
     ...(whatIf.length > 0 && { whatIf }),
     warmUp: withInitialOutages(plan, warmUpReport(plan, warmUp)),
     ...(collapses !== null && { collapse: collapseReport(run, records, collapses) }),
-    totals: runTotals(series, endMs / 1000),
+    totals: { ...runTotals(series, endMs / 1000), ...messageTotals(compiled, records) },
     journeys: simulatedJourneys(compiled, pooled),
     nodes: simulatedNodes(compiled, pooled, plan.behavior),
     edges: simulatedEdges(compiled, pooled),
@@ -64,6 +65,21 @@ export function simulationReport(
     series,
     happenings: (first?.eventLog ?? []).map((event) => toSimulatedEvent(compiled, event)),
   };
+}
+
+/** Averages over the runs. Like the other totals, it includes any time after a collapse. */
+function messageTotals(compiled: CompiledDesign, records: readonly ReplicationRecord[]) {
+  const { model, resolved } = compiled;
+  const unbuffered = unbufferedSendsOf(compiled).map((call) => model.calls[call]?.edge);
+  const totals = { deadLetters: 0, lostMessages: 0 };
+  for (const { index, batch, source } of resolved.edges) {
+    const mean = (count: "exhaustedMessages" | "droppedMessages"): number =>
+      (batch * sumBy(records, ({ edges }) => edges[index]?.[count] ?? 0)) / records.length;
+    const { discards } = model.calls[compiled.callsOfEdge[index]?.[0] ?? -1]?.delivery ?? {};
+    totals[discards ? "lostMessages" : "deadLetters"] += mean("exhaustedMessages");
+    if (source.kind.role === "broker" || unbuffered.includes(index)) totals.lostMessages += mean("droppedMessages");
+  }
+  return totals;
 }
 
 function collapseReport(

@@ -8,6 +8,7 @@ import {
 } from "./outcome-probabilities.ts";
 import { ProgramFlow } from "./program-flow.ts";
 import { forEachStep } from "./program-walk.ts";
+import { redeliver } from "./redelivery.ts";
 import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
 
 const MAX_ITERATIONS = 1000;
@@ -24,7 +25,8 @@ export function staticOutcomes(
   known?: OutcomeProbabilities,
 ): OutcomeProbabilities {
   const outcomes = known ?? idealOutcomes(model);
-  if (known === undefined && !model.routines.some((routine) => hasRejectStep(routine.program))) return outcomes;
+  const isIdeal = known === undefined && !model.calls.some(({ delivery }) => delivery?.overrun);
+  if (isIdeal && !model.routines.some((routine) => hasRejectStep(routine.program))) return outcomes;
   const callsTo: number[][] = model.routines.map(() => []);
   model.calls.forEach((call, index) => {
     callsTo[call.routine]?.push(index);
@@ -38,10 +40,11 @@ export function staticOutcomes(
     for (const call of callsTo[routine] ?? []) {
       const site = model.calls[call];
       const retries = site === undefined || site.proxy?.retryOn === "timeout" ? 0 : site.retries;
-      const attempts = meanAttempts(failed, retries);
+      const redelivered = site?.delivery && redeliver(site.delivery, failed);
+      const attempts = redelivered?.attempts ?? meanAttempts(failed, retries);
       outcomes.attempts[call] = attempts;
       outcomes.succeeded[call] = succeeded * attempts;
-      outcomes.failed[call] = failed ** (retries + 1);
+      outcomes.failed[call] = redelivered?.exhausted ?? failed ** (retries + 1);
     }
   };
   for (let index = graph.components.length - 1; index >= 0; index--) {

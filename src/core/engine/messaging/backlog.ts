@@ -37,13 +37,3 @@ export function timeToOverflowMs(growthPerSecond: number, queueLimit: number): n
 export function timeToExpiryMs(arrivalsPerSecond: number, growthPerSecond: number, retentionMs: number): number | null {
   return growthPerSecond > 0 ? (retentionMs * arrivalsPerSecond) / growthPerSecond : null;
 }
-
-/**
- * Dead-letter rate λ · f^(r + 1), for message rate λ, consumer failure probability f, and r retries.
- * @param attemptsPerSecond rate of all attempts, λ(1 − f^(r + 1)) / (1 − f)
- */
-export function deadLettersPerSecond(attemptsPerSecond: number, failure: number, retries: number): number {
-  if (failure >= 1) return attemptsPerSecond / (retries + 1);
-  const exhaustedProbability = failure ** (retries + 1);
-  return (attemptsPerSecond * (1 - failure) * exhaustedProbability) / (1 - exhaustedProbability);
-}

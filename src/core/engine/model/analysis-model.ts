@@ -313,6 +313,27 @@ export interface CallSite {
   readonly circuitBreaker: CircuitBreaker | null;
   /** Set if the caller is a proxy that tracks the target's instances. */
   readonly proxy?: ProxyCall;
+  /** Set if a broker sends the call and keeps the message. It replaces the timeout and retries. */
+  readonly delivery?: DeliveryPolicy | undefined;
+}
+
+/** How a broker treats failed and slow messages. The solver, the timeline, and the simulator all follow it. */
+export interface DeliveryPolicy {
+  /**
+   * Deliveries before a message is dead-lettered. If null, a message that meets a quota, a full queue, or an outage
+   * stays in the backlog until deliveries succeed again, and other failures are retried until they succeed.
+   */
+  readonly maxAttempts: number | null;
+  /** True if a message that runs out of attempts is lost instead. */
+  readonly discards: boolean;
+  /** The time from the start of a failed delivery until the next one. */
+  readonly redeliveryMs: number;
+  /** A message is delivered again if its job still runs after this time. Null if consumers extend the timeout. */
+  readonly visibilityTimeoutMs: number | null;
+  /** True if the consumer or a dependency is down, so that the same messages fail on every attempt. */
+  readonly repeatsFailures: boolean;
+  /** Set by `prepareModel`: the copies per message that the timeout starts, and the fraction that outlast every attempt. */
+  readonly overrun?: { readonly copies: number; readonly unfinished: number } | undefined;
 }
 
 /**

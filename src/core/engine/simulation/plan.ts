@@ -10,6 +10,8 @@ export interface SimulationPlan {
   readonly behavior: SimulationBehavior;
   /** For each delivery call, the consumer's batched calls, with the max messages per call and the calls per message. */
   readonly flushes?: readonly (readonly Readonly<{ call: number; size: number; perMessage: number }>[])[];
+  /** By station, the time after which a queued request times out. It never applies to messages. */
+  readonly deadlinesMs?: readonly number[];
   /** A positive multiplier for the peak request rates and user counts. */
   readonly load: number;
   /** An integer between −2⁵³ and 2⁵³. */
@@ -119,13 +121,6 @@ export interface CacheBehavior {
 }
 
 export interface DeliveryBehavior {
-  /**
-   * An unacknowledged or failed message is redelivered this long after it was received. If null, only failed messages
-   * are redelivered, after 1 second.
-   */
-  readonly visibilityTimeoutMs: number | null;
-  /** The number of deliveries before a message is dead-lettered, or null for no limit. */
-  readonly maxReceives: number | null;
   /** Messages older than this are dropped. Null for unlimited retention. */
   readonly retentionMs: number | null;
   /** The maximum number of stored messages, or null for no limit. */

@@ -141,6 +141,8 @@ function readEdge(tape: TapeReader, edge: number, breakers: BreakerRecord[]): Ed
     hedges: tape.next(),
     rejectedByBreaker: tape.next(),
     retriesOverBudget: tape.next(),
+    exhaustedMessages: tape.next(),
+    droppedMessages: tape.next(),
   };
   const count = tape.next();
   for (let breaker = 0; breaker < count; breaker++) {

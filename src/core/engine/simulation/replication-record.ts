@@ -126,6 +126,9 @@ export interface EdgeRecord {
   readonly rejectedByBreaker: number;
   /** The number of retries skipped because the retry budget was exhausted. */
   readonly retriesOverBudget: number;
+  /** Messages that run out of attempts, and those that expire, overflow, or fail with no broker to keep them. */
+  readonly exhaustedMessages: number;
+  readonly droppedMessages: number;
 }
 
 export interface BreakerRecord {

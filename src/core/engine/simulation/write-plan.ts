@@ -94,7 +94,6 @@ function writeNode(tape: PlanWriter, plan: SimulationPlan, code: Code, node: Nod
   const { instancesPerShard = 0, replicationFactor = 1, readQuorum = 1, writeQuorum = 1 } = node.partitioning ?? {};
   tape.put(instancesPerShard, replicationFactor, readQuorum, writeQuorum);
   tape.put(failover === null ? -1 : failover.detectionMs + failover.promotionMs, node.autoscaling?.startUpMs ?? 0);
-  tape.put(delivery !== null, delivery?.visibilityTimeoutMs ?? NEVER, delivery?.maxReceives ?? NEVER);
   const [maxMessages, whenFull] = [delivery?.maxMessages ?? NEVER, delivery?.whenFull];
   tape.put(
     delivery?.retentionMs ?? NEVER,
@@ -160,7 +159,8 @@ function writeCalls(tape: PlanWriter, { model, flushes = [] }: SimulationPlan, c
     );
     tape.put(call.jitter, call.hedgeAfterMs ?? NEVER, code.attempts[index] ?? 0, code.sends[index] ?? 0);
     tape.put(code.entries[call.routine] ?? 0, routine?.node ?? -1, routine?.edge === null);
-    tape.put(deadLetters.get(index) ?? -1);
+    const { maxAttempts, visibilityTimeoutMs, redeliveryMs = NEVER } = call.delivery ?? {};
+    tape.put(deadLetters.get(index) ?? -1, maxAttempts ?? NEVER, visibilityTimeoutMs ?? NEVER, redeliveryMs);
     tape.putList(flushes[index]?.map((flush) => flush.call) ?? []);
     const { size = 0, perMessage = 0 } = flushByCall.get(index) ?? {};
     tape.put(Math.min(1, size * perMessage), Math.min(size, 1 / perMessage));

@@ -6,7 +6,7 @@ import type { NodeBehavior, SimulationPlan } from "./plan.ts";
 import type { PlanWriter } from "./plan-writer.ts";
 import { writeAutoscaler } from "./write-kernel-settings.ts";
 
-export function writeStations(plan: PlanWriter, { model, behavior }: SimulationPlan, code: Code): void {
+export function writeStations(plan: PlanWriter, { model, behavior, deadlinesMs }: SimulationPlan, code: Code): void {
   const nodesSeen = new Set<number>();
   const blockingStationIds = findBlockingStations(code);
   plan.putEach(model.stations, (station, index) => {
@@ -17,6 +17,7 @@ export function writeStations(plan: PlanWriter, { model, behavior }: SimulationP
     plan.put(station.node, station.edge ?? -1, isMain);
     writeServers(plan, station, blockingStationIds.has(index));
     plan.put(node?.queueDiscipline === "last-come", node?.shedAfterMs ?? Number.POSITIVE_INFINITY);
+    plan.put(deadlinesMs?.[index] ?? Number.POSITIVE_INFINITY);
     plan.put(station.priorities?.ranks ?? 0);
     plan.putList(station.priorities?.rankOfJourney ?? []);
     plan.put(node === undefined ? 1 : station.queues > 1 ? station.queues : node.instances);

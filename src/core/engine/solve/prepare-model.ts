@@ -5,6 +5,7 @@ import { findCallLoops, type UnboundedCallLoop } from "../flow/call-loops.ts";
 import { intentionalRejectionRates } from "../flow/intentional-rejections.ts";
 import { staticOutcomes } from "../flow/load-independent-outcomes.ts";
 import { callsOf, childSteps, forEachStep } from "../flow/program-walk.ts";
+import { consumerOf, overrunOf } from "../flow/redelivery.ts";
 import { findRepeatedVisits } from "../flow/repeated-visits.ts";
 import { roundRobinStreams } from "../flow/round-robin-streams.ts";
 import { buildRoutineGraph, type RoutineGraph } from "../flow/routine-graph.ts";
@@ -15,6 +16,7 @@ import { solveTraffic } from "../flow/traffic-equations.ts";
 import { distributionOfTime } from "../latency/service-time-distribution.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { withUncontendedRates } from "./closed-journeys.ts";
+import { Evaluation } from "./evaluation.ts";
 import { findAutoscaledPools } from "./pools/autoscaled-pools.ts";
 import { queuesBehindPools } from "./pools/queue-behind-pool.ts";
 import { findPoolsAndSharedStations } from "./pools/shared-stations.ts";
@@ -78,7 +80,21 @@ export function prepareModel(model: AnalysisModel): Result<PreparedModel, Unboun
     sharedStations: shared,
     distributionOf: distributionOfTime,
   };
-  return succeed(withUncontendedRates(prepared));
+  const overrunning = withOverruns(prepared);
+  return overrunning === null ? succeed(withUncontendedRates(prepared)) : prepareModel(overrunning);
+}
+
+/** Adds the copies that visibility timeouts start, from job times without queueing. Returns null if none are missing. */
+function withOverruns(prepared: PreparedModel): AnalysisModel | null {
+  const { model, unthrottled, conditions } = prepared;
+  const isKnown = model.calls.some(({ delivery }) => delivery?.overrun);
+  if (isKnown || !model.calls.some(({ delivery }) => delivery?.visibilityTimeoutMs)) return null;
+  const { routines } = new Evaluation(prepared, unthrottled, conditions, 0).run();
+  const calls = model.calls.map((site, call) => {
+    const overrun = site.delivery && overrunOf(site.delivery, routines[consumerOf(model, call)]?.distribution);
+    return site.delivery && overrun ? { ...site, delivery: { ...site.delivery, overrun } } : site;
+  });
+  return calls.some(({ delivery }) => delivery?.overrun) ? { ...model, calls } : null;
 }
 
 function originsOf(model: AnalysisModel, graph: RoutineGraph, stations: readonly StationUsage[]): StreamOriginsCache {

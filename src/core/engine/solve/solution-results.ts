@@ -1,3 +1,5 @@
+import { addTo } from "#src/core/util/collections.ts";
+import { consumerOf } from "../flow/redelivery.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
 import { sequence } from "../latency/sequence.ts";
 import type { Station } from "../model/analysis-model.ts";
@@ -25,6 +27,16 @@ const ROUNDING = 1e-12;
 const SATURATION_THRESHOLD = 1 - 1e-9;
 
 export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load: number): readonly StationResult[] {
+  // A queued copy of a message is discarded when the first one finishes, so copies add no backlog.
+  const { calls, routines } = prepared.model;
+  const duplicates = new Map<number | undefined, number>();
+  for (const [call, { delivery }] of calls.entries())
+    if (delivery?.overrun)
+      addTo(
+        duplicates,
+        routines[consumerOf(prepared.model, call)]?.node,
+        (flows.traffic.attempts[call] ?? 0) * (1 - 1 / delivery.overrun.copies),
+      );
   return prepared.model.stations.map((station, index) => {
     const state = flows.evaluation.stations[index];
     if (state === undefined) throw new Error(`Station ${index} was not solved`);
@@ -63,7 +75,9 @@ export function stationResults(prepared: PreparedModel, flows: SolvedFlows, load
       completedPerSecond: completed,
       rejectedPerSecond: rejected,
       abandonedPerSecond: Math.min(rejected, arrivalsPerSecond * (solution?.abandonedFraction ?? 0)),
-      backlogGrowthPerSecond: saturated ? Math.max(0, arrivalsPerSecond - completed - rejected) : 0,
+      backlogGrowthPerSecond: saturated
+        ? Math.max(0, arrivalsPerSecond - completed - rejected - (duplicates.get(station.node) ?? 0))
+        : 0,
       saturated,
       meanServiceMs: state.meanServiceMs,
       meanWaitMs: saturated ? null : solution.meanWaitMs,

@@ -1,4 +1,5 @@
 import { copyOutcomes, type OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
+import { redeliver } from "../flow/redelivery.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { backpressureFraction } from "../messaging/backpressure.ts";
 import type { QueueCapacity, Station } from "../model/analysis-model.ts";
@@ -70,10 +71,14 @@ export function computeNextConditions(
   prepared.model.calls.forEach((site, index) => {
     const result = evaluation.calls[index];
     if (result === undefined) {
-      // Async messages are retried like sync calls, but their outcome doesn't affect the caller.
-      if (site.retries === 0 && site.circuitBreaker === null) return;
       const target = evaluation.routines[site.routine] ?? instantSuccess;
-      next.attempts[index] = callOutcome(site, target, conditions.admitted[index]).attempts;
+      if (site.delivery?.maxAttempts) {
+        const { attempts, exhausted } = redeliver(site.delivery, failureRatio(target));
+        [next.attempts[index], next.failed[index]] = [attempts, exhausted];
+      }
+      // Async calls are retried like sync calls, but their outcome doesn't affect the caller.
+      else if (site.retries > 0 || site.circuitBreaker !== null)
+        next.attempts[index] = callOutcome(site, target, conditions.admitted[index]).attempts;
       return;
     }
     next.succeeded[index] = totalSuccessRatio(result.outcome);

@@ -3,7 +3,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { SeriesPoint, SimulationReport } from "#src/core/results/simulation-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
-import { formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
+import { formatCount, formatPercent, formatRate, formatRateOf } from "#src/core/util/format.ts";
 import { describeCollapse, formatCollapse } from "./format-collapse.ts";
 
 /** Completed and offered request rates over a period of simulated time. */
@@ -167,7 +167,11 @@ export function describeCompletion(design: Design, { total, journeys }: RunCompl
 /** Returns the headline and its details as one line of plain text. */
 export function summarizeCompletion(design: Design, report: SimulationReport): string {
   const completion = reportCompletion(report);
-  const summary = `${formatCompletion(completion.total)}. ${describeCompletion(design, completion)}`;
+  const { deadLetters, lostMessages } = report.totals;
+  const messages = Object.entries({ "dead-lettered": deadLetters, lost: lostMessages }).flatMap(([outcome, count]) =>
+    count > 1 ? `${formatCount(Math.round(count))} messages were ${outcome}. ` : [],
+  );
+  const summary = `${messages.join("")}${formatCompletion(completion.total)}. ${describeCompletion(design, completion)}`;
   const { collapse } = report;
   return collapse === undefined
     ? summary

@@ -22,6 +22,8 @@ export function describeTotals(
   const { requests, failedRequests, worstPeriod: worst, peakBacklog: peak, recoveredAtSeconds } = totals;
   const failed = `${formatWhole(failedRequests)} of ${formatWhole(requests)}`;
   const run: Fact[] = [["Failed requests", failedRequests > 0 ? `${failed} (${formatFailed(totals)})` : failed]];
+  if (totals.deadLetters > 0) run.push(["Dead-lettered messages", formatWhole(totals.deadLetters)]);
+  if (totals.lostMessages > 0) run.push(["Lost messages", formatWhole(totals.lostMessages)]);
   if (worst !== null)
     run.push([
       "Worst period",

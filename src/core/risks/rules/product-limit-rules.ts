@@ -1,9 +1,11 @@
+import { productTimeoutOf } from "#src/core/component-api/redelivery.ts";
 import { consumersOf } from "#src/core/component-api/rules/broker/broker-helpers.ts";
 import { hangMinutesPerYear, minutesPerAverageYear } from "#src/core/component-api/rules/failure-impact.ts";
 import { maxCallDurationMs, roundUpToNice } from "#src/core/component-api/rules/fixes.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { asDistribution, shapeOf } from "#src/core/component-api/service-time-distribution.ts";
+import { isGuessed } from "#src/core/design/guesses.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
 import { distributionOfTime } from "#src/core/engine/latency/service-time-distribution.ts";
 import { sumBy } from "#src/core/util/collections.ts";
@@ -67,7 +69,10 @@ const shortVisibilityTimeout: StructuralRule = {
   source: "Amazon SQS Developer Guide: visibility timeout; RabbitMQ documentation: consumers.",
   check: ({ design }) =>
     design.nodes.flatMap((node) => {
-      const limitMs = numericSetting(node, "visibilityTimeoutMs");
+      const setMs = isGuessed(node.definition, "visibilityTimeoutMs")
+        ? null
+        : numericSetting(node, "visibilityTimeoutMs");
+      const limitMs = setMs ?? productTimeoutOf(node.settings)?.timeoutMs ?? null;
       if (limitMs === null || node.settings["deliveryGuarantee"] === "at-most-once") return [];
       return consumersOf(node).flatMap(({ to, callsPerSecond }) => {
         const runMs = callsPerSecond === 0 ? 0 : p99RunMs(to);
@@ -79,9 +84,10 @@ const shortVisibilityTimeout: StructuralRule = {
           minSeverity: "medium",
           ...(to.definition.guessed && { maxSeverity: "medium" }),
           budgetImpact: { degraded: 0.01, minutesPerYear: isRoutine ? minutesPerAverageYear : hangMinutesPerYear },
-          title: `${node.name} redelivers messages that ${to.name} is still processing`,
+          ...(setMs === null && { assumes: ["visibilityTimeoutMs"] }),
+          title: `${node.name} ${setMs === null ? "may redeliver" : "redelivers"} messages that ${to.name} is still processing`,
           evidence: { visibilityTimeoutMs: limitMs, runMsP99: runMs },
-          impact: `${isRoutine ? `The p99 processing time is ${formatDurationMs(runMs)}` : `One call and its retries can take ${formatDurationMs(longestMs)}`}. After the ${formatDurationMs(limitMs)} visibility timeout, another worker receives the message and processes it again.`,
+          impact: `${isRoutine ? `The p99 processing time is ${formatDurationMs(runMs)}` : `One call and its retries can take ${formatDurationMs(longestMs)}`}. After the ${setMs === null ? "default " : ""}${formatDurationMs(limitMs)} visibility timeout, another worker receives the message and processes it again. ${setMs === null ? "The metrics assume that you raise or extend the timeout." : "The metrics include that work."}`,
           detection: "Messages are received more than once without any failure.",
           response: "Raise the visibility timeout.",
           prevention: `Set the visibility timeout to ${formatDurationMs(roundUpToNice(2 * longestMs))}, or have workers extend it while processing.`,

@@ -1,7 +1,9 @@
 import { type Flush, flushedFraction } from "#src/core/compile/results/backlog-report.ts";
+import { unbufferedSendsOf } from "#src/core/compile/results/unbuffered-sends.ts";
 import { weightedLimiterArrivals } from "#src/core/compile/vendor-quotas.ts";
 import { copyOutcomes, meanAttempts, type OutcomeProbabilities } from "#src/core/engine/flow/outcome-probabilities.ts";
 import { ProgramFlow } from "#src/core/engine/flow/program-flow.ts";
+import { redeliver, retryWindowMs } from "#src/core/engine/flow/redelivery.ts";
 import { solveTraffic, type Traffic } from "#src/core/engine/flow/traffic-equations.ts";
 import type { Program } from "#src/core/engine/model/analysis-model.ts";
 import { MIN_CYCLE_MS } from "#src/core/engine/model/min-cycle-time.ts";
@@ -9,7 +11,7 @@ import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-station.ts";
 import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { unbufferedSendsOf } from "../load-impact.ts";
+import { once } from "#src/core/util/once.ts";
 import type { Variant } from "../variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
 import { OwedCalls } from "./owed-calls.ts";
@@ -47,6 +49,8 @@ export class FluidNetwork implements TimingSource {
   readonly pools: readonly ServerPool[];
   readonly inboxes: readonly Inbox[];
   readonly queues: readonly FluidQueue[];
+  /** The calls with both a timeout and a circuit breaker, and the visits that each one waits for, by station. */
+  readonly guardedCalls: readonly { readonly timeoutMs: number; visits(): ArrayLike<number> }[];
   traffic: Traffic;
   /** By request handler: its timing, and its failures per arriving request. */
   readonly timings: Timing[] = [];
@@ -66,17 +70,25 @@ export class FluidNetwork implements TimingSource {
   readonly #usualSuccess: ReadonlyMap<string, number>;
   /** By consumer. All stages of a timeline share it. */
   readonly #owed: Map<string, OwedCalls>;
+  /** How long each consumer's deliveries have been failing. All stages share it. */
+  readonly #failingMs: Map<string, number>;
 
   constructor(variant: Variant, normal?: FluidNetwork) {
     const { model, conditions, unthrottled, graph } = variant.prepared;
     this.variant = variant;
     this.#owed = normal ? normal.#owed : new Map();
+    this.#failingMs = normal ? normal.#failingMs : new Map();
     this.pools = serverPoolsOf(variant);
     this.inboxes = this.pools.flatMap(({ inbox }) => inbox ?? []);
     this.#limits = rateLimitsOf(variant);
     this.queues = [...this.pools, ...this.inboxes, ...this.#limits].map(({ queue }) => queue);
     this.#deliveries = new Set(this.inboxes.flatMap(({ calls }) => calls));
     for (const call of fluidCallsOf(variant)) appendTo(this.#callsTo, call.site.routine, call);
+    this.guardedCalls = model.calls.flatMap(({ timeoutMs, circuitBreaker, routine }) =>
+      timeoutMs && circuitBreaker
+        ? { timeoutMs, visits: once(() => awaitedTraffic(variant.prepared, [[routine, 1]]).arrivals) }
+        : [],
+    );
     this.#unbufferedSends = unbufferedSendsOf(variant.compiled);
     this.#outcomes = copyOutcomes(conditions);
     this.#calleesFirst = graph.components.flat().reverse();
@@ -136,13 +148,15 @@ export class FluidNetwork implements TimingSource {
   commit(seconds: number): number {
     const untilEmpty = Math.min(...this.queues.map((queue) => queue.commit(seconds)));
     for (const { queue, calls, partialCalls, success } of this.inboxes) {
+      const { key } = queue.settings;
+      this.#failingMs.set(key, success > 1 - tolerance ? 0 : 1000 * seconds + (this.#failingMs.get(key) ?? 0));
       const failedMessages = (1 - success) * sumBy(calls, (call) => this.traffic.attempts[call] ?? 0);
       const kept = seconds * (queue.arrivals.value * (1 - success) - queue.rejected);
       const added = partialCalls.map(({ call, edge, fraction }) => {
         const perMessage = Math.min(1, (this.#sentOver(call) * (1 - this.ofCall(call).success)) / failedMessages) || 0;
         return [edge, Math.max(0, kept) * perMessage * (1 - fraction)] as const;
       });
-      getOrCreate(this.#owed, queue.settings.key, () => new OwedCalls()).record(queue.length, added);
+      getOrCreate(this.#owed, key, () => new OwedCalls()).record(queue.length, added);
     }
     return untilEmpty;
   }
@@ -230,23 +244,36 @@ export class FluidNetwork implements TimingSource {
   }
 
   #updateInbox(inbox: Inbox, capacity: number, seconds: number): number {
-    const { queue, calls, maxDeliveries } = inbox;
-    const success = Math.min(1, this.#successOf(inbox) / (this.#usualSuccess.get(queue.settings.key) || 1));
+    const { queue, calls, maxDeliveries, policy, randomFailure } = inbox;
+    const { key, entrySize } = queue.settings;
+    const succeeds = this.#successOf(inbox);
+    const success = Math.min(1, succeeds / Math.min(this.#usualSuccess.get(key) || 1, 1 - randomFailure));
+    // Failed messages stay in the backlog until they run out of attempts. From then on, they leave as fast as they fail.
+    const late = clamp(1 + ((this.#failingMs.get(key) ?? 0) - retryWindowMs(policy)) / (1000 * seconds), 0, 1);
+    const [early, final] = [redeliver(policy, randomFailure), redeliver(policy, 1 - succeeds)];
+    const blend = (before: number, after: number): number => before + late * (after - before);
+    const [attempts, leaving] = [blend(early.attempts, final.attempts), blend(success, 1)];
     const arriving = sumBy(calls, (call) => this.#sentOver(call));
-    const delivered = sumBy(calls, (call) => this.traffic.attempts[call] ?? 0);
+    const delivered = sumBy(calls, (call) => this.traffic.attempts[call] ?? 0) / attempts;
     // A failed message would fail again, so a consumer works on its backlog only as fast as nearly all succeed.
     const target =
       success > 1 - tolerance ? Math.max(1.01 * capacity, maxDeliveries.value) : 1.01 * success * delivered;
     const resources = { limiters: this.#limits, stations: this.pools };
     const spare = inbox.drainLimits.map((use) => (resources[use.of][use.resource]?.queue.spare ?? 0) / use.perMessage);
-    const allowed = delivered + Math.min(...spare) / inbox.visits;
+    const allowed = delivered + Math.min(...spare) / inbox.visits / attempts;
     const change = maxDeliveries.moveTo(Math.max(arriving, Math.min(target, allowed)));
-    const maxTried = Math.min(capacity, maxDeliveries.value);
-    const error = queue.update(arriving, maxTried * success, seconds);
-    const tried = Math.min(maxTried, queue.served / success) || 0;
+    const maxTried = Math.min(capacity / attempts, maxDeliveries.value);
+    const error = queue.update(arriving, maxTried * leaving, seconds);
+    const tried = Math.min(maxTried, queue.served / leaving) || 0;
+    const exhausted = tried * blend(early.exhausted, final.exhausted);
     inbox.success = success;
-    for (const call of calls) this.#outcomes.attempts[call] = Math.max(queue.perArrival(tried, 1), 1e-12);
-    return Math.max(error, change);
+    inbox.exhausted = entrySize * exhausted;
+    for (const call of calls) {
+      this.#outcomes.attempts[call] = Math.max(attempts * queue.perArrival(tried, 1), 1e-12);
+      this.#outcomes.failed[call] = queue.perArrival(exhausted, 0);
+    }
+    const attemptsChange = Math.abs(tried - delivered) / (tried || 1);
+    return Math.max(error, change, late > 0 ? attemptsChange : 0);
   }
 
   #sentOver(call: number): number {
@@ -321,13 +348,18 @@ export class FluidNetwork implements TimingSource {
     return followedBy({ success, meanMs, baseMs: 0, waitMs, waitMs2 }, own);
   }
 
+  /** Returns the messages per second that run out of attempts, and that brokers discard or dead-letter. */
+  exhaustedRate(discards: boolean): number {
+    return sumBy(this.inboxes, ({ policy, exhausted }) => (policy.discards === discards ? exhausted : 0));
+  }
+
   /** Returns the async messages per second that fail with no broker to keep them. */
   droppedRate(): number {
     const { model, resolved } = this.variant.compiled;
     const batchOf = (call: number): number => resolved.edges[model.calls[call]?.edge ?? -1]?.batch ?? 1;
-    return sumBy(
-      this.#unbufferedSends,
-      (call) => batchOf(call) * this.#sentOver(call) * (this.#outcomes.failed[call] ?? 0),
+    return (
+      this.exhaustedRate(true) +
+      sumBy(this.#unbufferedSends, (call) => batchOf(call) * this.#sentOver(call) * (this.#outcomes.failed[call] ?? 0))
     );
   }
 

@@ -1,23 +1,21 @@
 import { limitsDelivery } from "#src/core/compile/link/rate-limits.ts";
+import { requestDeadlineMs, upstreamEdges } from "#src/core/compile/link/request-deadline.ts";
 import type { ResolvedEdge } from "#src/core/compile/resolve/resolved-design.ts";
 import { consumerUsageOf, type Flush, flushesOf } from "#src/core/compile/results/backlog-report.ts";
 import type { ResourceUsage } from "#src/core/compile/results/solved-design.ts";
 import { callsOf, forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { tailProbability } from "#src/core/engine/latency/tail-sampler.ts";
-import type { CallSite, Program, Station } from "#src/core/engine/model/analysis-model.ts";
+import type { CallSite, DeliveryPolicy, Program, Station } from "#src/core/engine/model/analysis-model.ts";
 import { sustainedServers } from "#src/core/engine/queueing/universal-scalability.ts";
 import { awaitedTraffic } from "#src/core/engine/solve/closed-journeys.ts";
 import { queueGroupsOf } from "#src/core/engine/solve/queue-groups.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { maxBy, sumBy } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
-import { retriesOf, upstreamEdges } from "../recovery-delay.ts";
+import { retriesOf } from "../recovery-delay.ts";
 import type { Variant } from "../variant.ts";
 import { Damped } from "./damped.ts";
 import { FluidQueue, type QueueSettings } from "./fluid-queue.ts";
 import { type PartialCall, partialCallsOf } from "./owed-calls.ts";
-
-/** A request is assumed to fail after this long in one queue. It's the default timeout of NGINX and of an AWS ALB. */
-export const maxRequestWaitMs = 60_000;
 
 const unlimited = Number.POSITIVE_INFINITY;
 const oneGroup = [{ traffic: 1, capacity: 1 }];
@@ -45,6 +43,10 @@ export interface ServerPool extends Resource {
 export interface Inbox {
   readonly queue: FluidQueue;
   readonly calls: readonly number[];
+  /** The same for each of `calls`, or else that of the busiest. */
+  readonly policy: DeliveryPolicy;
+  /** The fraction of deliveries that fail at random, whatever the load. */
+  readonly randomFailure: number;
   /** The visits to the consumer's servers per delivery, which is more than 1 if it replicates writes. */
   readonly visits: number;
   readonly partialCalls: readonly PartialCall[];
@@ -56,6 +58,8 @@ export interface Inbox {
   readonly failsSenders: boolean;
   /** The fraction of deliveries that succeed, relative to normal. The rest stay in the backlog. */
   success: number;
+  /** The messages per second that run out of attempts. */
+  exhausted: number;
   /** The delivery rate that the consumer backs off to while deliveries fail. */
   readonly maxDeliveries: Damped;
 }
@@ -78,9 +82,7 @@ function randomLossOf(offered: number, rejected: number, capacity: number): numb
 }
 
 export function serverPoolsOf(variant: Variant): readonly ServerPool[] {
-  const { model, resolved, stationOfNode, stationsOfEdge, callsOfEdge } = variant.compiled;
-  const { graph } = variant.prepared;
-  const awaited = new Set(graph.syncCallees.flat().map((routine) => model.routines[routine]?.node));
+  const { model, resolved, stationOfNode, stationsOfEdge } = variant.compiled;
   return model.stations.map((station, index) => {
     const [owner, node = ""] = [resolved.nodes[station.node], model.nodeIds[station.node]];
     const isOwn = stationOfNode[station.node] === index;
@@ -89,13 +91,11 @@ export function serverPoolsOf(variant: Variant): readonly ServerPool[] {
     const queues = sumBy(uneven, ({ count }) => count);
     const groups = uneven.map(({ fraction, count }) => ({ traffic: fraction * count, capacity: count / queues }));
     const inbox = isOwn ? inboxOf(variant, index, resolved.incoming[station.node] ?? [], node, groups) : null;
-    const upstream = owner === undefined ? [] : upstreamEdges(resolved.edges, owner);
-    const cancels = upstream.filter(({ cancelOnTimeout }) => cancelOnTimeout);
-    const timeouts = upstream.flatMap((edge) => model.calls[callsOfEdge[edge.index]?.[0] ?? -1]?.timeoutMs ?? []);
-    // A timeout decides which requests fail. Their work stays queued for a while, and delays the recovery.
-    const assumedMs = timeouts.length === 0 ? maxRequestWaitMs : 2 * Math.max(maxRequestWaitMs, ...timeouts);
+    const cancels = (owner ? upstreamEdges(resolved.edges, owner) : []).filter(
+      ({ cancelOnTimeout }) => cancelOnTimeout,
+    );
     const maxWaitMs = Math.min(
-      awaited.has(station.node) ? assumedMs : unlimited,
+      requestDeadlineMs(variant.compiled, index),
       station.maxWaitMs ?? unlimited,
       (isOwn ? owner?.serving?.shedAfterMs : null) ?? unlimited,
       ...cancels.map(({ timeoutMs }) => timeoutMs ?? unlimited),
@@ -148,6 +148,11 @@ function inboxOf(
   if (broker === undefined) return null;
   const { callsOfEdge, model } = variant.compiled;
   const calls = edges.flatMap(({ index }) => callsOfEdge[index] ?? []);
+  const { conditions, unthrottled } = variant.prepared;
+  const busiest = maxBy(calls, (call) => unthrottled.attempts[call] ?? 0) ?? -1;
+  const policy = variant.prepared.model.calls[busiest]?.delivery;
+  if (policy === undefined) return null;
+  const succeeds = (conditions.succeeded[busiest] ?? 0) / (conditions.attempts[busiest] ?? 1);
   const mix = calls.map((call) => [model.calls[call]?.routine ?? -1, 1 / calls.length] as const);
   const logs = edges.flatMap(({ source }) => source.kind.messageLog(source.rawSettings) ?? []);
   const entrySize = Math.min(...edges.map(({ batch }) => batch));
@@ -161,6 +166,8 @@ function inboxOf(
   return {
     queue: new FluidQueue({ key: node, node, broker, groups, maxLength, maxWaitSeconds: unlimited, entrySize }),
     calls,
+    policy,
+    randomFailure: policy.repeatsFailures || succeeds === 0 ? 0 : 1 - succeeds,
     visits: Math.max(1, arrivals[station] ?? 0),
     partialCalls: partialCallsOf(model, attempts),
     flushes: new Map(calls.map((call) => [call, flushesOf(variant.compiled, call)])),
@@ -170,6 +177,7 @@ function inboxOf(
     retentionMs: Math.min(...logs.map(({ retentionMs }) => retentionMs ?? unlimited)),
     failsSenders: logs.some(({ whenFull }) => whenFull === "refuse" || whenFull === "wait"),
     success: 1,
+    exhausted: 0,
     maxDeliveries: new Damped(),
   };
 }

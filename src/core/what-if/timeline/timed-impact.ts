@@ -1,3 +1,4 @@
+import { maxRequestWaitMs } from "#src/core/compile/link/request-deadline.ts";
 import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { quantiles } from "#src/core/engine/latency/quantile.ts";
 import type { TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
@@ -9,7 +10,6 @@ import type { Progress } from "#src/core/util/work-budget.ts";
 import { deployedBase, evaluateVariant, type Variant, type VariantBase, variantOrProblems } from "../variant.ts";
 import type { FluidNetwork } from "./fluid-network.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
-import { maxRequestWaitMs } from "./stage-resources.ts";
 import { scalingFor, stagesOf } from "./stages.ts";
 import { type Schedules, TimelineRun } from "./timeline-run.ts";
 
@@ -86,6 +86,15 @@ export function* timedImpact(
   const { atMs: durationMs } = run;
   const atEnd = { ...run.totals };
   let { requests } = atEnd;
+  // The last messages that failed return only after their redelivery delay.
+  const delays = new Map(
+    run.network.inboxes.map(({ queue, success, policy }) => [
+      queue.settings.key,
+      success < 0.99 && queue.length > 0 && !run.network.variant.compiled.state.down.has(queue.settings.node)
+        ? policy.redeliveryMs
+        : 0,
+    ]),
+  );
   const peaksAtEnd = new Map([...run.backlogs].map(([key, { peak }]) => [key, peak]));
   const brokerPeaksAtEnd = new Map(run.brokerPeaks);
   if (!run.isRecovered)
@@ -105,7 +114,7 @@ export function* timedImpact(
   if (waitsForPolicy && known === undefined) return yield* timedImpact(base, effects, load, run.schedules);
   // Totals would grow forever without a recovery, so they stop when the effects end.
   const { isRecovered } = run;
-  const { failed, lostMessages, extraCost } = isRecovered ? run.totals : atEnd;
+  const { failed, lostMessages, deadLetters, extraCost } = isRecovered ? run.totals : atEnd;
   const timeline = run.points.filter(({ atMs }) => isRecovered || atMs <= durationMs);
   const journeys = normal.compiled.model.journeyIds.map((id, index) => ({
     id,
@@ -117,16 +126,18 @@ export function* timedImpact(
     node,
     ...(broker !== undefined && { broker }),
     peak: Math.round(emptyAtMs === null ? (peaksAtEnd.get(key) ?? 0) : peak),
-    recoveryMs: emptyAtMs === null ? null : Math.max(0, emptyAtMs - durationMs),
+    recoveryMs: emptyAtMs === null ? null : Math.max(delays.get(key) ?? 0, emptyAtMs - durationMs),
   }));
   const impact: TimedImpact = {
     durationMs,
     requests: sumBy(journeys, ({ requests }) => requests),
     failedRequests: sumBy(journeys, ({ failedRequests }) => failedRequests),
     peakBacklog: Math.round(timeline.reduce((peak, { backlog }) => Math.max(peak, backlog), 0)),
-    recoveryMs: isRecovered ? run.atMs - durationMs : null,
+    recoveryMs: isRecovered ? Math.max(run.atMs - durationMs, ...delays.values()) : null,
     extraCost: Math.max(0, extraCost),
     lostMessages: Math.round(lostMessages),
+    deadLetters: Math.round(deadLetters),
+    mayCollapse: [...run.mayCollapse],
     journeys,
     backlogs: backlogs.sort((a, b) => b.peak - a.peak),
     scaled: [...run.scaled.values()],

@@ -2,6 +2,7 @@ import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
 import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Variant } from "../variant.ts";
+import { nodesNearCollapse } from "./collapse-risk.ts";
 import { FluidNetwork } from "./fluid-network.ts";
 import type { Growth } from "./fluid-queue.ts";
 import { RequestLog } from "./request-log.ts";
@@ -30,7 +31,7 @@ export type Schedules = ReadonlyMap<string, ScalingFleet["starting"]>;
 export class TimelineRun {
   atMs = 0;
   network: FluidNetwork;
-  readonly totals = { requests: [] as number[], failed: [] as number[], lostMessages: 0, extraCost: 0 };
+  readonly totals = { requests: [] as number[], failed: [] as number[], lostMessages: 0, deadLetters: 0, extraCost: 0 };
   readonly points: TimedImpact["timeline"][number][] = [{ atMs: 0, backlog: 0, failedPerSecond: 0 }];
   /** By queue key. */
   readonly backlogs = new Map<string, BacklogRecord>();
@@ -42,6 +43,7 @@ export class TimelineRun {
   /** When each fleet reached a new highest count. */
   readonly schedules = new Map<string, ScalingFleet["starting"][number][]>();
   readonly #known: Schedules | undefined;
+  readonly mayCollapse = new Set<string>();
   readonly log = new RequestLog();
   #lost: readonly LostInstances[] = [];
   readonly #normal: FluidNetwork;
@@ -188,6 +190,9 @@ export class TimelineRun {
     totals.lostMessages += sumBy(network.inboxes, (inbox) => this.#lostFrom(inbox, fromMs));
     const multiple = sumBy(network.offered, (rate) => rate) / (sumBy(this.#normal.offered, (rate) => rate) || 1);
     totals.lostMessages += seconds * excessOf(network.droppedRate(), multiple * this.#normal.droppedRate());
+    totals.deadLetters +=
+      seconds * excessOf(network.exhaustedRate(false), multiple * this.#normal.exhaustedRate(false));
+    for (const node of nodesNearCollapse(network)) this.mayCollapse.add(node);
     let backlog = 0;
     const byBroker = new Map<string, number>();
     for (const record of this.backlogs.values()) record.emptyAtMs ??= toMs;

@@ -69,7 +69,7 @@ function report(journeys: readonly SimulatedJourney[], nodes: readonly Simulated
     edges: [],
     events: 1,
     eventsPerSecond: null,
-    totals: runTotals([], 0),
+    totals: { ...runTotals([], 0), deadLetters: 0, lostMessages: 0 },
     secondsPerPoint: 1,
     series: [],
     happenings: [],

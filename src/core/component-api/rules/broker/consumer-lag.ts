@@ -26,7 +26,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
       // Skip an overloaded consumer, because its overload finding already reports the backlog.
       if (to.metrics.saturatedBy?.resource === "servers") return [];
       // If the consumer is blocked on a downstream component, that component's finding reports the impact.
-      const cause = design.nodes.find(({ id }) => id === waitsFor);
+      const cause = design.nodes.find(({ id }) => id === (waitsFor ?? backlog.limitedBy));
       return [
         {
           title: isBacklogGrowing
@@ -45,7 +45,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
             drainMs: outageMinute.drainMs,
           },
           impact: isBacklogGrowing
-            ? `The queue receives ${formatRateOf(arrivalsPerSecond, "messages")}, but consumers handle ${formatRateOf(capacityPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
+            ? `The queue receives ${formatRateOf(arrivalsPerSecond, "messages")}, but consumers handle ${formatRateOf(arrivalsPerSecond - growthPerSecond, "messages")}. The backlog grows by ${formatCount(Math.round(growthPerSecond * 3600))} messages per hour.${cause === undefined ? "" : ` The consumers are blocked on ${cause.name}.`}`
             : `A one-minute consumer outage leaves a backlog of ${formatCount(Math.round(outageMinute.backlog))} messages, which takes ${formatDurationMs(outageMinute.drainMs)} to drain.`,
           detection: `Oldest message age and queue depth in ${node.name} rising for five minutes.`,
           response:
@@ -56,7 +56,7 @@ export const consumerLagRule: FailureRule<BrokerRuleSettings> = {
             to.quotaRemedy?.prevention ??
             to.fixedInstances ??
             `Run ${formatCount(to.metrics.instancesRecommended ?? instancesNeeded)} instances of ${to.name} to handle the load with headroom.`,
-          ...addInstancesFix(to),
+          ...(backlog.limitedBy === undefined && addInstancesFix(to)),
         },
       ];
     });

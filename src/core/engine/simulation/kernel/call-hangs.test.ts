@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { TCP_CONNECT_TIMEOUT_MS } from "#src/core/engine/model/upstream.ts";
 import {
   delayOf,
+  deliveryOf,
   latenciesOf,
   type PartialPlan,
   recordAfter,
@@ -73,16 +74,9 @@ describe("a call across a network partition", () => {
   });
 
   it("doesn't count as a delivery attempt, so the message stays with the broker", () => {
-    const delivery = {
-      visibilityTimeoutMs: 20,
-      maxReceives: 1,
-      retentionMs: null,
-      maxMessages: null,
-      rebalancePauseMs: 0,
-    };
     const sent: PartialPlan = {
       ...calling([0], [cut(0, 500)]),
-      nodes: [{ delivery }, {}],
+      calls: [{ edge: 0, routine: 1, delivery: deliveryOf(1, 20) }],
       routines: [
         { node: 0, program: { op: "send", call: 0 } },
         { node: 1, program: delayOf(10) },

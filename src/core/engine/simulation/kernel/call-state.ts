@@ -27,6 +27,10 @@ export class CallState {
   readonly isVisit: boolean;
   /** The index of the call that sends failed messages to the dead-letter queue, or −1 if there is no such queue. */
   readonly deadLetterCall: i32;
+  /** The `DeliveryPolicy`, with Infinity for no limit. `redeliveryMs` is finite only if a broker keeps the message. */
+  readonly maxAttempts: number;
+  readonly visibilityTimeoutMs: number;
+  readonly redeliveryMs: number;
   /** For a delivery, the calls that write its consumer's batches. */
   readonly flushes: Int32s;
   /** For such a flush, the fraction of the messages that it covers, and the mean messages per call. Otherwise, 0. */
@@ -53,6 +57,9 @@ export class CallState {
     this.node = nodes[plan.int32()]!;
     this.isVisit = plan.flag();
     this.deadLetterCall = plan.int32();
+    this.maxAttempts = plan.double();
+    this.visibilityTimeoutMs = plan.double();
+    this.redeliveryMs = plan.double();
     this.flushes = plan.int32Array();
     this.flushedFraction = plan.double();
     this.flushSize = plan.double();

@@ -2,6 +2,7 @@ import { BreakerState } from "./breaker.ts";
 import { HungCalls } from "./hung-calls.ts";
 import { EdgeMeter } from "./meters.ts";
 import type { NodeState } from "./node-state.ts";
+import type { PendingRecord } from "./pending-records.ts";
 import type { PlanReader } from "./plan-reader.ts";
 import type { RandomStream } from "./random-stream.ts";
 import { RetryBudget } from "./retry-budget.ts";
@@ -32,6 +33,12 @@ export class EdgeState {
   readonly hungCalls: HungCalls = new HungCalls();
   /** The number of replicated writes in flight to the target replica. */
   pendingApplies: number = 0;
+  /** While a consumer backs off, one failed message is retried as a probe, and the others wait in a FIFO list. */
+  probe: PendingRecord | null = null;
+  firstDeferred: PendingRecord | null = null;
+  lastDeferred: PendingRecord | null = null;
+  /** The deferred messages that may be delivered now. Negative after failures. */
+  redeliveryCredit: number = 0;
 
   constructor(plan: PlanReader, index: i32, nodes: List<NodeState>) {
     this.index = index;

@@ -10,6 +10,7 @@ export function recordQueueRejection(call: CallState): void {
   const edge = call.edge;
   edge.meter.calls++;
   edge.meter.attempts++;
+  if (edge.source.dropsWhenFull) edge.meter.droppedMessages++;
   edge.target.meter.arrivals++;
   edge.target.meter.failed++;
   edge.target.meter.failedByCause[cause.queueFull - 1]! += 1;

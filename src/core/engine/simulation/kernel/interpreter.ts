@@ -139,7 +139,7 @@ function recordReturned(machine: Machine, frame: Frame): void {
   const record = frame.record!;
   if (record.kind === pendingKind.resilientCall) onAttemptEnded(machine, record, frame.cause);
   else if (record.kind === pendingKind.join) onBranchEnded(machine, record, frame);
-  else onDeliveryEnded(machine, record, frame.cause === 0);
+  else onDeliveryEnded(machine, record, frame.cause);
 }
 
 /** Resumes a caller after its callee or nested block of steps has finished. */
@@ -160,6 +160,7 @@ function callerReturned(machine: Machine, caller: Frame, frame: Frame): Frame | 
 /** Finishes a fire-and-forget send. */
 function sentEnded(machine: Machine, frame: Frame): void {
   const hasFailed = frame.cause !== 0;
+  if (hasFailed && frame.call !== null) frame.call!.edge.meter.droppedMessages++;
   if (frame.call !== null && frame.call!.flushSize > 0) onFlushEnded(frame.call!, hasFailed);
   // `visitEnded` already removed a successful write from `pendingApplies`, so handle only failures here.
   if ((frame.flags & frameFlag.apply) !== 0 && hasFailed && !saveMissedApply(machine, frame))

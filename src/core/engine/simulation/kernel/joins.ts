@@ -2,7 +2,9 @@ import type { Branches } from "./bytecode.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import * as frameState from "./frame-states.ts";
+import { hashedUniform } from "./hashes.ts";
 import type { Machine } from "./machine.ts";
+import { messageRecordOf } from "./messages.ts";
 import * as pendingKind from "./pending-kinds.ts";
 import type { PendingRecord } from "./pending-records.ts";
 import { wholeOf } from "./typed-arrays.ts";
@@ -39,11 +41,20 @@ export function startBranches(machine: Machine, frame: Frame, branches: Branches
   return true;
 }
 
-/** Randomly rounds `mean` up or down, preserving the average. For example, 2.3 gives 3 with probability 0.3. */
+/**
+ * Randomly rounds `mean` up or down, preserving the average. For example, 2.3 gives 3 with probability 0.3. Every delivery
+ * of one message gets the same result, so that a redelivery makes the call that failed.
+ */
 export function sampleRepeatCount(frame: Frame, mean: number): i32 {
   const whole = Math.floor(mean);
   const fraction = mean - whole;
-  return wholeOf(whole) + (fraction > 0 && frame.node!.decisionStream.uniform() < fraction ? 1 : 0);
+  if (fraction === 0) return wholeOf(whole);
+  const message = (frame.flags & frameFlag.message) !== 0 ? messageRecordOf(frame) : null;
+  const uniform =
+    message === null
+      ? frame.node!.decisionStream.uniform()
+      : hashedUniform(message.started + message.index, frame.instruction);
+  return wholeOf(whole) + (uniform < fraction ? 1 : 0);
 }
 
 /**

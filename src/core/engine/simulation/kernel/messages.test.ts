@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   delayOf,
+  deliveryOf,
   type PartialPlan,
   recordAfter,
   replicationOf,
@@ -9,12 +10,10 @@ import {
   sequenceOf,
   workOf,
 } from "#tests/support/engine/simulation-plans.ts";
-import type { Program, Station } from "../../model/analysis-model.ts";
+import type { DeliveryPolicy, Program, Station } from "../../model/analysis-model.ts";
 import type { DeliveryBehavior, TimedEffect } from "../plan.ts";
 
 const defaultDelivery: DeliveryBehavior = {
-  visibilityTimeoutMs: null,
-  maxReceives: null,
   retentionMs: null,
   maxMessages: null,
   rebalancePauseMs: 0,
@@ -22,7 +21,7 @@ const defaultDelivery: DeliveryBehavior = {
 
 /** Builds a plan in which a broker (2 ms) forwards each request to every consumer. Each consumer is a separate node. */
 function broker(
-  delivery: Partial<DeliveryBehavior>,
+  { visibilityTimeoutMs = null, maxAttempts = null, ...delivery }: Partial<DeliveryBehavior & DeliveryPolicy>,
   consumers: readonly { readonly program: Program; readonly station?: Partial<Station> }[],
   times: readonly number[],
   timeline: readonly TimedEffect[] = [],
@@ -36,7 +35,11 @@ function broker(
       { node: 0, program: sequenceOf(delayOf(2), ...sends) },
       ...consumers.map(({ program }, index) => ({ node: index + 1, program })),
     ],
-    calls: consumers.map((_, index) => ({ edge: index, routine: index + 1 })),
+    calls: consumers.map((_, index) => ({
+      edge: index,
+      routine: index + 1,
+      delivery: deliveryOf(maxAttempts, visibilityTimeoutMs),
+    })),
     journeys: [requestsAt(...times)],
     timeline,
   };
@@ -80,7 +83,7 @@ describe("messages", () => {
   });
 
   it("are retried after the visibility timeout if they fail, and dead-lettered after the max receives", () => {
-    const plan = broker({ visibilityTimeoutMs: 20, maxReceives: 3 }, [{ program: sequenceOf(work(1), reject) }], [0]);
+    const plan = broker({ visibilityTimeoutMs: 20, maxAttempts: 3 }, [{ program: sequenceOf(work(1), reject) }], [0]);
     const run = replicationOf(plan);
     run.advance(61.9);
     expect(run.record().nodes[1]).toMatchObject({ arrivals: 3, redelivered: 2, deadLettered: 0 });

@@ -1,5 +1,7 @@
 import type { CallState } from "./call-state.ts";
+import type { EdgeState } from "./edge-state.ts";
 import * as eventCode from "./event-codes.ts";
+import * as cause from "./failure-causes.ts";
 import type { Frame } from "./frame.ts";
 import * as frameFlag from "./frame-flags.ts";
 import { resumeBlockedSender } from "./full-queues.ts";
@@ -9,13 +11,17 @@ import * as pendingKind from "./pending-kinds.ts";
 import type { PendingRecord } from "./pending-records.ts";
 import * as spanType from "./span-types.ts";
 
-/** The redelivery delay for a failed message if its broker has no visibility timeout. */
-const DEFAULT_REDELIVERY_MS: number = 1000;
+/**
+ * A success allows two deferred messages, and a failure takes back 20, as in gRPC retry throttling. So a consumer works on
+ * its backlog only while nearly all deliveries succeed.
+ */
+const CREDIT_PER_SUCCESS: number = 2;
+const DEBT_PER_FAILURE: number = 20;
 
 /** Sends over an async edge. A broker retains the message until it is processed, and other senders fire and forget. */
 export function send(machine: Machine, frame: Frame, call: CallState): void {
   const edge = call.edge;
-  const isRetained = edge.source.isBroker;
+  const isRetained = call.redeliveryMs < Number.POSITIVE_INFINITY;
   // Brokers redeliver and replicas catch up, so timeouts, retries, and breakers apply only to fire-and-forget sends.
   const usesResiliencePolicy = !isRetained && !edge.isReplication && call.hasResiliencePolicy;
   if (!usesResiliencePolicy) {
@@ -131,6 +137,7 @@ export function replayMissedApplies(machine: Machine, replica: NodeState): void 
 function deliver(machine: Machine, record: PendingRecord): void {
   record.attempts++;
   record.outstanding++;
+  record.backsOff = false;
   const frame = machine.spawnRoot(record.call!.attemptEntry, record.journey, frameFlag.message);
   frame.record = record;
   frame.callerGeneration = record.epoch;
@@ -158,52 +165,75 @@ export function messageRecordOf(frame: Frame): PendingRecord | null {
 /** Starts the visibility timeout when a consumer receives a message. */
 export function onMessageReceived(machine: Machine, frame: Frame): void {
   const record = messageRecordOf(frame);
-  if (record === null) return;
-  const timeoutMs = record.call!.edge.source.visibilityTimeoutMs;
-  if (timeoutMs === Number.POSITIVE_INFINITY) return;
+  if (record === null || record.call!.visibilityTimeoutMs === Number.POSITIVE_INFINITY) return;
   cancelTimer(machine, record);
-  scheduleVisible(machine, record, timeoutMs);
+  scheduleVisible(machine, record, record.call!.visibilityTimeoutMs);
 }
 
 function scheduleVisible(machine: Machine, record: PendingRecord, afterMs: number): void {
   record.timer = machine.queue.schedule(machine.nowMs + afterMs, eventCode.visible, record.index, record.epoch);
 }
 
-/** Handles the end of one delivery of a message. */
-export function onDeliveryEnded(machine: Machine, record: PendingRecord, succeeded: boolean): void {
-  const edge = record.call!.edge;
+/** Handles the end of one delivery of a message. `failure` is its cause, or 0. */
+export function onDeliveryEnded(machine: Machine, record: PendingRecord, failure: i32): void {
+  const call = record.call!;
+  const edge = call.edge;
   record.outstanding--;
-  if (succeeded && addToBatches(machine, record.call!)) {
+  if (failure === 0 && addToBatches(machine, call)) {
     edge.target.meter.recordMessageAge(machine.nowMs - record.started);
+    edge.redeliveryCredit = edge.probe === record ? 0 : Math.min(0, edge.redeliveryCredit) + CREDIT_PER_SUCCESS;
     endMessage(machine, record, false);
+    resumeDeferred(machine, edge);
     return;
   }
   if (record.outstanding > 0) return;
   if (isExpired(machine, record)) {
     edge.target.meter.expiredMessages++;
+    edge.meter.droppedMessages++;
     endMessage(machine, record, true);
+    resumeDeferred(machine, edge);
     return;
   }
-  if (record.attempts < edge.source.maxReceives) edge.target.failedMessages++;
-  const timeoutMs = edge.source.visibilityTimeoutMs;
-  const hasTimeout = timeoutMs < Number.POSITIVE_INFINITY;
-  // The visibility timeout is already running, and it redelivers the message when it ends.
-  if (record.timer >= 0 && hasTimeout) return;
-  scheduleVisible(machine, record, hasTimeout ? timeoutMs : DEFAULT_REDELIVERY_MS);
+  const isRandom = failure === 0 || failure === cause.error || failure === cause.timeout;
+  record.backsOff = !isRandom && call.maxAttempts === Number.POSITIVE_INFINITY;
+  if (record.backsOff) edge.redeliveryCredit -= DEBT_PER_FAILURE;
+  if (record.attempts < call.maxAttempts) edge.target.failedMessages++;
+  // If the visibility timeout is running, it redelivers the message when it ends.
+  if (record.timer < 0) scheduleVisible(machine, record, record.attempts < call.maxAttempts ? call.redeliveryMs : 0);
 }
 
-/** Redelivers a message that has become visible again, or dead-letters it after the maximum number of receives. */
+/** Redelivers or defers a message that has become visible again, or dead-letters it after its last attempt. */
 export function onMessageVisible(machine: Machine, record: PendingRecord): void {
   record.timer = -1;
   const edge = record.call!.edge;
-  if (record.attempts >= edge.source.maxReceives) {
+  if (record.attempts >= record.call!.maxAttempts) {
     edge.target.meter.deadLettered++;
+    edge.meter.exhaustedMessages++;
     sendDeadLetter(machine, record);
     endMessage(machine, record, true);
-    return;
+  } else if (record.backsOff && edge.probe !== record) {
+    record.nextDeferred = null;
+    if (edge.firstDeferred === null) edge.firstDeferred = record;
+    else edge.lastDeferred!.nextDeferred = record;
+    edge.lastDeferred = record;
+    resumeDeferred(machine, edge);
+  } else redeliver(machine, record);
+}
+
+function resumeDeferred(machine: Machine, edge: EdgeState): void {
+  while (edge.firstDeferred !== null && (edge.probe === null || edge.redeliveryCredit > 0)) {
+    const record = edge.firstDeferred!;
+    edge.firstDeferred = record.nextDeferred;
+    if (edge.probe === null) edge.probe = record;
+    else edge.redeliveryCredit--;
+    redeliver(machine, record);
   }
-  if (record.outstanding === 0) edge.target.failedMessages--;
-  edge.target.meter.redelivered++;
+}
+
+function redeliver(machine: Machine, record: PendingRecord): void {
+  const consumer = record.call!.edge.target;
+  if (record.outstanding === 0) consumer.failedMessages--;
+  consumer.meter.redelivered++;
   deliver(machine, record);
 }
 
@@ -221,7 +251,9 @@ function sendDeadLetter(machine: Machine, record: PendingRecord): void {
 
 function endMessage(machine: Machine, record: PendingRecord, failed: boolean): void {
   cancelTimer(machine, record);
-  const queue = record.call!.edge.source;
+  const edge = record.call!.edge;
+  if (edge.probe === record) edge.probe = null;
+  const queue = edge.source;
   queue.messages--;
   resumeBlockedSender(machine, queue);
   machine.traces.close(record.trace, record.span, machine.nowMs, failed);

@@ -88,6 +88,8 @@ export class EdgeMeter {
   hedges: number = 0;
   rejectedByBreaker: number = 0;
   retriesOverBudget: number = 0;
+  exhaustedMessages: number = 0;
+  droppedMessages: number = 0;
 
   restart(): void {
     this.calls = 0;
@@ -97,5 +99,7 @@ export class EdgeMeter {
     this.hedges = 0;
     this.rejectedByBreaker = 0;
     this.retriesOverBudget = 0;
+    this.exhaustedMessages = 0;
+    this.droppedMessages = 0;
   }
 }

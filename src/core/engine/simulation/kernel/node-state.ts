@@ -25,11 +25,7 @@ export class NodeState {
   readonly failoverMs: number;
   /** The time from a scale-up decision until the new instance serves requests. */
   readonly startUpMs: number;
-  /** True for a message broker, which retains each message until a consumer has processed it. */
-  readonly isBroker: boolean;
   /** Broker limits. Each is Infinity if it isn't set. */
-  readonly visibilityTimeoutMs: number;
-  readonly maxReceives: number;
   readonly retentionMs: number;
   readonly maxMessages: number;
   /** The queue capacity if an overflow policy is set. On overflow, senders block, drop the message, or fail. */
@@ -92,9 +88,6 @@ export class NodeState {
     this.writeQuorum = plan.int32();
     this.failoverMs = plan.double();
     this.startUpMs = plan.double();
-    this.isBroker = plan.flag();
-    this.visibilityTimeoutMs = plan.double();
-    this.maxReceives = plan.double();
     this.retentionMs = plan.double();
     this.maxMessages = plan.double();
     this.queueCapacity = plan.double();

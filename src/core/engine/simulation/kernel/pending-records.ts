@@ -48,6 +48,9 @@ export class PendingRecord {
   /** For parallel calls, the longest time that any branch spent at the calling node itself. */
   ownMs: number = 0;
   key: number = 0;
+  /** True if the message's last failure makes its consumer back off. */
+  backsOff: boolean = false;
+  nextDeferred: PendingRecord | null = null;
   /** Allocated when a proxy first uses this record. */
   proxy: ProxyRequest | null = null;
   nextFree: PendingRecord | null = null;

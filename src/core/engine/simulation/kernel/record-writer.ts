@@ -118,6 +118,8 @@ function writeEdge(machine: Machine, edge: EdgeState, tape: Tape): void {
   tape.put(meter.hedges);
   tape.put(meter.rejectedByBreaker);
   tape.put(meter.retriesOverBudget);
+  tape.put(meter.exhaustedMessages);
+  tape.put(meter.droppedMessages);
   tape.put(edge.breakerCount);
   for (let index = 0; index < edge.breakerCount; index++) {
     const breaker = edge.breakers[index]!;

@@ -52,6 +52,7 @@ export class StationState extends DispatchView {
   readonly isLifo: boolean;
   /** A request that has queued longer than this is shed when it is dequeued. Infinity disables shedding. */
   readonly shedAfterMs: number;
+  readonly deadlineMs: number;
   /** The number of priority classes (0 if there are no priorities), and the class of each journey. */
   readonly ranks: i32;
   readonly rankOfJourney: Int32s;
@@ -150,6 +151,7 @@ export class StationState extends DispatchView {
     this.batchFixedMs = plan.double();
     this.isLifo = plan.flag();
     this.shedAfterMs = plan.double();
+    this.deadlineMs = plan.double();
     const ranks = plan.int32();
     this.ranks = ranks;
     this.rankOfJourney = plan.int32Array();

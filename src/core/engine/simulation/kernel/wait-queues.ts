@@ -120,9 +120,10 @@ function failQueuedFrames(machine: Machine, token: CancelToken): void {
 export function takeNext(machine: Machine, station: StationState, queue: WaitQueue): Frame | null {
   const frame = station.isLifo ? queue.tail! : queue.head!;
   leaveLine(machine, station, frame);
-  if (machine.nowMs - frame.since > station.shedAfterMs) {
+  const waitedMs = machine.nowMs - frame.since;
+  if (waitedMs > station.shedAfterMs || (waitedMs > station.deadlineMs && !isMessage(frame))) {
     closeSpan(machine, frame, true);
-    machine.reject(frame, cause.shed);
+    machine.reject(frame, waitedMs > station.shedAfterMs ? cause.shed : cause.timeout);
     return null;
   }
   if (isMessage(frame) && !isRetained(machine, frame)) {
