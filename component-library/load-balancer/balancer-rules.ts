@@ -5,7 +5,6 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule } from "#src/core/component-api/rules/failure-rule.ts";
 import { setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { copiesOf } from "#src/core/component-api/rules/proxy/targets.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
@@ -18,19 +17,18 @@ export const singleBalancerRule: FailureRule<LoadBalancerSettings> = {
   source: "Beyer et al. 2016, Site Reliability Engineering, ch. 19: load balancing at the frontend.",
   supersedes: ["structure.single-point-of-failure"],
   check({ node, design }) {
-    const { name, metrics, visits } = node;
-    const hasAlternative = node.callers.some(
-      (call) => copiesOf(call).length > 1 || call.from.callees.some(({ condition }) => condition === "fallback"),
-    );
+    const { name, metrics, outageErrorRates } = node;
     // A managed load balancer isn't a single point of failure, because the provider runs it on many machines.
-    const isManaged = metrics.availabilityFrom === "service-level";
-    if (isManaged || metrics.units > 1 || hasAlternative || metrics.availability === 1) return null;
+    if (metrics.availabilityFrom === "service-level" || metrics.units > 1 || outageErrorRates.size === 0) return null;
     const totalRate = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
-    const lost = sumBy(visits, ({ journey, share }) => journey.offeredPerSecond * share);
+    const lost = sumBy(
+      design.journeys,
+      ({ id, offeredPerSecond }) => offeredPerSecond * (outageErrorRates.get(id) ?? 0),
+    );
     const minutesPerYear = (1 - metrics.availability) * minutesPerAverageYear;
     return {
       title: `${name} has no failover instance`,
-      budgetImpact: { lost: 1, minutesPerYear: expectedDowntimeMinutes(metrics) },
+      budgetImpact: { journeys: outageErrorRates, lost: 1, minutesPerYear: expectedDowntimeMinutes(metrics) },
       evidence: {
         shareOfTrafficLost: lost / totalRate,
         requestsLostPerSecond: lost,

@@ -11,10 +11,8 @@ import {
   formatMultiple,
   formatNumber,
   formatPercent,
-  formatRateOf,
   formatUtilization,
 } from "#src/core/util/format.ts";
-import { formatLimit } from "#src/core/util/format-limit.ts";
 import { formatLatencyChange } from "#src/core/util/precision.ts";
 import { effectivePolicy } from "./behavior.ts";
 import type { LoadBalancerSettings } from "./settings.ts";
@@ -50,7 +48,7 @@ export const shallowHealthCheckRule: FailureRule<LoadBalancerSettings> = {
         ejectionMs: detectionMs,
         requestsLostWithRequestChecks: (perInstance * detectionMs) / 1000,
       },
-      impact: `If one of the ${instances} instances hangs, its ${formatRateOf(perInstance)} fail until an operator notices. An application-level health check would remove it after ${formatDurationMs(detectionMs)} and ${formatNumber(Math.round((perInstance * detectionMs) / 1000))} failed requests.`,
+      impact: `If one of the ${instances} instances hangs, its requests fail until an operator notices. An application-level health check would remove it after ${formatDurationMs(detectionMs)}.`,
       detection: `One target's error rate exceeds ${formatPercent(0.05)} while the others have no errors.`,
       response: "Remove the target manually and restart it.",
       prevention: "Use an application-level health check with a short timeout.",
@@ -97,7 +95,7 @@ export const unevenLoadRule: FailureRule<LoadBalancerSettings> = {
         meanUtilization: mean,
         policy: effectivePolicy(settings),
       },
-      impact: `With ${effectivePolicy(settings)} routing, the busiest instance is at ${formatUtilization(busiest.hottest)} utilization and the mean is ${formatPercent(mean)}. That instance saturates at ${formatLimit(1 / busiest.hottest)} the current load, while others have headroom.`,
+      impact: `With ${effectivePolicy(settings)} routing, the busiest instance is at ${formatUtilization(busiest.hottest)} utilization and the mean is ${formatPercent(mean)}. That instance saturates first, while others have headroom.`,
       detection: `One target's load exceeds ${formatMultiple(unevenFactor)} the mean.`,
       response: "Lower the weight of the busiest target.",
       prevention:

@@ -76,7 +76,7 @@ export const shardImbalance: FailureRule<SearchIndexSettings> = {
       title: `${node.name} has a hot node`,
       budgetImpact: { lost: busiestOverMean / instances, minutesPerYear: minutesAboveLoad(1 / busiest) },
       evidence: { busiestOverMean, busiestUtilization: busiest, meanUtilization: demandUtilization, instances },
-      impact: `The busiest of ${formatCount(instances)} nodes gets ${formatMultiple(busiestOverMean)} the mean load. Its utilization is ${formatUtilization(busiest)}, compared with a mean of ${formatUtilization(demandUtilization)}. It saturates at ${formatMultiple(1 / busiest)} the current load and slows every query that uses it.`,
+      impact: `The busiest of ${formatCount(instances)} nodes gets ${formatMultiple(busiestOverMean)} the mean load. Its utilization is ${formatUtilization(busiest)}, compared with a mean of ${formatUtilization(demandUtilization)}. It saturates first, and slows every query that uses it.`,
       detection: `One node exceeds ${formatMultiple(imbalanceThreshold)} the mean load.`,
       response: "Move the hottest shard to the node with the most headroom.",
       prevention: "Use more and smaller shards, replicate hot shards, and don't route by a low-cardinality field.",

@@ -1,13 +1,6 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { missingSettingsRuleId } from "#src/core/risks/evaluation/missing-settings-risk.ts";
-import {
-  countSection,
-  describeSinglePointCount,
-  listedRisks,
-  type RiskEntry,
-  riskSections,
-  riskSectionTitles,
-} from "#src/core/risks/listed-risks.ts";
+import { listedRisks, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
 import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 
@@ -15,19 +8,14 @@ import { maxListedFindings } from "#src/core/risks/rank-findings.ts";
 export function formatFindingLines(findings: readonly Risk[], showAll: boolean): readonly string[] {
   const risks = listedRisks(findings);
   const listed = new Set(showAll ? risks : risks.slice(0, maxListedFindings));
-  const sections = riskSections(risks);
   const hiddenCount = risks.length - listed.size;
   const hints = openHints(findings);
   return [
     "",
     risks.length === 0 ? "No open risks." : `${formatRiskCount(risks.length)}.`,
-    ...(["overloads", "singlePoints", "others"] as const).flatMap((section) => {
-      const lines = sections[section].filter((risk) => listed.has(risk)).flatMap((risk) => formatEntry(risk, showAll));
-      const note = section === "singlePoints" ? describeSinglePointCount(risks) : null;
-      if (note !== null && (showAll || lines.length > 0)) lines.push(note);
-      return lines.length === 0
-        ? []
-        : ["", `${riskSectionTitles[section]} (${countSection(risks, section)})`, ...lines];
+    ...riskSections(risks).flatMap(({ title, entries, note }) => {
+      const lines = entries.filter((risk) => listed.has(risk)).flatMap((risk) => formatEntry(risk, showAll));
+      return lines.length === 0 ? [] : ["", `${title} (${entries.length})`, ...lines, ...(note === null ? [] : [note])];
     }),
     ...(hiddenCount === 0 ? [] : [`Use --all to list ${hiddenCount} more ${hiddenCount === 1 ? "risk" : "risks"}.`]),
     ...(hints.length === 0 ? [] : ["", ...hints.map((hint) => `Hint: ${formatHint(hint, showAll)}`)]),

@@ -81,25 +81,28 @@ function formatSummary(design: Design, result: WhatIf): string {
     const busiest = saturated[0] ?? fullestNext;
     return [
       formatOutageName(design, loss),
-      verdict === "lost" ? "DOWN" : formatOutageVerdict(result, verdict),
+      verdict === "lost" ? "DOWN" : formatOutageVerdict(result, consequence),
       formatOutageErrors(consequence).join(" "),
       busiest === null ? "" : `${nodeName(design, busiest.node)} ${formatUtilization(busiest.utilization)}`,
       formatSlowestP99(design, consequence).toReversed().join(": "),
     ];
   });
-  const singlePoints = nodeNames(design, result.singlePoints);
+  const { singlePoints, managedServices } = result;
+  const listLine = (title: string, ids: readonly string[]) =>
+    ids.length === 0 ? [] : [`${title}: ${nodeNames(design, ids).join(", ")}`];
   const harmful = smallestOutages.filter(
     ({ verdict, loss }) => verdict !== "fine" || (loss.withoutZones ?? []).length > 0,
   );
   return [
     `${design.name} at ${formatMultiple(result.load)} peak load`,
     `${formatWhatIfHeadline(result)}.`,
-    ...(singlePoints.length === 0 ? [] : [`Single points of failure: ${singlePoints.join(", ")}`]),
+    ...listLine(
+      "Single points of failure",
+      singlePoints.filter((id) => !managedServices.includes(id)),
+    ),
+    ...listLine("Managed services and vendors", managedServices),
     "",
     ...formatTextTable(["Outage", "", "errors", "busiest component", "p99 change"], rows),
-    ...(smallestOutages.some(({ verdict, transition }) => verdict === "fine" && transition)
-      ? ["The errors of a tolerated outage stop when health checks remove the failed instances."]
-      : []),
     ...harmful.flatMap((consequence) => [
       "",
       `If ${formatOutageName(design, consequence.loss)} fails:`,

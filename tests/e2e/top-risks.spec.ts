@@ -33,7 +33,7 @@ test("the Risks tab lists the problems that Hachyderm's operators reported, and 
   await expect(analysisTab(page, "Risks")).toHaveText(/17$/);
   await expect(paneSection(page, "Single points of failure").getByRole("listitem")).toHaveCount(6);
   const others = paneSection(page, "Other risks").getByRole("listitem");
-  await expect(others).toHaveCount(11);
+  await expect(others).toHaveCount(10);
   await expect(others.first()).toContainText("A slowdown in Postgres on Alice takes down Puma");
   await page.getByLabel("Filter risks").fill("client pools");
   await expect(others).toHaveText([/Client pools exceed the connection limit of Postgres on Alice/]);
@@ -108,8 +108,8 @@ test("one entry lists the managed services, and each is accepted separately", as
   await page.getByRole("textbox", { name: /^Type components/ }).fill("users 100/s -> alb -> api -> dynamodb, s3");
   await page.keyboard.press("Enter");
   await openTab(page, "Risks");
-  await expect(paneSection(page, "Single points of failure")).toContainText(/Only 3.managed services/);
-  const others = paneSection(page, "Other risks");
+  await expect(paneSection(page, "Single points of failure")).toContainText("None.");
+  const others = paneSection(page, "Managed services and vendors");
   await others.getByRole("button", { name: /SLAs of 3 managed services/ }).click();
   await expectAccessible(page, "an expanded entry with several risks");
   await others.getByRole("button", { name: "Accept risk" }).click();

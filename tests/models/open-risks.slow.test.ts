@@ -16,7 +16,7 @@ import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { predictedImpactChain } from "#src/core/risks/impact-chain.ts";
 import { listedRisks, membersOf, riskSections } from "#src/core/risks/listed-risks.ts";
 import { listMetricChanges, riskCountChange } from "#src/core/risks/metric-changes.ts";
-import { openHints, openRisks, openRisksOf } from "#src/core/risks/open-risks.ts";
+import { isOverload, openHints, openRisks, openRisksOf } from "#src/core/risks/open-risks.ts";
 import { failureAfterFix, failureOf, outageOf } from "#src/core/risks/risk-failure.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
@@ -35,11 +35,17 @@ function unwrap<Value>(result: Result<Value, unknown> | null): Value {
   return result.value;
 }
 
+function sectionsOf(risks: readonly Risk[]) {
+  const entriesIn = (id: string) =>
+    riskSections(risks).flatMap((section) => (section.id === id ? section.entries : []));
+  return { overloads: entriesIn("overloaded"), singlePoints: entriesIn("spofs"), others: entriesIn("other-risks") };
+}
+
 function analyze(design: Design) {
   const analysis = unwrap(prepareAnalysis(design, catalog));
   const report = fullReportAt(analysis, catalog, 1);
   const risks = openRisks(report.risks);
-  return { design, analysis, report, risks, ...riskSections(risks) };
+  return { design, analysis, report, risks, ...sectionsOf(risks) };
 }
 
 const sketch = (text: string) => analyze(unwrap(openText("sketch.line.txt", text)));
@@ -56,10 +62,10 @@ function withFix(before: ReturnType<typeof analyze>, risk: Risk | undefined) {
 
 function expectAgreement({ design, analysis, report, risks: open }: ReturnType<typeof analyze>) {
   const risks = listedRisks(report.risks);
-  const { overloads, singlePoints, others } = riskSections(risks);
   expect(titles(risks.flatMap(membersOf)).toSorted()).toEqual(titles(open).toSorted());
-  expect(risks).toEqual(risks.toSorted(bySeverity));
-  expect(overloads.length + singlePoints.length + others.length).toBe(risks.length);
+  const rest = risks.filter((risk) => !isOverload(risk)).toSorted(bySeverity);
+  expect(risks).toEqual([...risks.filter(isOverload), ...rest]);
+  expect(riskSections(risks).flatMap(({ entries }) => entries)).toHaveLength(risks.length);
   const onCards = [...design.nodes.keys()].flatMap((id) => openRisksOf(report.risks, id));
   expect(onCards.length).toBe(open.filter(({ nodes }) => nodes.length > 0).length);
   for (const risk of open) expect(summarizeRisk(risk)).toMatch(/^(?!.*(–|NaN|undefined)).{10,}$/);
@@ -75,7 +81,8 @@ function expectAgreement({ design, analysis, report, risks: open }: ReturnType<t
 
   const outages = whatIf(analysis, catalog, { load: 1, report, among: ({ isLeast }) => isLeast });
   const failing = outages.consequences.filter(failsRequests);
-  const all = report.risks.filter((risk) => outageOf(risk) !== undefined);
+  expect(outages.singlePoints.toSorted()).toEqual(report.outages.singlePoints.toSorted());
+  const all = report.risks.filter((risk) => outageOf(risk)?.journeys.length);
   expect(all.map(({ at }) => at[0]).sort()).toEqual(failing.map(({ loss }) => loss.target).sort());
   for (const { title } of all) expect(title).toMatch(/ outage (overloads|takes down|fails all|fails [\d.]+% of) /);
 
@@ -111,7 +118,7 @@ describe("fixes in the JSON", () => {
     const state = stateOf(sketch("users 100/s -> nginx x1 -> api x1"));
     const size = state.design.nodes.size + state.design.edges.size;
     const { risks } = withOfferedFixes(state.report, offeredFixes(state, state.report, 2 * size));
-    expect(riskSections(openRisks(risks)).singlePoints).toMatchObject([
+    expect(sectionsOf(openRisks(risks)).singlePoints).toMatchObject([
       { fix: { title: expect.any(String) } },
       { fix: null, hasUncheckedFix: true },
     ]);
@@ -135,15 +142,16 @@ describe("every view has the same risks, and the single points of failure match 
   ])("in the sketch %s", (text) => expectAgreement(sketch(text)));
 });
 
-it("lists each required single instance as at least a medium risk, but not a bypassed cache or a consumer", () => {
+it("lists each required single instance as at least a medium risk, but not a bypassed cache", () => {
   const { singlePoints, report } = sketch(singleInstances);
   expect(titles(singlePoints).toSorted()).toEqual([
     "API outage fails all requests",
     "NGINX outage fails all requests",
     "PostgreSQL outage takes down Users: writes, and fails 28% of requests",
     "RabbitMQ outage takes down Users: writes",
+    "Worker outage stops all processing",
   ]);
-  expect(singlePoints.map(({ severity }) => severity)).not.toContain("low");
+  expect(singlePoints.filter(({ severity }) => severity === "low")).toMatchObject([{ at: ["worker"] }]);
   expect(toleratedCacheOutages(report, report.risks)).toEqual(["redis"]);
 });
 

@@ -57,13 +57,14 @@ function simulateOutage(design: Design, load: number, effects: readonly Scenario
 function analyze(design: Design) {
   const analysis = unwrap(prepareAnalysis(design, catalog));
   const report = fullReportAt(analysis, catalog, 1, { pathsOf: [], mayBePending: true });
-  const singlePoints = openRisks(report.risks).filter(isSinglePoint);
+  const dependencies = openRisks(report.risks).filter(({ singlePointOfFailure }) => singlePointOfFailure);
+  const singlePoints = dependencies.filter(isSinglePoint);
   const listedErrorRate = (target: string, journey: string): number => {
-    const outage = singlePoints.find(({ at }) => at[0] === target)?.singlePointOfFailure;
+    const outage = dependencies.find(({ at }) => at[0] === target)?.singlePointOfFailure;
     return outage?.journeys.find(({ id }) => id === journey)?.errorRate ?? 0;
   };
   const lowLoad = lowLoadFraction * (analysis.breaksFirst[0]?.load ?? 1);
-  return { analysis, report, singlePoints, listedErrorRate, lowLoad };
+  return { analysis, report, dependencies, singlePoints, listedErrorRate, lowLoad };
 }
 
 const sharedShards = {
@@ -71,17 +72,24 @@ const sharedShards = {
   open: once(() => sketchFrom("users 100/s -> api -> postgres (4 shards); api -> tax service -> postgres")),
 };
 
-const cases = [sharedShards, ...realisticDesigns, ...generatedDesigns(bySize({ small: 4, full: 60 }))];
+const unequalQuorums = {
+  id: "a data store with different read and write quorums",
+  open: once(() => sketchFrom("users reads 90/s writes 10/s -> api -> cassandra x3 (write quorum: 3, read quorum: 1)")),
+};
+
+const cases = [sharedShards, unequalQuorums, ...realisticDesigns, ...generatedDesigns(bySize({ small: 4, full: 60 }))];
 
 describe.each(cases)("single points of failure in $id", ({ open }) => {
   const analyzed = once(() => analyze(open()));
 
   it("are the same in the risks, the outage report, the CLI, and the report's appendix", () => {
-    const { report, singlePoints } = analyzed();
-    expect(singlePoints.map(({ at }) => at[0]).sort()).toEqual(report.outages.singlePoints.toSorted());
+    const { report, dependencies, singlePoints } = analyzed();
+    expect(dependencies.map(({ at }) => at[0]).sort()).toEqual(report.outages.singlePoints.toSorted());
     for (const view of [formatFindingLines(report.risks, true), findingAppendix({ report })]) {
       const text = JSON.stringify(view);
-      expect(Number(/Single points of failure \((\d+)\)/.exec(text)?.[1] ?? 0)).toBe(singlePoints.length);
+      const count =
+        /(\d+) single points of failure in total/.exec(text) ?? /Single points of failure \((\d+)\)/.exec(text);
+      expect(Number(count?.[1] ?? 0)).toBe(singlePoints.length);
       for (const { title } of singlePoints) expect(text).toContain(title);
     }
   });

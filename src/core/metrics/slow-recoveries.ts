@@ -1,4 +1,5 @@
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
+import { unique } from "#src/core/util/collections.ts";
 
 export const slowRecoveryRuleId = "structure.late-return";
 
@@ -13,8 +14,19 @@ export function findSlowRecoveries(risks: readonly Risk[]): ReadonlyMap<string, 
   );
 }
 
-/** Adds risks to a report, and updates its data store and region rows with the full recovery time after an outage. */
-export function withRisks(report: AnalysisReport, risks: readonly Risk[]): AnalysisReport {
+/**
+ * Adds risks to a report, with the results of the outages that they solved: the single points of failure of background
+ * work, and the full recovery times of data stores and regions.
+ */
+export function withRisks(given: AnalysisReport, risks: readonly Risk[]): AnalysisReport {
+  const stalls = risks.flatMap(({ at, singlePointOfFailure }) =>
+    singlePointOfFailure?.journeys.length === 0 ? at : [],
+  );
+  const outages = () => ({
+    ...given.outages,
+    singlePoints: unique([...given.outages.singlePoints, ...stalls.toSorted()]),
+  });
+  const report = stalls.length === 0 ? given : { ...given, outages: outages() };
   const slowRecoveries = findSlowRecoveries(risks);
   if (slowRecoveries.size === 0) return { ...report, risks };
   const stores = report.data.stores.map((store) => {

@@ -19,7 +19,7 @@ export function bySeverity(a: { readonly severity: Severity }, b: { readonly sev
 /** A kind of risk that almost every design has. Lists show one entry for each. */
 export type RiskTopic = (typeof riskTopics)[number];
 
-export const riskTopics = ["timeouts", "poison-messages", "rate-limits", "vendor-slas"] as const;
+export const riskTopics = ["poison-messages", "timeouts", "rate-limits", "vendor-slas"] as const;
 
 /** Metrics whose names end with their unit: `staleReadsPerSecond`, `lagMs`. */
 export type Evidence = Readonly<Record<string, number | string | null>>;
@@ -28,7 +28,7 @@ export type Evidence = Readonly<Record<string, number | string | null>>;
 export interface OutageImpact {
   /** The unit that fails: one instance, one shard, or the whole component, zone, or region. */
   readonly unit: "instance" | "shard" | "component";
-  /** The affected journeys, worst first. */
+  /** The affected journeys, worst first. Empty if the failure only stalls background work. */
   readonly journeys: readonly { readonly id: string; readonly errorRate: number }[];
   /** The components that the failure overloads. `utilization` is demand divided by capacity. */
   readonly overloaded: readonly {
@@ -36,6 +36,9 @@ export interface OutageImpact {
     readonly arrivalsPerSecond: number;
     readonly utilization: number;
   }[];
+  readonly downtimeMinutesPerYear: number;
+  /** Set if a provider runs the component, so that the user can't add redundancy to it. */
+  readonly isManaged?: true;
   /** The cause and the expected downtime, in a few words. */
   readonly summary: string;
 }

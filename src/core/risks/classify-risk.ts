@@ -22,6 +22,17 @@ export const outageRules: ReadonlySet<string> = new Set([
   slowRecoveryRuleId,
 ]);
 
+/** These rules report lost data, or requests that can't do without a registry or control plane. */
+export const lastingHarmRules: ReadonlySet<string> = new Set([
+  "database.corruption",
+  "queue.message-loss",
+  "storage.accidental-deletion",
+  "structure.data-dies-with-instance",
+  "structure.failover-data-loss",
+  "structure.shared-coordinator",
+  "structure.write-behind-loss",
+]);
+
 export const hangingDependencyKey = "hanging-dependency";
 const spofKey = "single-point-of-failure";
 

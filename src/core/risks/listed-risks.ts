@@ -1,6 +1,6 @@
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import { getOrCreate, groupBy } from "#src/core/util/collections.ts";
-import { formatCountOf } from "#src/core/util/plurals.ts";
+import { type Severity, severities } from "#src/core/results/finding.ts";
+import { ascending, descending, getOrCreate, groupBy } from "#src/core/util/collections.ts";
 import { isOverload, openRisks } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 
@@ -22,8 +22,8 @@ export function listedRisks(findings?: readonly Risk[]): readonly RiskEntry[] {
   const risks = openRisks(findings);
   return getOrCreate(entriesCache, risks, () => {
     const problems = [...groupBy(risks, (risk) => problemOf(causeOf(risk, risks) ?? risk)).values()];
-    // A few components that the user set to one instance are separate decisions. More of them are one pattern.
-    const singles = risks.filter((risk) => isSinglePoint(risk) && risk.evidence["instances"] === 1);
+    // A few single points of failure are separate decisions. More of them are one pattern.
+    const singles = risks.filter(isSinglePoint);
     const keyOf = (risk: Risk) => (singles.length <= maxNamedRisks && singles.includes(risk) ? risk : patternOf(risk));
     return [...groupBy(problems, ([first]) => first && keyOf(first)).values()].flatMap(toEntry);
   });
@@ -73,7 +73,7 @@ function causeOf({ rule, nodes, evidence, severity }: Risk, risks: readonly Risk
   // A severe SLO miss keeps its own entry.
   const isMinor = severity === "medium" || severity === "low";
   const causes: readonly unknown[] = rule === "structure.zone-outage" ? nodes : [isMinor && evidence["largestCause"]];
-  return risks.find((risk) => isSinglePoint(risk) && !risk.topic && causes.includes(risk.at[0] ?? ""));
+  return risks.find((risk) => risk.singlePointOfFailure && !risk.topic && causes.includes(risk.at[0] ?? ""));
 }
 
 /** Returns a key that's shared by risks with one cause. */
@@ -92,11 +92,11 @@ function problemOf(risk: Risk): string | Risk {
 
 /** Returns a key that's shared by one kind of problem in different components. Severe ones keep their own entries. */
 function patternOf(risk: Risk): string | Risk {
-  const { rule, severity, topic, waitsForReview } = risk;
+  const { rule, severity, topic, waitsForReview, singlePointOfFailure: outage } = risk;
   const isSevere = !waitsForReview && (severity === "critical" || severity === "high") && !rule.startsWith("target.");
   if (topic !== undefined || isSevere) return risk;
   // This rule covers unlike components, from a pooler to a region, so their causes must match too.
-  const cause = rule === "structure.single-point-of-failure" ? risk.singlePointOfFailure?.summary : isSinglePoint(risk);
+  const cause = rule === "structure.single-point-of-failure" ? outage?.summary : outage && isSinglePoint(risk);
   return `${rule} ${cause} ${risk.outageUnderLoad === undefined}`;
 }
 
@@ -104,51 +104,72 @@ const maxNamedRisks = 4;
 
 function toEntry(problems: readonly (readonly Risk[])[]): readonly RiskEntry[] {
   const members = [...problems.flatMap((risks) => risks.slice(0, 1)), ...problems.flatMap((risks) => risks.slice(1))];
+  // Managed services are all low, and their summary is their downtime.
+  if (members[0]?.topic === "vendor-slas")
+    members.sort(descending((risk) => risk.singlePointOfFailure?.downtimeMinutesPerYear ?? 0));
   const [first, ...others] = members;
   if (first === undefined || others.length === 0) return members;
   const { topic } = first;
   const titles = others.map(({ title }) => title);
   const more = titles.length > maxNamedRisks ? `; and ${titles.length - maxNamedRisks} more` : "";
-  const also = titles.length === 0 ? "" : ` Also: ${titles.slice(0, maxNamedRisks).join("; ")}${more}.`;
+  const also = ` Also: ${titles.slice(0, maxNamedRisks).join("; ")}${more}.`;
   const count = topic === undefined ? problems.length : members.length;
   const isVendors = topic === "vendor-slas";
   const similar = count > 1 ? ` (and ${count - 1} similar)` : "";
   const title = isVendors ? `Availability depends on the SLAs of ${count} managed services` : first.title + similar;
   const ownImpact = isVendors ? `${first.title}. ${first.impact}` : first.impact;
-  return [{ ...first, title, impact: ownImpact + also, ownImpact, members }];
+  return [
+    {
+      ...first,
+      severity: worstSeverityOf(members) ?? first.severity,
+      title,
+      impact: ownImpact + also,
+      ownImpact,
+      members,
+    },
+  ];
 }
 
-export const riskSectionTitles = {
-  overloads: "Overloaded components",
-  singlePoints: "Single points of failure",
-  others: "Other risks",
+export const worstSeverityOf = (risks: readonly Risk[]): Severity | undefined =>
+  severities.find((severity) => risks.some((risk) => risk.severity === severity));
+
+const sectionTitles = {
+  overloaded: "Overloaded components",
+  spofs: "Single points of failure",
+  "other-risks": "Other risks",
+  "managed-services": "Managed services and vendors",
 } as const;
 
-type Section = keyof typeof riskSectionTitles;
-
-export const isSinglePoint = ({ singlePointOfFailure }: Risk): boolean => singlePointOfFailure !== undefined;
-
-function sectionOf(entry: RiskEntry): Section {
-  if (isOverload(entry)) return "overloads";
-  return entry.topic === undefined && membersOf(entry).some(isSinglePoint) ? "singlePoints" : "others";
+export interface RiskSection {
+  readonly id: keyof typeof sectionTitles;
+  readonly title: string;
+  readonly entries: readonly RiskEntry[];
+  /** Gives the number of single points of failure if some share an entry. */
+  readonly note: string | null;
 }
 
-/** Splits entries into the three sections that the editor, reports, and the CLI list. */
-export function riskSections(entries: readonly RiskEntry[]): Readonly<Record<Section, readonly RiskEntry[]>> {
-  const entriesIn = (section: Section) => entries.filter((entry) => sectionOf(entry) === section);
-  return { overloads: entriesIn("overloads"), singlePoints: entriesIn("singlePoints"), others: entriesIn("others") };
+/** Whether one failure stops requests or background work, and the user can add redundancy. */
+export const isSinglePoint = ({ singlePointOfFailure: outage }: Risk): boolean =>
+  outage !== undefined && !outage.isManaged;
+
+function sectionOf(entry: RiskEntry): RiskSection["id"] {
+  if (isOverload(entry)) return "overloaded";
+  if (membersOf(entry).some(isSinglePoint)) return "spofs";
+  return entry.topic === "vendor-slas" || entry.singlePointOfFailure ? "managed-services" : "other-risks";
 }
 
-/** Counts a section's entries, but every single point of failure, so that the number matches the outage report. */
-export const countSection = (risks: readonly RiskEntry[], section: Section): number =>
-  (section === "singlePoints" ? risks.flatMap(membersOf).filter(isSinglePoint) : riskSections(risks)[section]).length;
-
-/** Gives the number of single points of failure if their section has fewer entries. Otherwise returns null. */
-export function describeSinglePointCount(entries: readonly RiskEntry[]): string | null {
-  const all = entries.flatMap(membersOf).filter(isSinglePoint);
-  if (all.length === riskSections(entries).singlePoints.length) return null;
-  const managed = all.filter(({ topic }) => topic !== undefined).length;
-  const elsewhere = `${formatCountOf(managed, "managed service")} under ${riskSectionTitles.others}`;
-  if (managed === all.length) return `Only ${elsewhere}.`;
-  return `${all.length} single points of failure in total${managed === 0 ? "" : `, including ${elsewhere}`}.`;
+/** Splits entries into the sections that the editor, reports, and the CLI list: overloads, and then by severity. */
+export function riskSections(all: readonly RiskEntry[]): readonly RiskSection[] {
+  const count = all.flatMap(membersOf).filter(isSinglePoint).length;
+  return (Object.keys(sectionTitles) as RiskSection["id"][])
+    .map((id): RiskSection => {
+      const entries = all.filter((entry) => sectionOf(entry) === id);
+      const note = id === "spofs" && count > entries.length ? `${count} single points of failure in total.` : null;
+      return { id, title: sectionTitles[id], entries, note };
+    })
+    .sort(
+      ascending(({ id, entries }) =>
+        id === "overloaded" ? -1 : severities.indexOf(worstSeverityOf(entries) ?? "low"),
+      ),
+    );
 }

@@ -3,19 +3,26 @@ import type { Risk } from "#src/core/results/analysis-report.ts";
 import { bySeverity, riskTopics } from "#src/core/results/finding.ts";
 import { appendTo, getOrCreate } from "#src/core/util/collections.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
-import { isHint, isMinorRisk, unboundedLoopRuleId } from "./classify-risk.ts";
+import {
+  hangingDependencyKey,
+  isHint,
+  isMinorRisk,
+  issueKeyOf,
+  lastingHarmRules,
+  unboundedLoopRuleId,
+} from "./classify-risk.ts";
 
 const noRisks: readonly Risk[] = [];
 const openRisksCache = new WeakMap<readonly Risk[], readonly Risk[]>();
 const byNodeCache = new WeakMap<readonly Risk[], ReadonlyMap<string, readonly Risk[]>>();
 
 /**
- * Returns a report's risks, most severe first, without accepted risks and hints. Lists show them through
+ * Returns a report's risks, most harmful first, without accepted risks and hints. Lists show them through
  * `listedRisks`. The same input returns the same array, so store selectors can call it.
  */
 export function openRisks(findings: readonly Risk[] = noRisks): readonly Risk[] {
   return getOrCreate(openRisksCache, findings, () =>
-    findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding)).sort(byPriority),
+    rankByHarm(findings.filter((finding) => finding.acknowledged === undefined && !isHint(finding))),
   );
 }
 
@@ -66,15 +73,27 @@ function groupByNode(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[
   return byNode;
 }
 
-function byPriority(first: Risk, second: Risk): number {
-  return (
-    // An unbounded loop comes first, because all other findings count only one iteration of it.
-    Number(second.rule === unboundedLoopRuleId) - Number(first.rule === unboundedLoopRuleId) ||
-    bySeverity(first, second) ||
-    rankWithinSeverity(first) - rankWithinSeverity(second) ||
-    priorityOf(second) - priorityOf(first)
+/** Every list of risks has this order. */
+export function rankByHarm(risks: readonly Risk[]): Risk[] {
+  const timeoutPriority = Math.max(0, ...risks.filter(isMissingTimeout).map(priorityOf));
+  // These failures are rare, so their expected minutes understate them.
+  const weightOf = (risk: Risk): number => priorityOf(risk) + (isLastingHarm(risk) ? timeoutPriority : 0);
+  return risks.toSorted(
+    (first, second) =>
+      urgencyOf(second) - urgencyOf(first) ||
+      bySeverity(first, second) ||
+      rankWithinSeverity(first) - rankWithinSeverity(second) ||
+      weightOf(second) - weightOf(first),
   );
 }
+
+/** An overload needs no trigger. An unbounded loop is worse, because all other findings count only one iteration. */
+const urgencyOf = (risk: Risk): number => (risk.rule === unboundedLoopRuleId ? 2 : Number(isOverload(risk)));
+
+/** Whether the risk is a missing timeout that's specific enough for an entry of its own. */
+const isMissingTimeout = (risk: Risk): boolean => risk.topic === undefined && issueKeyOf(risk) === hangingDependencyKey;
+
+const isLastingHarm = ({ rule, topic }: Risk): boolean => lastingHarmRules.has(rule) || topic === "poison-messages";
 
 /** These rules suggest a saving, note something that sketches usually omit, or are negligible if they're low. */
 const housekeepingRules: ReadonlySet<string> = new Set([
@@ -99,12 +118,11 @@ const housekeepingRules: ReadonlySet<string> = new Set([
 ]);
 
 /** Causes come before the missed SLOs that they lead to. Generic risks and housekeeping are last. */
-function rankWithinSeverity(risk: Risk): number {
-  if (risk.topic !== undefined) return 3 + riskTopics.indexOf(risk.topic);
-  if (risk.severity === "low" && housekeepingRules.has(risk.rule)) return 3 + riskTopics.length;
-  if (risk.rule.startsWith("target.") && risk.severity !== "medium") return 2;
-  // An overload at a default capacity competes by its priority.
-  return isOverload(risk) && risk.missing.length === 0 ? 0 : 1;
+function rankWithinSeverity({ rule, topic, severity }: Risk): number {
+  const stopsConsumer = topic === "poison-messages" && severity !== "low";
+  if (topic !== undefined && !stopsConsumer) return 2 + riskTopics.indexOf(topic);
+  if (severity === "low" && housekeepingRules.has(rule)) return 2 + riskTopics.length;
+  return Number(rule.startsWith("target.") && severity !== "medium");
 }
 
 /** An overload or a retry storm ranks higher if it's further above capacity. */

@@ -6,7 +6,6 @@ import type {
   MissingSettingsResult,
   RuleGenerator,
   RuleResult,
-  WhatIfQuery,
 } from "#src/core/component-api/rules/failure-rule.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { decisionsByFindingKey, findingKey } from "#src/core/design/accepted-findings.ts";
@@ -14,7 +13,6 @@ import type { Decision } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { stageBudget } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
-import { bySeverity } from "#src/core/results/finding.ts";
 import type { WorkBudget } from "#src/core/util/work-budget.ts";
 import { createDesignFacts } from "./evaluation/design-facts.ts";
 import { findingToRisk } from "./evaluation/finding-to-risk.ts";
@@ -22,6 +20,7 @@ import { mergeOutageRisks } from "./evaluation/merge-outage-risks.ts";
 import { missingSettingsRisk } from "./evaluation/missing-settings-risk.ts";
 import { querySolver } from "./evaluation/query-solver.ts";
 import type { StructuralFinding, StructuralRule, StructuralSearch } from "./evaluation/structural-rule.ts";
+import { rankByHarm } from "./open-risks.ts";
 import { outageOf } from "./risk-failure.ts";
 import { commonNodeRules } from "./rules/common-node-rules.ts";
 import { structuralRules } from "./rules/structural-rules.ts";
@@ -73,10 +72,9 @@ export class RiskSearch {
     }
     this.accepted = decisionsByFindingKey(design);
     const nameOf = (id: string): string => nodeName(design, id);
-    const keepsLimits = (change: WhatIfQuery): boolean => this.solve(change)?.meetsLimits() === true;
     for (const rule of structuralRules) {
       this.supersedes.set(rule.id, rule.supersedes ?? []);
-      const context = { design: this.design, analysis, catalog, report, nameOf, keepsLimits };
+      const context = { design: this.design, analysis, catalog, report, nameOf, solve: this.solve };
       const outcome = this.check(() => rule.check(context)) ?? [];
       if ("next" in outcome) this.pendingSearches.push({ rule, search: outcome });
       else this.addStructuralFindings(rule, outcome);
@@ -115,7 +113,7 @@ export class RiskSearch {
     return this.pending === 0;
   }
 
-  /** Returns the risks found so far, sorted by severity, then by budget use, then in design order. */
+  /** Returns the risks found so far, most harmful first. */
   risks(): readonly Risk[] {
     const subjectIdsOf = ({ nodes, edges }: Risk): readonly string[] => [...nodes.slice(0, 1), ...edges.slice(0, 1)];
     const superseded = new Set(
@@ -131,12 +129,10 @@ export class RiskSearch {
       this.found.filter(isOutage),
     );
     const missingSettings = missingSettingsRisk(this.skippedChecks, this.catalog);
-    return [...remaining, ...(missingSettings === null ? [] : [missingSettings])]
-      .map((risk) => {
-        const decision = this.accepted.get(findingKey(risk));
-        return decision === undefined ? risk : { ...risk, acknowledged: decision.text ?? "" };
-      })
-      .sort((first, second) => bySeverity(first, second) || second.budgetShare - first.budgetShare);
+    return rankByHarm([...remaining, ...(missingSettings === null ? [] : [missingSettings])]).map((risk) => {
+      const decision = this.accepted.get(findingKey(risk));
+      return decision === undefined ? risk : { ...risk, acknowledged: decision.text ?? "" };
+    });
   }
 
   private check<Value extends object | null>(task: () => Value): Value | undefined {

@@ -21,7 +21,7 @@ const formatTimeToFull = (read: EvidenceReader): string => formatRoughDuration((
 const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null>> = {
   "cache.down": (read) =>
     read("utilizationWithout") === null
-      ? `${formatRateOf(read("readsLostPerSecond"), "reads")} fail until it recovers`
+      ? `${formatRateOf(read("failedPerSecond"))} fail until it recovers`
       : `Load reaches ${formatUtilization(read("utilizationWithout"))} of capacity`,
   "cache.miss-storm": (read) => `Overloaded below a ${formatPercent(read("saturatesBelowHitRatio"))} hit rate`,
   "cache.partition": () => "Requests hang for minutes if it's unreachable",
@@ -77,8 +77,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
     (read("arrivalsPerSecond") ?? 0) > (read("capacityPerSecond") ?? Number.POSITIVE_INFINITY)
       ? `Gets ${formatRateOf(read("arrivalsPerSecond"))}, can serve ${formatRateOf(read("capacityPerSecond"))}`
       : null,
-  "structure.shared-coordinator": (read) =>
-    `${formatNumber(read("dependentComponents"))} components can't work without it`,
+  "structure.shared-coordinator": () => "Most requests can't succeed without it",
   "structure.shared-disk": () => "Heavy I/O from one slows down the other",
   "structure.shared-partner-queue": (read) =>
     `All workers block within ${formatDurationMs(read("fullAfterMs"))} of a hang`,

@@ -16,6 +16,7 @@ import {
   formatUtilization,
 } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
+import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency, formatLatencyChange } from "#src/core/util/precision.ts";
 import type { RemovalResult } from "./assess-removal.ts";
 import { describeJourneyImpact, describeStall, describeTransition, hasStalls } from "./describe-journey-impact.ts";
@@ -65,7 +66,7 @@ export function formatWhatIfHeadline(whatIf: WhatIf): string {
   const summary = formatSpofSummary(whatIf);
   if (whatIf.overBudget !== undefined) {
     const skipped = `${formatCount(leftOut + whatIf.overBudget)} of the outages`;
-    const known = whatIf.singlePoints.length > 0 ? `${summary}. Incomplete` : "Incomplete";
+    const known = whatIf.singlePoints.length > whatIf.managedServices.length ? `${summary}. Incomplete` : "Incomplete";
     return `${known}: the analysis reached its work limit and skipped ${skipped}`;
   }
   if (leftOut === 0) return summary;
@@ -74,11 +75,13 @@ export function formatWhatIfHeadline(whatIf: WhatIf): string {
 
 function formatSpofSummary(whatIf: WhatIf): string {
   const likely = likelyOutages(whatIf);
-  const { singlePoints, lostBefore } = whatIf;
-  const count = singlePoints.length;
+  const { singlePoints, managedServices, lostBefore } = whatIf;
+  const count = singlePoints.length - managedServices.length;
   if (lostBefore.length > 0) return "The design fails even without an outage";
   if (likely.length + count === 0) return "No components can fail";
-  const summary = `${count === 0 ? "No" : formatCount(count)} single ${count > 1 ? "points" : "point"} of failure`;
+  const managed =
+    managedServices.length === 0 ? "" : ` (excluding ${formatQuantity(managedServices.length, "managed service")})`;
+  const summary = `${count === 0 ? "No" : formatCount(count)} single ${count > 1 ? "points" : "point"} of failure${managed}`;
   const others = likely.filter((outage) => failsRequests(outage) && !singlePoints.includes(outage.loss.target)).length;
   if (others === 0) return summary;
   const subject = count === 0 ? `but ${formatCount(others)}` : `and ${formatCount(others)} more`;
@@ -92,13 +95,23 @@ export function failsRequests({ verdict, journeys }: Consequence): boolean {
   );
 }
 
-/** Formats an outage's severity for a table cell. If the design already fails, no added impact is "no worse." */
-export function formatOutageVerdict({ lostBefore }: Pick<WhatIf, "lostBefore">, verdict: Verdict): string {
-  return verdict === "fine" && lostBefore.length > 0 ? "no worse" : verdictLabels[verdict];
+/**
+ * Returns an outage's severity for a table. Errors that end by themselves are "brief," whether a failover or a health
+ * check ends them. The verdict counts only the first.
+ */
+export function outageLevelOf(consequence: Consequence): Verdict | "brief" {
+  const { verdict, transition = consequence.interruption, journeys, backlogs, dataLosses } = consequence;
+  const isLasting = verdict === "lost" || journeys.length + backlogs.length + dataLosses.length > 0;
+  return transition === null || isLasting ? verdict : "brief";
 }
 
-/** A verdict omits the errors before health checks remove a failed instance, so "fine" can't promise no impact. */
-const verdictLabels: Readonly<Record<Verdict, string>> = { lost: "outage", degraded: "degraded", fine: "tolerated" };
+/** Formats an outage's severity for a table cell. If the design already fails, no added impact is "no worse." */
+export function formatOutageVerdict({ lostBefore }: Pick<WhatIf, "lostBefore">, consequence: Consequence): string {
+  const level = outageLevelOf(consequence);
+  return level === "fine" && lostBefore.length > 0 ? "no worse" : levelLabels[level];
+}
+
+const levelLabels = { lost: "outage", degraded: "degraded", brief: "brief errors", fine: "tolerated" } as const;
 
 /** Formats an outage's errors for a table cell: their rate, and then whether they stall or when they stop. */
 export function formatOutageErrors(consequence: Consequence): readonly string[] {
@@ -143,7 +156,7 @@ export function describeUserImpact(design: Design, consequence: Consequence): re
 }
 
 /** Names the components that a zone outage stops or fails over, and those that it doesn't model. */
-export function describeZoneLosses(design: Design, { loss }: Consequence): readonly string[] {
+export function describeZoneLosses(design: Design, { loss }: Pick<Consequence, "loss">): readonly string[] {
   const { zoneLosses = [], withoutZones = [] } = loss;
   const nodesWhere = (matches: (each: ZoneLoss) => boolean) => zoneLosses.filter(matches).map(({ node }) => node);
   return Object.entries({

@@ -3,7 +3,7 @@ import { type Catalog, containersOf, type ResolvedDesign } from "#src/core/compi
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { sharedBudget, stepsForModel } from "#src/core/engine/solve/solver-budget.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import { addTo, runToEnd } from "#src/core/util/collections.ts";
+import { addTo, runToEnd, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { assessOutage } from "./assess-outage.ts";
@@ -13,6 +13,8 @@ import { journeysDownAtBaseline } from "./journey-impact.ts";
 import { listOutages, type Outage } from "./outage.ts";
 import { OutageCache } from "./outage-cache.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import { isProviderRun, stallsWork } from "./single-points.ts";
+import { soleFailureRates, withRankedLosses } from "./sole-failure-rates.ts";
 
 /** Node and edge metrics at the design's load limit or during one outage. */
 export interface StressedState {
@@ -29,6 +31,8 @@ export interface WhatIf {
   readonly consequences: readonly Consequence[];
   /** The IDs of the design's single points of failure, including those whose outages were skipped. */
   readonly singlePoints: readonly string[];
+  /** The entries of `singlePoints` that a provider runs. They're listed separately, and aren't counted. */
+  readonly managedServices: readonly string[];
   /** Whether each component can be removed. Empty unless the caller requested it. */
   readonly spared: readonly RemovalResult[];
   /** The IDs of the journeys that fail nearly all requests even without an outage. */
@@ -75,7 +79,9 @@ export function* assessOutages(
   const budget = sharedBudget();
   const ownSteps = stepsForModel(analysis.prepared);
   const baselineReport = report ?? reportAt(analysis, load, { mayBePending: true });
+  const { resolved } = analysis.compiled;
   const { singlePoints } = baselineReport.outages;
+  const managedServices = singlePoints.filter((id) => isProviderRun(resolved, id));
   // Without latency percentiles for the healthy design, there's nothing to compare with, so skip all outages.
   const isComparable =
     baselineReport.omitted?.some(({ what, node }) => what === "percentiles" && node === undefined) !== true;
@@ -84,6 +90,7 @@ export function* assessOutages(
       load,
       consequences: [],
       singlePoints,
+      managedServices,
       spared: [],
       lostBefore: [],
       solved: 0,
@@ -93,7 +100,7 @@ export function* assessOutages(
   const baseline = computeBaseline(analysis, catalog, load, baselineReport);
   const outages = selectBusiestOutages(baseline, all, first);
   const targetIds = new Set(outages.map(({ target }) => target));
-  const { nodes, design } = analysis.compiled.resolved;
+  const { nodes, design } = resolved;
   const sources = new Set([...design.journeys.values()].map(({ source }) => source));
   // Skip nodes where a journey starts, because removing one also removes its traffic.
   const removalCandidates = withSpared
@@ -112,7 +119,11 @@ export function* assessOutages(
   const soFar = (): WhatIf => ({
     load,
     consequences: outages.flatMap((outage) => found.get(outage) ?? []),
-    singlePoints,
+    singlePoints: unique([
+      ...singlePoints,
+      ...[...found.values()].flatMap((each) => (stallsWork(resolved, each) ? each.loss.target : [])),
+    ]),
+    managedServices,
     spared,
     lostBefore: journeysDownAtBaseline(baseline),
     solved: outageCache.solved,
@@ -126,8 +137,11 @@ export function* assessOutages(
     for (const outage of zonesFirst) {
       if (outage.isLeast !== isMinimal) continue;
       const consequence = budget.run(
-        () =>
-          outageCache.recall(outage, () => assessOutage(baseline, outage, { isOneOff: true, countsUndetected: true })),
+        () => {
+          const ranked = withRankedLosses(outage, soleFailureRates(baseline, outage.effects));
+          const options = { isOneOff: true, countsUndetected: true };
+          return outageCache.recall(ranked, () => assessOutage(baseline, ranked, options));
+        },
         ownSteps * clamp(outage.zoneLosses?.length ?? 1, 1, maxZoneAllowances),
       );
       if (consequence === undefined) overBudget++;

@@ -26,6 +26,7 @@ const tabs = {
       overloaded: "Overloaded components",
       spofs: "Single points of failure",
       "other-risks": "Other risks",
+      "managed-services": "Managed services and vendors",
       availability: "Availability",
       durability: "Durability and consistency",
       "accepted-risks": "Accepted risks",

@@ -9,6 +9,7 @@ export const sectionsByTab = {
     "Overloaded components",
     "Single points of failure",
     "Other risks",
+    "Managed services and vendors",
     "Availability",
     "Durability and consistency",
     "Accepted risks",

@@ -7,7 +7,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { describeHeldBackDemand } from "#src/core/metrics/utilization-text.ts";
-import { describeSinglePointCount, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
+import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
@@ -25,14 +25,13 @@ it("lists each generic topic once, below the specific risks and above a duplicat
   const entries = entriesOf(shop).filter(({ budgetShare }) => budgetShare > 0);
   const topics = entries.map(({ topic }) => topic);
   expect(topics.slice(topics.findIndex(Boolean))).toEqual([
-    "timeouts",
     "poison-messages",
+    "timeouts",
     "rate-limits",
     "vendor-slas",
     undefined,
   ]);
   expect(entries.at(-1)).toMatchObject({ rule: "structure.repeated-side-effect", severity: "low" });
-  expect(describeSinglePointCount(entries)).toMatch(/^3 single points .* including 2.managed services/);
 });
 
 it("removes only the accepted risk from its entry", () => {
@@ -71,13 +70,13 @@ it.each([
   ["users writes 9/s -> sqs -> worker -> twilio", /^low A redelivered/],
   ["users writes 9/s -> sqs -> worker -> crm (external): timeout 20s", /^low Worker runs out of threads/],
   ["users writes 9/s -> sqs -> worker -> crm (external): timeout 20s 1 retry", /^medium .* is still processing$/],
-  ["users writes 9/s -> sqs -> worker x1", /^medium Worker has one instance/],
+  ["users writes 9/s -> sqs -> worker x1", /^medium Worker outage stops all processing/],
   ["users writes 9/s -> api -> postgres; api -> stripe: in a transaction", /^medium .* inside a transaction$/],
   ["users 900/s -> api -> postgres; analysts reads 1/s -> metabase -> postgres: x10", /^medium Metabase competes/],
   ["users 90/s -> dns -> a lb || b lb; a lb -> east api x6; b lb -> west api x2", /^medium West API may not handle/],
   ["users 90/s -> api -> scoring (external) 99.5%: 3%", /^medium Scoring outage/],
   ["users 10/s -> api -> openai (900 input tokens, 100 output tokens)", /^medium .* 600,000 tokens\/min/],
-  ["users reads 5k/s -> api -> redis 90%, postgres", /^medium If Redis is empty, PostgreSQL gets at least 10×/],
+  ["users reads 5k/s -> api -> redis 90%, postgres", /^medium If Redis is empty, PostgreSQL gets 10×/],
   ["users 90/s 99.99% availability -> nlb -> api x3 -> cockroachdb x3", /^low .* at assumed SLAs/],
   ["users writes 3/s -> api -> s3: 25 MB uploads", /^medium .* cost will grow by up to/],
   ["users 1200/s p99 < 1s -> rate limiter -> api", /^medium .* SLO at the default limit of Rate limiter$/],
@@ -88,15 +87,13 @@ it.each([
   expect(titles).toContainEqual(expect.stringMatching(expected));
 });
 
-it("gives each component that's set to one instance an entry, above a backlog at a default capacity", () => {
+it("lists a backlog at a default capacity first, and then each single point of failure", () => {
   const entries = entriesOf("users writes 900/s -> api x1 -> tax service x1 ~> sqs -> worker x2 -> crm (external) 2 s");
-  expect(
-    entries
-      .slice(0, 2)
-      .map(({ at }) => at[0])
-      .sort(),
-  ).toEqual(["api", "tax-service"]);
-  expect(entries.map(({ title }) => title)).toContain("Worker may be overloaded");
+  expect(entries.slice(0, 3).map(({ title }) => title)).toEqual([
+    "Worker may be overloaded",
+    "API outage fails all requests",
+    "Tax service outage fails all requests",
+  ]);
 });
 
 it("blames a missed p99 on a slow call that 2% of requests make", () => {
@@ -108,11 +105,11 @@ it("ranks a total outage above a longer partial one", () => {
   expect(entriesOf("users 90/s -> haproxy x1 -> api -> nfs: 15%")[0]?.at).toEqual(["haproxy"]);
 });
 
-it("ranks equal outages by their traffic, and lists them as one entry", () => {
-  const [entry] = entriesOf(
+it("ranks equal outages by their traffic", () => {
+  const entries = entriesOf(
     "analysts 1/min -> a api -> a db; staff 5/s -> b api -> b db; users 900/s -> c api -> c db",
   );
-  expect(entry?.members?.map(({ at, severity }) => `${at} ${severity}`)).toEqual([
+  expect(entries.filter(isSinglePoint).map(({ at, severity }) => `${at} ${severity}`)).toEqual([
     "c-db medium",
     "b-db medium",
     "a-db low",

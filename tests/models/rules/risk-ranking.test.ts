@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { findExceededLimit } from "#src/core/risks/exceeded-limit.ts";
 import type { RiskTier } from "#src/core/risks/rank-findings.ts";
+import { maxBy } from "#src/core/util/collections.ts";
 import { findingsByTier } from "#tests/support/findings-by-tier.ts";
 import {
   client,
@@ -38,7 +39,7 @@ it("ranks a single point of failure above the availability SLO miss that it caus
     ],
     journeys: withTarget(1000, { availabilityTarget: 0.999 }),
   }).report;
-  expect(risks[0]?.rule).toBe("target.availability-missed");
+  expect(maxBy(risks, ({ budgetShare }) => budgetShare)?.rule).toBe("target.availability-missed");
   expect(findingsByTier(risks).proven.map(({ rule }) => rule)).toEqual([
     "structure.single-point-of-failure",
     "target.availability-missed",

@@ -41,6 +41,7 @@ const sketches: Readonly<Record<string, { readonly fires: readonly string[]; rea
   "structure.shared-coordinator": {
     fires: [
       `${shop}; orders -> consul; inventory -> consul`,
+      `${shop}; orders -> consul`,
       "users 200/s -> lb -> api -> search service, zookeeper; search service -> zookeeper",
       "clients 1k/s -> gateway -> cart service, user service; cart service -> etcd; user service -> etcd",
     ],
@@ -48,7 +49,6 @@ const sketches: Readonly<Record<string, { readonly fires: readonly string[]; rea
       `${shop}; orders -> consul: optional; inventory -> consul: optional`,
       `${shop}; orders -> eureka; inventory -> eureka`,
       `${shop}; orders -> launchdarkly; inventory -> launchdarkly`,
-      `${shop}; orders -> consul; inventory -> etcd`,
       "users writes 50/s -> api ~> kafka -> indexer, mailer; indexer -> zookeeper; mailer -> zookeeper",
     ],
   },

@@ -370,7 +370,7 @@ describe("structural rules", () => {
 
   it("has a test case for every rule", () => {
     const ids = [...structuralRules, ...commonNodeRules].map(({ id }) => id);
-    expect(Object.keys(cases).sort()).toEqual(ids.sort());
+    expect(Object.keys(cases).sort()).toEqual([...new Set(ids)].sort());
   });
 });
 

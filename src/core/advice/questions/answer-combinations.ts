@@ -23,6 +23,7 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { keyIgnoringZones, searchFailurePairs } from "#src/core/what-if/combinations/search-failure-pairs.ts";
 import { isListedAsDown } from "#src/core/what-if/format-what-if.ts";
+import { soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { answerTimed } from "./answer-timed.ts";
 
@@ -137,14 +138,16 @@ function describeFailure({ design, report }: SolvedState, { effects }: HarmfulFa
 }
 
 function describeHarm(state: SolvedState, failure: HarmfulFailure): string {
-  const { design, analysis } = state;
+  const { design, analysis, catalog, report } = state;
   const { effects, journeys, overloaded, stalls } = failure;
   const [first] = journeys;
   if (first === undefined) return "starts an overload that doesn't end by itself";
   const isAwaited = (id: string): boolean => journeys.some((journey) => waitsFor(analysis, [journey.id], id));
   const stopped = zoneLosses(analysis.compiled.resolved, zonesDownIn(design, effects))
     .filter((loss) => isListedAsDown(design, loss) && isAwaited(loss.node))
-    .map(({ node }) => nodeName(design, node));
+    .map(({ node }) => node)
+    .sort(descending(soleFailureRates({ analysis, catalog, load: report.load }, effects)))
+    .map((id) => nodeName(design, id));
   const saturated = overloaded
     .filter(isAwaited)
     .map((id) => (effects.length === 1 && effects[0]?.target === id ? "the rest" : nodeName(design, id)));

@@ -5,7 +5,7 @@ import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
-import { descending, sumBy, unique } from "#src/core/util/collections.ts";
+import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -20,9 +20,9 @@ import { describeDataLoss, describeFallbacks, formatShortList } from "#src/core/
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
-import { waitsFor } from "#src/core/what-if/waits-for.ts";
+import { timedCauses } from "./timed-causes.ts";
 import { timedFixes } from "./timed-fixes.ts";
-import { isReached, lateFleets, manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
+import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";
 import { failedFraction, formatErrorRate, mostSlowed, timedRows, totalErrorRate } from "./timed-rows.ts";
 
 type TimedQuestion = Extract<WhatIfQuestion, { readonly effects: unknown }>;
@@ -132,13 +132,8 @@ function sentenceOf(
     const reason = failures.length > 0 ? `while ${formatShortList(failures)}.` : backlog;
     return { outcome: more === "" && !isBehind ? "good" : "warning", result: unchanged, reason };
   }
-  const causes = causesOf(
-    design,
-    effects,
-    failures,
-    timed,
-    errors === null && slowdown !== null ? mostSlowed(state, impact)?.id : undefined,
-  );
+  const slowed = errors === null && slowdown !== null ? mostSlowed(state, impact)?.id : undefined;
+  const causes = timedCauses(state, effects, timed, slowed);
   const result = errors === null ? `${unchanged}, but ${joinWithAnd(others)}` : joinWithAnd([errors, ...others]);
   const isBad =
     recoveryMs === null ||
@@ -148,76 +143,6 @@ function sentenceOf(
   return causes.length > 0
     ? { outcome, result, reason: `because ${joinWithAnd(causes)}.` }
     : { outcome, result: `${result}.`, reason: "" };
-}
-
-function causesOf(
-  design: Design,
-  effects: readonly ScenarioEffect[],
-  failures: readonly string[],
-  timed: TimedResult,
-  slowedJourney = "",
-): readonly string[] {
-  const { impact, failovers, undetected, normal, settled, network } = timed;
-  const { down, zoneLosses } = settled.compiled.state;
-  const names = (ids: Iterable<string>): string => formatShortList(nodeNames(design, unique([...ids])));
-  const are = (ids: readonly string[], what: string): string[] =>
-    ids.length === 0 ? [] : [`${names(ids)} ${ids.length === 1 ? "is" : "are"} ${what}`];
-  const longest = (times: ReadonlyMap<string, number>): string =>
-    `${new Set(times.values()).size > 1 ? "up to " : ""}${duration(Math.max(...times.values()))}`;
-  const { failedPerSecond = 0 } = impact.timeline.find(({ atMs }) => atMs === impact.durationMs) ?? {};
-  const keepsFailing = (failedPerSecond * impact.durationMs) / 1000 > 0.1 * impact.failedRequests + 1;
-  // A short outage can end before a broker notices its failed consumers.
-  const isUndetected = (id: string): boolean => undetected.has(id) && settled.compiled.state.errorRatio.has(id);
-  const isLasting =
-    keepsFailing ||
-    network.inboxes.some(({ success, queue }) => success < 0.99 && !isUndetected(queue.settings.node)) ||
-    network.droppedRate() > 1.01 * timed.normalNetwork.droppedRate() + 1e-6;
-  const delays = [
-    failovers.size > 0 && `the failover of ${names(failovers.keys())} takes ${longest(failovers)}`,
-    undetected.size > 0 && `health checks take ${longest(undetected)}`,
-  ].filter((text) => text !== false);
-  // Callers can bypass a cache.
-  const stopped = [...down].filter(
-    (id) => design.nodes.has(id) && itemById(normal.loads(), id)?.demandUtilization !== 0,
-  );
-  const required = stopped.filter((id) => settled.compiled.resolved.nodeById.get(id)?.kind.role !== "cache");
-  const ofZone = zoneLosses === undefined ? [] : are(required.length > 0 ? required : stopped, "down");
-  // Failures above the final rate end with the failovers and health checks.
-  const earlyFailures = sumBy(
-    impact.timeline.filter(({ atMs }) => atMs <= impact.durationMs),
-    ({ atMs, failedPerSecond: rate }, index) =>
-      (Math.max(0, rate - failedPerSecond) * (atMs - (impact.timeline[index - 1]?.atMs ?? 0))) / 1000,
-  );
-  const isDelay =
-    delays.length > 0 &&
-    (keepsFailing ? earlyFailures > 0.1 * impact.failedRequests : impact.failedRequests > 1 || !isLasting);
-  const isMostlyDelay = !keepsFailing || earlyFailures > 0.5 * impact.failedRequests;
-  // Counts the requests that a component delays or rejects.
-  const harmOf = (id: string): number =>
-    sumBy(impact.backlogs, ({ node, peak }) => (node === id ? peak : 0)) +
-    sumBy(network.queues, ({ settings, rejected }) =>
-      settings.node === id ? (rejected * impact.durationMs) / 1000 : 0,
-    );
-  const overloaded = overloadedBy(timed)
-    .map(({ id }) => id)
-    .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
-    .sort(descending(harmOf));
-  const causes = [
-    ...(isDelay && isMostlyDelay ? delays : []),
-    ...(isLasting && ofZone.length > 0 ? ofZone : isLasting || !isDelay ? failures : []),
-    ...are(overloaded, "overloaded"),
-    ...(isDelay && !isMostlyDelay ? delays : []),
-  ];
-  const late = lateFleets(timed)
-    .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
-    .map(({ node }) => node);
-  const isLate = late.some(
-    (id) =>
-      overloaded.every((other) => harmOf(id) > harmOf(other)) || (impact.failedRequests > 1 && failedPerSecond < 1e-3),
-  );
-  const delaysJourney = (id: string): boolean => waitsFor(normal.analysis, [slowedJourney], id);
-  const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
-  return blamed.length > 0 ? [`${names(blamed)} can't scale fast enough`, ...causes] : causes;
 }
 
 function errorsOf(design: Design, timed: TimedResult, more: string): string | null {

@@ -178,7 +178,7 @@ class LazyNodeFacts implements NodeFacts {
   }
 
   get callers(): readonly CallFacts[] {
-    this.cachedCallers ??= this.callsOf(incomingOf(this.facts.analysis));
+    this.cachedCallers ??= this.callsOf(this.facts.analysis.compiled.resolved.incoming);
     return this.cachedCallers;
   }
 
@@ -296,18 +296,6 @@ function slowAttemptFraction({ analysis, load }: LazyDesignFacts, edge: Resolved
     if (distribution !== null) slow += attempts * tailProbability(distribution, Math.max(0, ms - networkMs));
   }
   return total > 0 ? slow / total : 0;
-}
-
-const incomingCache = new WeakMap<PreparedAnalysis, readonly (readonly ResolvedEdge[])[]>();
-
-function incomingOf(analysis: PreparedAnalysis): readonly (readonly ResolvedEdge[])[] {
-  const cached = incomingCache.get(analysis);
-  if (cached !== undefined) return cached;
-  const { nodes, outgoing } = analysis.compiled.resolved;
-  const incoming: ResolvedEdge[][] = nodes.map(() => []);
-  for (const edges of outgoing) for (const edge of edges) incoming[edge.target.index]?.push(edge);
-  incomingCache.set(analysis, incoming);
-  return incoming;
 }
 
 interface VisitsPerRequest {

@@ -11,9 +11,8 @@ import { computeUserImpact } from "./user-impact.ts";
 
 /** Hangs and maintenance also stop a single instance, so it ranks as if down this long per year (an estimate). */
 const singlePointMinutes = 120;
-/** Ranking conventions, in minutes per year: a bonus for the user's own values, and a backlog at a default capacity. */
+/** The ranking bonus for a risk that follows from the user's own values, in minutes per year (a convention). */
 const configuredMinutes = 20;
-const assumedBacklogMinutes = 2;
 
 /**
  * Converts a rule's finding to a report entry with a severity and the affected IDs. Returns null if it isn't a risk.
@@ -41,11 +40,8 @@ export function findingToRisk(
   const overload = isOverload && affected !== null && { overloadFactor: design.load / affected.saturationLoad };
   const isOwnSinglePoint =
     finding.singlePointOfFailure && affected?.metrics.availabilityFrom === "failures-and-repairs";
-  const isAssumedBacklog = isOverload && assumption?.type === "capacity" && affected?.metrics.backlog != null;
   const minutes = minutesPerYear || 1;
-  const rankedMinutes = isAssumedBacklog
-    ? assumedBacklogMinutes
-    : Math.max(minutes, isOwnSinglePoint ? singlePointMinutes : 0);
+  const rankedMinutes = Math.max(minutes, isOwnSinglePoint ? singlePointMinutes : 0);
   return {
     rule: rule.id,
     at: isSingleFinding ? nodes.slice(0, 1) : (finding.at ?? [...nodes, ...(finding.edges ?? [])]),

@@ -9,7 +9,7 @@ import { assumedLimitOf, isRateLimited } from "#src/core/metrics/assumed-limits.
 import { type RiskTopic, type Severity, severities } from "#src/core/results/finding.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { insufficientRedundancyRuleId, outageRules } from "../classify-risk.ts";
+import { insufficientRedundancyRuleId, lastingHarmRules, outageRules } from "../classify-risk.ts";
 import type { UserImpact } from "./user-impact.ts";
 
 /** These rules report a component whose load exceeds its capacity or limit. */
@@ -234,8 +234,13 @@ function specificCeiling(rule: string, { budgetImpact }: Finding, use: UserImpac
 const noticeableErrorRate = 0.02;
 
 /** Some risks matter even if they use little error budget, which depends on estimated failure rates. */
-function minSeverityOf(rule: string, { budgetImpact }: Finding, component: NodeFacts | undefined): Severity {
+function minSeverityOf(
+  rule: string,
+  { budgetImpact, assumes = [] }: Finding,
+  component: NodeFacts | undefined,
+): Severity {
   if (rule === "structure.no-consumer" || rule === "structure.duplicate-charge") return "high";
+  if (lastingHarmRules.has(rule) && assumes.length === 0) return "medium";
   if (rule !== "structure.single-point-of-failure" && rule !== insufficientRedundancyRuleId) return "low";
   const isNoticeable = Math.max(...(budgetImpact.journeys?.values() ?? [])) >= noticeableErrorRate;
   // A provider runs a managed service on many machines, so only its SLA decides.

@@ -2,7 +2,7 @@ import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact.ts";
 import type { FailureRule, Finding, WhatIfQuery } from "#src/core/component-api/rules/failure-rule.ts";
-import type { DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
+import type { ChangedDesign, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 
 /** A rule that isn't tied to a component type. It checks load, SLOs, or topology. */
@@ -19,8 +19,8 @@ export interface StructureContext {
   readonly catalog: Catalog;
   readonly report: AnalysisReport;
   nameOf(id: string): string;
-  /** Returns true if the design stays within its limits after the change. This solves the design, so yield first. */
-  keepsLimits(change: WhatIfQuery): boolean;
+  /** Solves a variant of the design, so yield first. */
+  solve(change: WhatIfQuery): ChangedDesign | null;
 }
 
 type Hazard = Omit<StructuralFinding, "budgetImpact" | "nodes"> & Partial<Pick<Finding, "budgetImpact" | "nodes">>;
@@ -28,23 +28,42 @@ type Hazard = Omit<StructuralFinding, "budgetImpact" | "nodes"> & Partial<Pick<F
 /**
  * Builds a rule for a hazard that a component's connections imply, but that code outside the diagram may already handle.
  * It's at most medium. By default, it degrades the component's requests for as long as hangs do.
+ * @param find To solve a variant, return a function, which runs later.
  */
 export function hazardRule(
   rule: Pick<StructuralRule, "id" | "title" | "firesWhen" | "source" | "supersedes">,
-  find: (node: NodeFacts, context: StructureContext) => Hazard | null,
+  find: (node: NodeFacts, context: StructureContext) => Hazard | (() => Hazard | null) | null,
 ): StructuralRule {
   const defaults = {
     budgetImpact: { degraded: 1, minutesPerYear: hangMinutesPerYear },
     maxSeverity: "medium",
   } as const;
-  const check: StructuralRule["check"] = (context) =>
-    context.design.nodes.flatMap((node) => {
+  const check: StructuralRule["check"] = (context) => {
+    const found = context.design.nodes.flatMap((node) => {
       const hazard = node.metrics.demandPerSecond > 0 ? find(node, context) : null;
-      return hazard === null
-        ? []
-        : { ...defaults, ...hazard, at: [node.id], nodes: [node.id, ...(hazard.nodes ?? [])] };
+      const complete = (each: Hazard | null): StructuralFinding | null =>
+        each && { ...defaults, ...each, at: [node.id], nodes: [node.id, ...(each.nodes ?? [])] };
+      return typeof hazard === "function" ? () => complete(hazard()) : (complete(hazard) ?? []);
     });
+    return searchIfNeeded(found);
+  };
   return { ...rule, waitsForReview: true, check };
+}
+
+/** A finding, or a function that solves a variant of the design to decide on one. */
+type Candidate = StructuralFinding | (() => StructuralFinding | null);
+
+export function searchIfNeeded(candidates: readonly Candidate[]): readonly StructuralFinding[] | StructuralSearch {
+  function* search(): StructuralSearch {
+    const findings: StructuralFinding[] = [];
+    for (const candidate of candidates) {
+      yield;
+      const finding = typeof candidate === "function" ? candidate() : candidate;
+      if (finding !== null) findings.push(finding);
+    }
+    return findings;
+  }
+  return candidates.every((candidate) => typeof candidate !== "function") ? candidates : search();
 }
 
 /** A finding that recommends removing or shrinking something, and the recommended change. */
@@ -55,18 +74,14 @@ interface Reduction {
 
 /** Builds a check that recommends reductions. It reports only reductions that stay within every limit. */
 export function safeReductions(find: (context: StructureContext) => readonly Reduction[]): StructuralRule["check"] {
-  function* verify(reductions: readonly Reduction[], { keepsLimits }: StructureContext): StructuralSearch {
-    const findings: StructuralFinding[] = [];
-    for (const { finding, change } of reductions) {
-      yield;
-      if (keepsLimits(change)) findings.push(finding);
-    }
-    return findings;
-  }
-  return (context) => {
-    const reductions = find(context);
-    return reductions.length === 0 ? [] : verify(reductions, context);
-  };
+  return (context) =>
+    searchIfNeeded(
+      find(context).map(
+        ({ finding, change }) =>
+          () =>
+            context.solve(change)?.meetsLimits() ? finding : null,
+      ),
+    );
 }
 
 /** The affected journeys default to those of the first node, unless `budgetImpact` lists them. */

@@ -31,6 +31,9 @@ const backgroundWeight = 0.5;
 const marginal = { perSecond: 1, fraction: 0.001 };
 const maxSecondaryFraction = 0.15;
 
+export const isMarginalRate = (perSecond: number, total: number): boolean =>
+  perSecond > 0 && perSecond <= Math.min(marginal.perSecond, marginal.fraction * total);
+
 const defaultBudgetMinutes = (1 - defaultAvailabilityTarget) * minutesPerAverageYear;
 
 /**
@@ -67,7 +70,7 @@ export function computeUserImpact(
   return {
     overall,
     userSet,
-    isMarginal: perSecond > 0 && perSecond <= Math.min(marginal.perSecond, marginal.fraction * total),
+    isMarginal: isMarginalRate(perSecond, total),
     isSecondary:
       withSlo.length > 0 && !withSlo.some(({ id }) => affected.has(id)) && perSecond < maxSecondaryFraction * total,
     trafficFraction: affectedPerSecond / (total || 1),

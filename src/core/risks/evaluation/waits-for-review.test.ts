@@ -43,7 +43,7 @@ test("the canvas marks only risks that a metric confirms at the current load", (
       "target.availability-missed",
       "target.budget-missed",
       "target.latency-missed",
-      // One failure stops a journey.
+      // One failure stops a journey or a consumer.
       "cache.down",
       "database.primary-down",
       "external.down",
@@ -51,6 +51,7 @@ test("the canvas marks only risks that a metric confirms at the current load", (
       "load-balancer.down",
       "queue.broker-down",
       "structure.insufficient-redundancy",
+      "structure.single-consumer",
       "structure.single-point-of-failure",
       "structure.zone-outage",
     ].sort(),

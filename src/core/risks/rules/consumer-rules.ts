@@ -3,12 +3,10 @@ import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { assumedRecordBytes, formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
-import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatBytes, formatCount } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { skipProxies } from "../evaluation/proxied-calls.ts";
-import { isSetToOne } from "../evaluation/severity.ts";
 import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
 import { requestPathOf } from "../evaluation/user-impact.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
@@ -147,40 +145,4 @@ const retriedWrite = hazardRule(
   },
 );
 
-const singleConsumer = hazardRule(
-  {
-    id: "structure.single-consumer",
-    title: "Consumer with one instance",
-    firesWhen: "You set a broker's consumer, or a service that only background work requires, to one instance.",
-    source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: competing consumers (citation not verified).",
-  },
-  (node, { report }) => {
-    const { name, role, metrics, callers, callees, visits, outageErrorRates } = node;
-    if (role !== "server" || !isSetToOne(node) || outageErrorRates.size > 0) return null;
-    const blocks = (call: CallFacts): boolean =>
-      isRequiredCall(call) && !call.from.callees.some(({ condition }) => condition === "fallback");
-    const consumer = [node, ...callers.filter(blocks).map(({ from }) => from)].find((each) => each.metrics.backlog);
-    if (consumer === undefined || metrics.availabilityFrom === "service-level") return null;
-    const backlogPerHour = Math.round(Math.min(metrics.demandPerSecond, consumer.metrics.demandPerSecond) * 3600);
-    // One consumer suggests that its work can wait. A pool of them that depends on one instance doesn't.
-    const isMainWork = consumer !== node || 2 * metrics.demandPerSecond >= report.load * peakRateOf(report);
-    const journeys = new Map(visits.map(({ journey }) => [journey.id, 1]));
-    return {
-      ...(isMainWork && { minSeverity: "medium" }),
-      budgetImpact: { journeys, degraded: 1, minutesPerYear: hangMinutesPerYear },
-      title: `${name} has one instance, so its failure ${consumer === node ? "stops all processing" : `stalls ${consumer.name}`}`,
-      evidence: { backlogPerHour },
-      impact: `Messages wait until it's back. The backlog grows by ${formatCount(backlogPerHour)} messages per hour${callees.length === 0 || consumer !== node ? "" : `, and none reach ${formatNameList(callees.map(({ to }) => to.name))}`}.`,
-      detection: "The age of the oldest message.",
-      response: "Restart or replace it.",
-      prevention: `Run a second instance${consumer === node ? ", as a standby if messages must stay in order" : ""}.`,
-    };
-  },
-);
-
-export const consumerRules: readonly StructuralRule[] = [
-  singleConsumer,
-  stalledConsumer,
-  repeatedSideEffect,
-  retriedWrite,
-];
+export const consumerRules: readonly StructuralRule[] = [stalledConsumer, repeatedSideEffect, retriedWrite];

@@ -5,9 +5,10 @@ import type { CallFacts, NodeFacts, VisitFacts } from "#src/core/component-api/r
 import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
-import { groupBy, maxBy, sumBy } from "#src/core/util/collections.ts";
-import { formatCount, formatPercent, formatRateOf } from "#src/core/util/format.ts";
+import { groupBy, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
+import { formatCount, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { roundToDigits } from "#src/core/util/numbers.ts";
 import { clientCallsOf } from "../evaluation/proxied-calls.ts";
 import { hazardRule, type StructuralRule } from "../evaluation/structural-rule.ts";
 import { isRequiredCall } from "./dependent-traffic.ts";
@@ -100,26 +101,32 @@ const coldOrigin = hazardRule(
       "You set a hit ratio, and without it, an origin with a default capacity gets 4× its load and 2,000 req/s.",
     source,
   },
-  (cache) => {
+  (cache, { design, solve }) => {
     const hitRatio = cache.metrics.cache?.hitRatio ?? 0;
     if (hitRatio === 1 || !("hitRatio" in userSettings(cache.definition))) return null;
-    const [miss, other] = callsOnMiss(cache);
-    if (miss === undefined || other !== undefined) return null;
-    const { id, name, kind, role, definition, metrics } = behindRouter(miss.to);
+    const [origin, other] = unique(callsOnMiss(cache).map(({ to }) => behindRouter(to).primary));
+    if (origin === undefined || other !== undefined || hitRatio < 1 - 1 / coldLoad.minMultiple) return null;
+    const { id, name, kind, role, definition, metrics } = origin;
     if (kind === "object-storage" || role === "router" || !assumedLimitOf(definition, metrics)) return null;
-    const { demandPerSecond } = metrics;
-    // Each hit becomes at least one call.
-    const callsPerSecond = demandPerSecond + cache.readsPerSecond * hitRatio;
-    if (miss.callsPerSecond < 0.99 * cache.readsPerSecond * (1 - hitRatio)) return null;
-    if (callsPerSecond < Math.max(coldLoad.minMultiple * demandPerSecond, coldLoad.minPerSecond)) return null;
-    return {
-      nodes: [id],
-      title: `If ${cache.name} is empty, ${name} gets at least ${Math.floor(callsPerSecond / demandPerSecond + 1e-6)}× its load`,
-      evidence: { demandPerSecond, callsPerSecond },
-      impact: `After a flush, a restart, or a key change, its traffic rises from ${formatRateOf(demandPerSecond)} to at least ${formatRateOf(callsPerSecond)}. Its capacity is a default, and normal traffic never tests that load.`,
-      detection: `The hit ratio of ${cache.name} drops.`,
-      response: "Throttle cache misses until the cache is warm.",
-      prevention: `Load test ${name} at that rate, and set its capacity. Coalesce misses, and warm a cache before it takes traffic.`,
+    return () => {
+      const cold = solve({ effects: [{ type: "cold", target: cache.id }] });
+      const replicas = design.nodes.filter((node) => node !== origin && node.primary === origin);
+      // The primary already counts the writes that its replicas apply.
+      const demandPerSecond = metrics.demandPerSecond + sumBy(replicas, (replica) => replica.readsPerSecond);
+      const addedTo = (node: NodeFacts): number =>
+        Math.max(0, (cold?.node(node.id)?.demandPerSecond ?? 0) - node.metrics.demandPerSecond);
+      const callsPerSecond = demandPerSecond + sumBy([origin, ...replicas], addedTo);
+      const multiple = roundToDigits(callsPerSecond / demandPerSecond, 2);
+      if (!(multiple >= coldLoad.minMultiple && callsPerSecond >= coldLoad.minPerSecond)) return null;
+      return {
+        nodes: [id],
+        title: `If ${cache.name} is empty, ${name} gets ${formatMultiple(multiple)} its load`,
+        evidence: { demandPerSecond, callsPerSecond },
+        impact: `After a flush, a restart, or a key change, its traffic${replicas.length > 0 ? ", including its replicas," : ""} rises from ${formatRateOf(demandPerSecond)} to ${formatRateOf(callsPerSecond)}. Its capacity is a default, and normal traffic never tests that load.`,
+        detection: `The hit ratio of ${cache.name} drops.`,
+        response: "Throttle cache misses until the cache is warm.",
+        prevention: `Load test ${name} at that rate, and set its capacity. Coalesce misses, and warm a cache before it takes traffic.`,
+      };
     };
   },
 );

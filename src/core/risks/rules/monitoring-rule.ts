@@ -3,7 +3,6 @@ import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact
 import type { CallFacts, DesignFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { hasTrait } from "#src/core/inference/traits/traits.ts";
 import type { Fix } from "#src/core/results/finding.ts";
-import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { clientCallsOf, skipProxies } from "../evaluation/proxied-calls.ts";
 import type { StructuralRule } from "../evaluation/structural-rule.ts";
 import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
@@ -30,7 +29,7 @@ export const monitoringRule: StructuralRule = {
           budgetImpact: { journeys, lost: 1, minutesPerYear: hangMinutesPerYear },
           title: `${monitor.name} can't alert on an outage of ${name}`,
           evidence: { sharedDependency: name, trafficShare: share, affectedPerSecond: perSecond },
-          impact: `${monitor.name} ${dependency === null ? "runs in" : "depends on"} ${name}, like the components that serve ${formatPercent(share)} of all traffic (${formatRateOf(perSecond)}). One outage takes down both, so no alert fires and responders have no metrics.`,
+          impact: `${monitor.name} ${dependency === null ? "runs in" : "depends on"} ${name}, like the components that serve user requests. One outage takes down both, so no alert fires and responders have no metrics.`,
           detection: `An external service stops receiving heartbeats from ${monitor.name}.`,
           response: `Check ${name} directly, and restore monitoring first.`,
           prevention: `Run monitoring without ${name}, or send a heartbeat to an external service that alerts if it stops.`,

@@ -44,7 +44,7 @@ const prematureIngress: StructuralRule = {
         budgetImpact: { minutesPerYear: 0 },
         title: `${name} may not be needed yet`,
         evidence: { arrivalsPerSecond, utilizationWithout: directUtilization, monthlyCost },
-        impact: `${to.name} could handle these ${formatRateOf(arrivalsPerSecond)} directly at ${formatPercent(directUtilization)} utilization. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
+        impact: `${to.name} could handle these ${formatRateOf(arrivalsPerSecond)} directly. ${name} adds a point of failure${monthlyCost ? ` and costs ${formatMoney(monthlyCost)}/month` : ""}.`,
         detection: `Peak traffic is below ${formatRateOf(lowTrafficPerSecond)}.`,
         response: "No immediate action is needed.",
         prevention: `Remove it unless you need ${justification}. If you do, document that as its reason.`,

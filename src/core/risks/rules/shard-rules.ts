@@ -160,7 +160,7 @@ const prematureSharding: StructuralRule = {
             bytesAtHorizon: size?.bytes ?? null,
             diskBytes: size?.diskBytes ?? null,
           },
-          impact: `The ${formatCount(shards)} shards are at ${formatUtilization(meanUtilization)} utilization, and a single shard would be at ${formatUtilization(combinedUtilization)}. ${diskNote} Sharding adds cross-shard queries and rebalancing with no benefit yet.`,
+          impact: `The ${formatCount(shards)} shards are at ${formatUtilization(meanUtilization)} utilization, so one could handle the load. ${diskNote} Sharding adds cross-shard queries and rebalancing with no benefit yet.`,
           detection: "All shards are below 33% utilization.",
           response: "No immediate action is needed.",
           prevention: "Use one database with replicas. Shard it when its load or data size doubles.",

@@ -2,7 +2,6 @@ import { hangMinutesPerYear } from "#src/core/component-api/rules/failure-impact
 import type { CallFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
-import { formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import type { StructuralFinding, StructuralRule } from "../evaluation/structural-rule.ts";
 import { coordinatorKinds, dependentTraffic, isRequiredCall } from "./dependent-traffic.ts";
 
@@ -11,21 +10,20 @@ export const sharedCoordinatorRule: StructuralRule = {
   title: "Most traffic depends on one coordinator",
   waitsForReview: true,
   firesWhen:
-    "Several components that serve more than half of all requests need one self-hosted registry, configuration store, lock service, or consensus store.",
+    "More than half of all requests need one self-hosted registry, configuration store, lock service, consensus store, or orchestrator.",
   source: "Burrows 2006, The Chubby Lock Service for Loosely-Coupled Distributed Systems (OSDI).",
   check: ({ design }) =>
     design.nodes.flatMap((node): readonly StructuralFinding[] => {
       const { id, name, kind, metrics, settings } = node;
       // A managed service's SLA covers whole outages, and clients of a registry without a quorum use stale entries.
       if (
-        !coordinatorKinds.has(kind) ||
+        !(coordinatorKinds.has(kind) || kind === "orchestrator") ||
         metrics.availabilityFrom === "service-level" ||
         settings["agreement"] === "any"
       )
         return [];
       const calls = node.callers.filter(isHardDependency);
       const dependents = new Set(calls.map(({ from }) => from));
-      if (dependents.size < 2) return [];
       const { journeys, perSecond, share } = dependentTraffic(design, dependents);
       if (share <= 0.5) return [];
       const names = formatNameList([...dependents].map((dependent) => dependent.name));
@@ -40,9 +38,9 @@ export const sharedCoordinatorRule: StructuralRule = {
           edges: calls.map((call) => call.id),
           at: [id],
           budgetImpact: { journeys, lost: 1, minutesPerYear: hangMinutesPerYear },
-          title: `An outage of ${name} stops ${formatPercent(share)} of all traffic`,
+          title: `An outage of ${name} stops ${names}`,
           evidence: { dependentComponents: dependents.size, trafficShare: share, affectedPerSecond: perSecond },
-          impact: `${names} can't work without ${name}, so ${formatRateOf(perSecond)} fail${delay}.${members > 1 ? ` Its ${members} members protect against a crash, but an overload or a bad change affects them all.` : ""}`,
+          impact: `Most requests depend on ${name}, and fail without it${delay}.${members > 1 ? ` Its ${members} members protect against a crash, but an overload or a bad change affects them all.` : ""}`,
           detection: `Leader elections or rising latency in ${name}, and errors in several services at once.`,
           response: `Shed load from ${name} until it has a stable leader, and then readmit clients gradually.`,
           prevention: isCacheable

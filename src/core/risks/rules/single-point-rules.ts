@@ -6,29 +6,29 @@ import {
 } from "#src/core/component-api/rules/failure-impact.ts";
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import { redundancyFix, replicatedCacheSettings, setInstancesFix } from "#src/core/component-api/rules/fixes.ts";
-import { mayOverload } from "#src/core/component-api/rules/node-queries.ts";
+import { mayOverload, upstreamNodes } from "#src/core/component-api/rules/node-queries.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList, numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
+import { peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import type { OutageImpact } from "#src/core/results/finding.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatAvailability, formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { assessOutage } from "#src/core/what-if/assess-outage.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { describeLoadImpact, describeUserImpact, failsRequests } from "#src/core/what-if/format-what-if.ts";
+import {
+  describeBacklogs,
+  describeLoadImpact,
+  describeUserImpact,
+  failsRequests,
+} from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
-import { OutageCache } from "#src/core/what-if/outage-cache.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
-import { affectedByEffects } from "#src/core/what-if/scenario-analysis.ts";
+import { isProviderRun, lacksSpare, stallsWork } from "#src/core/what-if/single-points.ts";
 import { insufficientRedundancyRuleId } from "../classify-risk.ts";
 import { isSetToOne, mayBeBuffered } from "../evaluation/severity.ts";
-import type {
-  StructuralFinding,
-  StructuralRule,
-  StructuralSearch,
-  StructureContext,
-} from "../evaluation/structural-rule.ts";
+import { solveOutages } from "../evaluation/solve-outages.ts";
+import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
+import { isMarginalRate } from "../evaluation/user-impact.ts";
 
 const instanceAdvice = {
   response: "Restart or replace it.",
@@ -62,14 +62,32 @@ const noRedundancy: StructuralRule = {
     context.analysis.loadIndependent.outages.details().singlePoints.map((point) => describeDependency(context, point)),
 };
 
+function missingRedundancyOf(
+  { analysis, design, report }: StructureContext,
+  id: string,
+  journeys: OutageImpact["journeys"],
+): OutageImpact {
+  const component = itemById(design.nodes, id);
+  const { partitions = 1, units = 1, availabilityFrom } = component?.metrics ?? {};
+  const hasSla = availabilityFrom === "service-level";
+  const downtimeMinutesPerYear = (1 - (itemById(report.nodes, id)?.availability ?? 1)) * minutesPerAverageYear;
+  return {
+    unit: hasSla ? "component" : partitions > 1 ? "shard" : units > 1 ? "instance" : "component",
+    journeys,
+    overloaded: [],
+    downtimeMinutesPerYear,
+    ...(isProviderRun(analysis.compiled.resolved, id) && { isManaged: true }),
+    summary: `${describeMissingRedundancy(component)}, down ${hasSla ? "up to" : "about"} ${formatDowntime(downtimeMinutesPerYear)} a year`,
+  };
+}
+
+const formatDowntime = (minutes: number): string => formatDurationMs(minutes * 60_000, { digits: 2 });
+
 function describeDependency(context: StructureContext, { node: id, errorRates }: SinglePoint): StructuralFinding {
   const { design, report, nameOf } = context;
   const availability = itemById(report.nodes, id)?.availability ?? 1;
   const component = itemById(design.nodes, id);
-  const { partitions = 1, units = 1, availabilityFrom } = component?.metrics ?? {};
-  const isManaged = availabilityFrom === "service-level";
-  const isSingle = component && isSetToOne(component);
-  const isSharded = partitions > 1 && !isManaged;
+  const { partitions = 1, availabilityFrom } = component?.metrics ?? {};
   const journeys = [...errorRates]
     .map(([journey, errorRate]) => ({ id: journey, errorRate }))
     .sort((first, second) => second.errorRate - first.errorRate);
@@ -78,14 +96,9 @@ function describeDependency(context: StructureContext, { node: id, errorRates }:
       formatAffectedJourney(itemById(design.journeys, journey.id)?.name ?? journey.id, journey.errorRate),
     ),
   );
-  const minutesPerYear = (1 - availability) * minutesPerAverageYear;
-  const down = formatDurationMs(minutesPerYear * 60_000, { digits: 2 });
-  const outage: OutageImpact = {
-    unit: isSharded ? "shard" : units > 1 && !isManaged ? "instance" : "component",
-    journeys,
-    overloaded: [],
-    summary: `${describeMissingRedundancy(component)}, down ${isManaged ? "up to" : "about"} ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} a year`,
-  };
+  const outage = missingRedundancyOf(context, id, journeys);
+  const minutesPerYear = outage.downtimeMinutesPerYear;
+  const down = formatDowntime(minutesPerYear);
   return {
     nodes: [id],
     budgetImpact: {
@@ -95,9 +108,13 @@ function describeDependency(context: StructureContext, { node: id, errorRates }:
     },
     title: formatTitle(context, id, outage),
     singlePointOfFailure: outage,
-    evidence: { availability, journeysLost: journeys.length, ...(isSingle && { instances: 1 }) },
+    evidence: {
+      availability,
+      journeysLost: journeys.length,
+      ...(component && isSetToOne(component) && { instances: 1 }),
+    },
     impact:
-      component !== undefined && isManaged
+      component !== undefined && availabilityFrom === "service-level"
         ? `${component.isSet("promisedAvailability") ? "Its SLA is" : "It's assumed to be a managed service with an SLA of"} ${formatAvailability(availability)} (up to ${down} of downtime per year), and it has no fallback.${component.isSet("promisedAvailability") ? "" : " If you host it yourself, set its MTBF and MTTR."}`
         : partitions > 1
           ? `Its ${formatCount(partitions)} shards have no replicas, so a shard outage fails requests for ${affected}. A shard is down for ${down} per year.`
@@ -135,38 +152,41 @@ function formatAffectedJourney(name: string, fraction: number): string {
 
 const minTitleFraction = 0.1;
 
+const formatSubject = (name: string, { unit }: OutageImpact): string =>
+  `${name}${unit === "component" ? "" : ` ${unit}`} outage`;
+
 /** Every outage that fails requests has this title, whichever rule explains it. */
 function formatTitle({ design, nameOf }: StructureContext, id: string, outage: OutageImpact): string {
-  const subject = `${nameOf(id)}${outage.unit === "component" ? "" : ` ${outage.unit}`} outage`;
+  const subject = formatSubject(nameOf(id), outage);
   const [overloaded] = outage.overloaded;
   if (overloaded !== undefined)
     return `${subject} overloads ${overloaded.id === id ? "the rest" : nameOf(overloaded.id)}`;
   const offered = sumBy(design.journeys, ({ offeredPerSecond }) => offeredPerSecond);
-  const failed = sumBy(
-    outage.journeys,
-    (journey) => journey.errorRate * (itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0),
-  );
-  const fraction = offered === 0 ? 1 : failed / offered;
-  const [worst] = outage.journeys;
+  const rateOf = (journey: { readonly id: string }): number =>
+    itemById(design.journeys, journey.id)?.offeredPerSecond ?? 0;
+  const fraction = offered === 0 ? 1 : sumBy(outage.journeys, (each) => each.errorRate * rateOf(each)) / offered;
+  // A nightly job is named only if nothing busier fails.
+  const busy = outage.journeys.filter((journey) => !isMarginalRate(rateOf(journey), offered));
+  const journeys = busy.length > 0 ? busy : outage.journeys;
+  const [worst] = journeys;
   const journeyName = (journey: { readonly id: string }): string =>
     itemById(design.journeys, journey.id)?.name ?? journey.id;
   const overall = `fails ${fraction > nearlyAll ? "all" : `${formatPercent(fraction, { digits: 2 })} of`} requests`;
   if (worst === undefined || design.journeys.length === 1) return `${subject} ${overall}`;
   // A percentage of all requests would understate the outage of a whole journey.
-  const down = outage.journeys.filter(({ errorRate }) => errorRate > nearlyAll).map(journeyName);
+  const down = journeys.filter(({ errorRate }) => errorRate > nearlyAll).map(journeyName);
   if (down.length > 0 && down.length < design.journeys.length) {
     const listed = down.length > 2 ? `${down.length} of ${design.journeys.length} journeys` : down.join(" and ");
-    const failsOthers = outage.journeys.length > down.length && fraction >= minTitleFraction;
+    const failsOthers = journeys.length > down.length && fraction >= minTitleFraction;
     return `${subject} takes down ${listed}${failsOthers ? `, and ${overall}` : ""}`;
   }
-  return outage.journeys.length === 1 || fraction < minTitleFraction
+  return journeys.length === 1 || fraction < minTitleFraction
     ? `${subject} fails ${formatAffectedJourney(journeyName(worst), worst.errorRate)}`
     : `${subject} ${overall}`;
 }
 
 /**
- * Finds the failures that the design's structure tolerates but its capacity or routing doesn't. It solves each outage
- * in the same way as the what-if analysis, so the two agree.
+ * Finds the failures that the design's structure tolerates but its capacity or routing doesn't.
  */
 const insufficientRedundancy: StructuralRule = {
   id: insufficientRedundancyRuleId,
@@ -184,9 +204,72 @@ const insufficientRedundancy: StructuralRule = {
         !known.has(target) &&
         (scope === "zone" || mayFailRequests(itemById(design.nodes, target), scope)),
     );
-    return outages.length === 0 ? [] : findFailingOutages(context, outages);
+    return solveOutages(context, outages, (consequence) =>
+      // The retry storm rules report a failover that never recovers.
+      consequence.journeys.length > 0 && failsRequests(consequence)
+        ? describeFailingOutage(context, consequence)
+        : null,
+    );
   },
 };
+
+/** Finds the single points of failure that no request waits for. Only the outage table has their backlogs. */
+function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRule["check"] {
+  return (context) => {
+    const { analysis, design } = context;
+    const outages = listOutages(analysis).filter(({ isLeast, target }) => {
+      const node = itemById(design.nodes, target);
+      if (!isLeast || node === undefined || !isSubject(node) || node.outageErrorRates.size > 0) return false;
+      const isBackground = [...upstreamNodes(node)].some(({ metrics }) => metrics.backlog !== null);
+      return isBackground && lacksSpare(analysis.compiled.resolved, target);
+    });
+    return solveOutages(context, outages, (consequence) =>
+      stallsWork(analysis.compiled.resolved, consequence) ? describeStall(context, consequence) : null,
+    );
+  };
+}
+
+const singleConsumer: StructuralRule = {
+  id: "structure.single-consumer",
+  title: "Consumer with one instance",
+  waitsForReview: false,
+  firesWhen: "A broker's consumer, or a service that only background work requires, has one instance.",
+  source: "Hohpe and Woolf 2003, Enterprise Integration Patterns: competing consumers (citation not verified).",
+  check: stalledWorkCheck(({ role }) => role === "server"),
+};
+
+function describeStall(context: StructureContext, consequence: Consequence): StructuralFinding {
+  const { analysis, design, report, nameOf } = context;
+  const { loss, backlogs } = consequence;
+  const component = itemById(design.nodes, loss.target);
+  if (component === undefined) throw new Error(`Unknown component "${loss.target}"`);
+  const { id, name, metrics, visits } = component;
+  const growthPerSecond = sumBy(backlogs, (backlog) => backlog.growthPerSecond);
+  const stalled = backlogs.flatMap(({ node }) => (node === id ? [] : nameOf(node)));
+  // One consumer suggests that its work can wait. A pool of them that depends on one instance doesn't.
+  const isMainWork = stalled.length > 0 || 2 * growthPerSecond >= report.load * peakRateOf(report);
+  const outage = missingRedundancyOf(context, id, []);
+  return {
+    nodes: [id],
+    budgetImpact: {
+      journeys: new Map(visits.map(({ journey, share }) => [journey.id, share])),
+      degraded: 1,
+      minutesPerYear: expectedDowntimeMinutes(metrics),
+    },
+    ...(isMainWork && isSetToOne(component) && { minSeverity: "medium" }),
+    maxSeverity: "medium",
+    title: `${formatSubject(name, outage)} ${stalled.length > 0 ? `stalls ${formatNameList(stalled)}` : "stops all processing"}`,
+    singlePointOfFailure: outage,
+    evidence: { backlogPerHour: Math.round(3600 * growthPerSecond) },
+    impact: [
+      "Messages wait until it's back.",
+      ...describeBacklogs(analysis.compiled.resolved.design, consequence),
+    ].join(" "),
+    detection: "The age of the oldest message.",
+    ...adviceFor(component),
+    ...redundancyFix(component),
+  };
+}
 
 /** Queues grow long before saturation, so timeouts can start below 100% utilization. */
 const riskyUtilization = 0.9;
@@ -211,26 +294,6 @@ function mayFailRequests(node: NodeFacts | undefined, scope: Outage["scope"]): b
 
 function hasBoundedBacklog({ role, settings }: NodeFacts): boolean {
   return role === "broker" && typeof settings["maxMessages"] === "number";
-}
-
-function* findFailingOutages(context: StructureContext, outages: readonly Outage[]): StructuralSearch {
-  yield;
-  const { analysis, catalog, report } = context;
-  const baseline = computeBaseline(analysis, catalog, report.load, report);
-  const outageCache = new OutageCache(baseline);
-  const isFailing = (journey: string): boolean =>
-    (baseline.journeys.get(journey)?.successFraction ?? 1) <= minErrorRate;
-  const found: StructuralFinding[] = [];
-  for (const outage of outages) {
-    yield;
-    // If the journeys that the outage can affect already fail, it can't fail more requests.
-    if ([...affectedByEffects(analysis, outage.effects).journeys.keys()].every(isFailing)) continue;
-    const consequence = outageCache.recall(outage, () => assessOutage(baseline, outage));
-    // The retry storm rules report a failover that never recovers.
-    if (consequence !== null && consequence.journeys.length > 0 && failsRequests(consequence))
-      found.push(describeFailingOutage(context, consequence));
-  }
-  return found;
 }
 
 function describeFailingOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
@@ -259,7 +322,8 @@ function describeFailingOutage(context: StructureContext, consequence: Consequen
     unit: scope === "instance" ? "instance" : "component",
     journeys,
     overloaded,
-    summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatPercent(worst.utilization)} of capacity for`} about ${formatDurationMs(minutesPerYear * 60_000, { digits: 2 })} a year`,
+    downtimeMinutesPerYear: minutesPerYear,
+    summary: `${worst === undefined ? "Traffic isn't rerouted, down" : `At ${formatPercent(worst.utilization)} of capacity for`} about ${formatDowntime(minutesPerYear)} a year`,
   };
   const { design: document } = analysis.compiled.resolved;
   return {
@@ -295,4 +359,10 @@ function fixFor(node: NodeFacts, scope: Outage["scope"]): Pick<Finding, "fix"> {
   return setInstancesFix(node, metrics.instancesRecommended ?? instances + 1);
 }
 
-export const singlePointRules: readonly StructuralRule[] = [noRedundancy, insufficientRedundancy];
+export const singlePointRules: readonly StructuralRule[] = [
+  noRedundancy,
+  // A separate check, so that the first one reports without waiting for a solution.
+  { ...noRedundancy, check: stalledWorkCheck(({ role }) => role !== "server") },
+  singleConsumer,
+  insufficientRedundancy,
+];

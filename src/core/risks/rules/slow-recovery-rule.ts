@@ -5,18 +5,11 @@ import { numericSetting } from "#src/core/component-api/rules/rule-helpers.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { assessOutage } from "#src/core/what-if/assess-outage.ts";
-import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeRecoveryDelay } from "#src/core/what-if/format-what-if.ts";
 import { listOutages, type Outage } from "#src/core/what-if/outage.ts";
-import { OutageCache } from "#src/core/what-if/outage-cache.ts";
 import type { Consequence, RecoveryDelay } from "#src/core/what-if/outage-impact-types.ts";
-import type {
-  StructuralFinding,
-  StructuralRule,
-  StructuralSearch,
-  StructureContext,
-} from "../evaluation/structural-rule.ts";
+import { solveOutages } from "../evaluation/solve-outages.ts";
+import type { StructuralFinding, StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";
 
 /** Reports the same recovery time as the what-if analysis and the failure drill. */
 export const slowRecoveryRule: StructuralRule = {
@@ -33,7 +26,9 @@ export const slowRecoveryRule: StructuralRule = {
     const outages = listOutages(context.analysis).filter(
       (outage) => outage.isLeast && canEndWithinRto(context, outage, rtoMs),
     );
-    return outages.length === 0 ? [] : findSlowRecoveryRisks(context, outages, rtoMs);
+    return solveOutages(context, outages, (consequence) =>
+      consequence.meetsRecoveryTime === false ? buildFinding(context, consequence, rtoMs) : null,
+    );
   },
 };
 
@@ -56,24 +51,6 @@ function canEndWithinRto(
   return repairMs !== null && repairMs <= rtoMs && !canSurvivorsCope;
 }
 
-function* findSlowRecoveryRisks(
-  context: StructureContext,
-  outages: readonly Outage[],
-  rtoMs: number,
-): StructuralSearch {
-  yield;
-  const { analysis, catalog, report } = context;
-  const baseline = computeBaseline(analysis, catalog, report.load, report);
-  const outageCache = new OutageCache(baseline);
-  const found: StructuralFinding[] = [];
-  for (const outage of outages) {
-    yield;
-    const consequence = outageCache.recall(outage, () => assessOutage(baseline, outage));
-    if (consequence?.meetsRecoveryTime === false) found.push(...buildFinding(context, consequence, rtoMs));
-  }
-  return found;
-}
-
 const preventions: Readonly<Record<NonNullable<RecoveryDelay["by"]> | "requests", (name: string) => string>> = {
   requests: (name) => `Limit the queue length of ${name}, add a retry budget, or add capacity to drain the backlog.`,
   breaker: (name) => `Configure the circuit breaker for ${name} to retry after a few seconds.`,
@@ -84,13 +61,13 @@ function buildFinding(
   { analysis, design, report, nameOf }: StructureContext,
   consequence: Consequence,
   rtoMs: number,
-): readonly StructuralFinding[] {
+): StructuralFinding | null {
   const { loss: outage, aftermath, recoveryMs, interruption, journeys } = consequence;
-  if (aftermath === null) return [];
+  if (aftermath === null) return null;
   const outageMs =
     recoveryMs === null ? (interruption?.lastsMs ?? outage.repairMs ?? 0) : recoveryMs - (aftermath.lastsMs ?? 0);
   const isRepaired = recoveryMs === null ? interruption === null : Math.abs(outageMs - (outage.repairMs ?? -1)) < 1e-3;
-  if (isRepaired && outageMs > rtoMs) return [];
+  if (isRepaired && outageMs > rtoMs) return null;
   const node = itemById(design.nodes, outage.target);
   const name = nameOf(outage.target);
   const slowest = nameOf(aftermath.node);
@@ -103,37 +80,35 @@ function buildFinding(
       (1 - (itemById(report.nodes, outage.target)?.availability ?? zoneAvailability));
   const failing = [...journeys, ...(interruption?.journeys ?? [])];
   const failedName = outage.scope === "instance" ? `an instance of ${name}` : name;
-  return [
-    {
-      nodes: [outage.target, aftermath.node],
-      at: [outage.target],
-      budgetImpact: {
-        ...(failing.length === 0
-          ? { degraded: 1 }
-          : {
-              lost: 1,
-              journeys: new Map(
-                failing.map((journey) => [journey.id, journey.failedPerSecond / journey.offeredPerSecond]),
-              ),
-            }),
-        minutesPerYear: mtbfHours > 0 ? failureMinutesPerYear(mtbfHours, minutes) : 0,
-      },
-      title:
-        recoveryMs === null
-          ? `${slowest} doesn't recover automatically after ${failedName} fails`
-          : `Recovery takes ${formatDurationMs(recoveryMs)} after ${failedName} fails`,
-      evidence: { outageMs, aftermathMs: aftermath.lastsMs, recoveryMs, recoveryTimeObjectiveMs: rtoMs },
-      impact: [
-        `${isRepaired ? "The repair" : "Failover"} takes ${formatDurationMs(outageMs)}.`,
-        ...describeRecoveryDelay(analysis.compiled.resolved.design, consequence),
-      ].join(" "),
-      detection: `${slowest} still queues or rejects work after ${name} passes health checks again.`,
-      response:
-        aftermath.by === "breaker"
-          ? "Close the circuit breaker manually."
-          : `Shed load from ${slowest}, or add instances.`,
-      prevention: preventions[aftermath.by ?? "requests"](slowest),
-      ...(isRepaired && node !== undefined && redundancyFix(node)),
+  return {
+    nodes: [outage.target, aftermath.node],
+    at: [outage.target],
+    budgetImpact: {
+      ...(failing.length === 0
+        ? { degraded: 1 }
+        : {
+            lost: 1,
+            journeys: new Map(
+              failing.map((journey) => [journey.id, journey.failedPerSecond / journey.offeredPerSecond]),
+            ),
+          }),
+      minutesPerYear: mtbfHours > 0 ? failureMinutesPerYear(mtbfHours, minutes) : 0,
     },
-  ];
+    title:
+      recoveryMs === null
+        ? `${slowest} doesn't recover automatically after ${failedName} fails`
+        : `Recovery takes ${formatDurationMs(recoveryMs)} after ${failedName} fails`,
+    evidence: { outageMs, aftermathMs: aftermath.lastsMs, recoveryMs, recoveryTimeObjectiveMs: rtoMs },
+    impact: [
+      `${isRepaired ? "The repair" : "Failover"} takes ${formatDurationMs(outageMs)}.`,
+      ...describeRecoveryDelay(analysis.compiled.resolved.design, consequence),
+    ].join(" "),
+    detection: `${slowest} still queues or rejects work after ${name} passes health checks again.`,
+    response:
+      aftermath.by === "breaker"
+        ? "Close the circuit breaker manually."
+        : `Shed load from ${slowest}, or add instances.`,
+    prevention: preventions[aftermath.by ?? "requests"](slowest),
+    ...(isRepaired && node !== undefined && redundancyFix(node)),
+  };
 }

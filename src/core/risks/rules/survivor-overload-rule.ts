@@ -10,11 +10,11 @@ import { recommendInstances, rounding } from "#src/core/engine/sizing/sizing-pol
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { evaluateEffects } from "#src/core/what-if/variant.ts";
-import type {
-  StructuralFinding,
-  StructuralRule,
-  StructuralSearch,
-  StructureContext,
+import {
+  type StructuralFinding,
+  type StructuralRule,
+  type StructureContext,
+  searchIfNeeded,
 } from "../evaluation/structural-rule.ts";
 
 /** By convention, this fraction of a large fleet is offline during a deployment or repair. */
@@ -33,44 +33,35 @@ export const survivorOverloadRule: StructuralRule = {
       const [instances, utilization] = [node.metrics.instances ?? 1, node.metrics.demandUtilization];
       return instances > 1 && utilization * instances >= instances - offlineCountOf(instances) && isFixedSizePool(node);
     });
-    return pools.length === 0 ? [] : describeOverloads(context, pools);
+    return searchIfNeeded(pools.map((node) => () => describeOverload(context, node)));
   },
 };
 
-function* describeOverloads(
-  { analysis, catalog, report }: StructureContext,
-  pools: readonly NodeFacts[],
-): StructuralSearch {
-  const findings: StructuralFinding[] = [];
-  for (const node of pools) {
-    yield;
-    const { id, name, metrics } = node;
-    const [instances, utilization] = [metrics.instances ?? 1, metrics.demandUtilization];
-    const offline = offlineCountOf(instances);
-    // An instance's capacity can depend on the load on its callees, so solve the outage as the what-if analysis does.
-    const outage = evaluateEffects(analysis, catalog, [{ type: "down", target: id, amount: offline }], report.load);
-    const survivorUtilization =
-      itemById(outage?.loads() ?? [], id)?.demandUtilization ?? (utilization * instances) / (instances - offline);
-    if (survivorUtilization < 1 - rounding) continue;
-    // If losing one instance causes the overload, it lasts until the repair. Otherwise, assume one incident per year.
-    // Either way, add the time spent in traffic spikes.
-    const minutesPerYear =
-      minutesAboveLoad(1 / utilization) +
-      (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));
-    const neededInstances = metrics.instancesRecommended ?? recommendInstances(utilization * instances);
-    findings.push({
-      nodes: [id],
-      budgetImpact: { lost: 1, minutesPerYear },
-      title: `Losing ${formatCount(offline)} of the ${formatCount(instances)} instances of ${name} overloads the rest`,
-      evidence: { instances, instancesAway: offline, utilization, utilizationOfSurvivors: survivorUtilization },
-      impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Each instance that then fails shifts its load to the others, until all of them are down.`,
-      detection: `${name} exceeds ${formatPercent(1 - offline / instances)} utilization.`,
-      response: "Shed load upstream, and bring all instances back simultaneously.",
-      prevention: `Run ${formatCount(neededInstances)} instances, and have saturated instances reject excess requests instead of failing.`,
-      ...setInstancesFix(node, neededInstances),
-    });
-  }
-  return findings;
+function describeOverload({ analysis, catalog, report }: StructureContext, node: NodeFacts): StructuralFinding | null {
+  const { id, name, metrics } = node;
+  const [instances, utilization] = [metrics.instances ?? 1, metrics.demandUtilization];
+  const offline = offlineCountOf(instances);
+  // An instance's capacity can depend on the load on its callees, so solve the outage as the what-if analysis does.
+  const outage = evaluateEffects(analysis, catalog, [{ type: "down", target: id, amount: offline }], report.load);
+  const survivorUtilization = itemById(outage?.loads() ?? [], id)?.demandUtilization;
+  if (survivorUtilization === undefined || survivorUtilization < 1 - rounding) return null;
+  // If losing one instance causes the overload, it lasts until the repair. Otherwise, assume one incident per year.
+  // Either way, add the time spent in traffic spikes.
+  const minutesPerYear =
+    minutesAboveLoad(1 / utilization) +
+    (utilization * instances < instances - 1 ? minutesToShedLoad : oneInstanceDownMinutes(node));
+  const neededInstances = metrics.instancesRecommended ?? recommendInstances(utilization * instances);
+  return {
+    nodes: [id],
+    budgetImpact: { lost: 1, minutesPerYear },
+    title: `Losing ${formatCount(offline)} of the ${formatCount(instances)} instances of ${name} overloads the rest`,
+    evidence: { instances, instancesAway: offline, utilization, utilizationOfSurvivors: survivorUtilization },
+    impact: `Utilization would rise from ${formatUtilization(utilization)} to ${formatUtilization(survivorUtilization)}. Each instance that then fails shifts its load to the others, until all of them are down.`,
+    detection: `${name} exceeds ${formatPercent(1 - offline / instances)} utilization.`,
+    response: "Shed load upstream, and bring all instances back simultaneously.",
+    prevention: `Run ${formatCount(neededInstances)} instances, and have saturated instances reject excess requests instead of failing.`,
+    ...setInstancesFix(node, neededInstances),
+  };
 }
 
 function oneInstanceDownMinutes(node: NodeFacts): number {

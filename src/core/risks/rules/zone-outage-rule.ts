@@ -20,6 +20,7 @@ import {
 } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { soleFailureRates, withRankedLosses } from "#src/core/what-if/sole-failure-rates.ts";
 import { zoneOutageRuleId } from "../classify-risk.ts";
 import type {
   StructuralFinding,
@@ -64,28 +65,22 @@ function hasErrors(consequence: Consequence): boolean {
 }
 
 function describeZoneOutage(context: StructureContext, consequence: Consequence): StructuralFinding {
-  const { analysis, design, nameOf } = context;
+  const { analysis, catalog, design, report, nameOf } = context;
   const { resolved } = analysis.compiled;
   const { loss, journeys, saturated, failedPerSecond } = consequence;
   const isFailing = hasErrors(consequence);
   const losses = (loss.zoneLosses ?? []).filter(({ node }) => !isDerivedId(node));
   const stopped = losses.filter(({ isStopped }) => isStopped).map(({ node }) => node);
   const overloaded = saturated.filter(({ blockedBy }) => blockedBy === undefined).map(({ node }) => node);
-  // Counts the failed requests that reach a component. A consumer's outage only delays messages.
-  const percentOfFailures = ({ callers, visits }: NodeFacts): number =>
-    isFailing && callers.some(({ callerWaits }) => callerWaits)
-      ? Math.round(
-          (100 *
-            sumBy(visits, ({ journey, share }) =>
-              Math.min(share * journey.offeredPerSecond, itemById(journeys, journey.id)?.failedPerSecond ?? 0),
-            )) /
-            failedPerSecond,
-        )
-      : 0;
+  const rateOf = soleFailureRates({ analysis, catalog, load: report.load }, loss.effects);
+  const usual = sumBy(design.journeys, (journey) => journey.offeredPerSecond - journey.completedPerSecond);
+  // Rounding keeps ties in design order.
+  const percentOfFailures = (id: string): number =>
+    isFailing ? Math.round((100 * (rateOf(id) - usual)) / failedPerSecond) : 0;
   const causes = unique([...stopped, ...overloaded])
     .flatMap((id) => itemById(design.nodes, id) ?? [])
     .filter(({ visits, role, id }) => visits.length > 0 && (role !== "replica" || overloaded.includes(id)))
-    .sort(descending(percentOfFailures));
+    .sort(descending(({ id }) => percentOfFailures(id)));
   const changes = causes
     .map((node) => [node.id, survivingSettings(context, node, stopped.includes(node.id))] as const)
     .filter(([, settings]) => Object.keys(settings).length > 0);
@@ -94,7 +89,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
   const [worst] = causes;
   const verb = stopped.includes(worst?.id ?? "") ? "takes down" : "overloads";
   const alike = causes
-    .filter((node) => node === worst || !isFailing || percentOfFailures(node) > 0)
+    .filter((node) => node === worst || !isFailing || percentOfFailures(node.id) > 0)
     .filter(({ id }) => stopped.includes(id) === (verb === "takes down"));
   const down = (loss.zoneLosses ?? []).filter((each) => isListedAsDown(resolved.design, each));
   const count = (verb === "takes down" ? down : alike).length;
@@ -116,7 +111,7 @@ function describeZoneOutage(context: StructureContext, consequence: Consequence)
     evidence: { failedPerSecond },
     impact: [
       `If ${nameOf(loss.target)} fails, ${isFailing ? `${formatPercent(roundToDigits(fraction, 2), { digits: 2 })} of requests fail` : `messages ${consequence.dropped.length > 0 ? "are lost" : "queue up"} until it recovers`}.`,
-      ...describeZoneLosses(resolved.design, consequence),
+      ...describeZoneLosses(resolved.design, { loss: withRankedLosses(loss, percentOfFailures) }),
       ...describeLoadImpact(resolved.design, consequence).slice(0, Math.min(1, saturated.length)),
     ].join(" "),
     detection: "Health checks fail for all instances in one zone.",

@@ -7,15 +7,8 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
-import {
-  countSection,
-  describeSinglePointCount,
-  listedRisks,
-  membersOf,
-  type RiskEntry,
-  riskSections,
-} from "#src/core/risks/listed-risks.ts";
-import { formatRiskCount, openRisksOfCard } from "#src/core/risks/open-risks.ts";
+import { isSinglePoint, listedRisks, membersOf, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
+import { formatRiskCount, isOverload, openRisksOfCard } from "#src/core/risks/open-risks.ts";
 import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
 import { toleratedCacheOutages } from "#src/core/risks/tolerated-cache-outages.ts";
 import { categoryTitles } from "#src/editor/shared/components/category-titles.ts";
@@ -37,7 +30,7 @@ import styles from "./risks-tab.module.css";
 /** Fewer risks than this are easier to scan than to search. */
 const minRisksForSearch = 13;
 
-/** The three sections that list open risks, with their filters. */
+/** The sections that list open risks, with their filters. */
 export function OpenRisks() {
   const session = useSessionCommands();
   const findings = useUi(findingsSlice);
@@ -65,9 +58,13 @@ export function OpenRisks() {
       ? candidates
       : candidates.flatMap(membersOf).filter((risk) => searchTextOf(design, risk).includes(query));
   const isFiltered = filterName !== null || query !== "";
-  const { overloads, singlePoints, others } = riskSections(shown);
-  const countNote = isFiltered ? null : describeSinglePointCount(all);
-  const acceptedCount = findings.filter((risk) => risk.singlePointOfFailure && risk.acknowledged !== undefined).length;
+  const acceptedCount = findings.filter((risk) => isSinglePoint(risk) && risk.acknowledged !== undefined).length;
+  const noSinglePoints =
+    acceptedCount > 0
+      ? `None, except ${acceptedCount} that you accepted.`
+      : findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
+        ? "None, but the design can't handle this load after some failures."
+        : "None. Requests succeed after any one instance fails, apart from failover time.";
   return (
     <>
       {filterName === null ? null : (
@@ -89,32 +86,18 @@ export function OpenRisks() {
         />
       ) : null}
       {isFiltered && shown.length === 0 ? <PaneNote>No risks match the filter.</PaneNote> : null}
-      {overloads.length === 0 ? null : (
-        <PaneSection id="overloaded" count={overloads.length}>
-          <RiskList risks={overloads} />
-        </PaneSection>
-      )}
-      {isFiltered && singlePoints.length === 0 ? null : (
-        <PaneSection id="spofs" count={countSection(shown, "singlePoints")}>
-          {singlePoints.length > 0 ? (
-            <RiskList risks={singlePoints} />
-          ) : countNote !== null ? null : (
-            <NoRisksNote>
-              {acceptedCount > 0
-                ? `None, except ${acceptedCount} that you accepted.`
-                : findings.some(({ outageUnderLoad }) => outageUnderLoad !== undefined)
-                  ? "None, but the design can't handle this load after some failures."
-                  : "None. Requests succeed after any one instance fails, apart from failover time."}
-            </NoRisksNote>
-          )}
-          {countNote === null ? null : <PaneNote>{countNote}</PaneNote>}
-          {isFiltered || overloads.length > 0 ? null : <ToleratedOutages />}
-        </PaneSection>
-      )}
-      {isFiltered && others.length === 0 ? null : (
-        <PaneSection id="other-risks" count={others.length}>
-          {others.length > 0 ? <RiskList risks={others} /> : <NoRisksNote>None at this load.</NoRisksNote>}
-        </PaneSection>
+      {riskSections(shown).map(({ id, entries, note }) =>
+        entries.length === 0 && (isFiltered || (id !== "spofs" && id !== "other-risks")) ? null : (
+          <PaneSection key={id} id={id} count={entries.length}>
+            {entries.length > 0 ? (
+              <RiskList risks={entries} />
+            ) : (
+              <NoRisksNote>{id === "spofs" ? noSinglePoints : "None at this load."}</NoRisksNote>
+            )}
+            {note === null ? null : <PaneNote>{note}</PaneNote>}
+            {id === "spofs" && !isFiltered && !all.some(isOverload) ? <ToleratedOutages /> : null}
+          </PaneSection>
+        ),
       )}
     </>
   );

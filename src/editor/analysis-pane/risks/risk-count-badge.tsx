@@ -1,11 +1,11 @@
-import { listedRisks } from "#src/core/risks/listed-risks.ts";
+import { listedRisks, worstSeverityOf } from "#src/core/risks/listed-risks.ts";
 import { findingsSlice } from "#src/editor/shared/risks/use-risks.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import styles from "./risk-row.module.css";
 
 export function RiskCountBadge() {
   const count = useUi(findingsSlice, (findings) => listedRisks(findings).length);
-  const severity = useUi(findingsSlice, (findings) => listedRisks(findings)[0]?.severity);
+  const severity = useUi(findingsSlice, (findings) => worstSeverityOf(listedRisks(findings)));
   if (count === 0) return null;
   return (
     <span className={styles["count"]} data-severity={severity}>

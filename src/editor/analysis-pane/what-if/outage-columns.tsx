@@ -8,6 +8,7 @@ import {
   formatOutageName,
   formatOutageVerdict,
   formatSlowestP99,
+  outageLevelOf,
 } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence, Verdict } from "#src/core/what-if/outage-impact-types.ts";
 import type { WhatIf } from "#src/core/what-if/what-if.ts";
@@ -20,9 +21,10 @@ export function outageKey({ loss: outage }: Consequence): string {
   return `${outage.scope} ${outage.target}`;
 }
 
-const states: Readonly<Record<Verdict, { readonly state: GaugeState; readonly rank: number }>> = {
-  lost: { state: "over", rank: 2 },
-  degraded: { state: "near", rank: 1 },
+const states: Readonly<Record<Verdict | "brief", { readonly state: GaugeState; readonly rank: number }>> = {
+  lost: { state: "over", rank: 3 },
+  degraded: { state: "near", rank: 2 },
+  brief: { state: "near", rank: 1 },
   fine: { state: "ok", rank: 0 },
 };
 
@@ -38,9 +40,9 @@ export function whatIfColumns(design: Design, whatIf: WhatIf): readonly Column<C
     {
       id: "verdict",
       header: "Impact",
-      sortValue: ({ verdict }) => states[verdict].rank,
-      cell: ({ verdict }) => (
-        <Chip state={states[verdict].state}>{capitalize(formatOutageVerdict(whatIf, verdict))}</Chip>
+      sortValue: (row) => states[outageLevelOf(row)].rank,
+      cell: (row) => (
+        <Chip state={states[outageLevelOf(row)].state}>{capitalize(formatOutageVerdict(whatIf, row))}</Chip>
       ),
     },
     {

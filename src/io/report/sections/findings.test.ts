@@ -49,7 +49,7 @@ test("the report lists risks by section, names the fix, and lists accepted risks
   expect(risks.map(({ at }) => at)).toEqual([["first"], ["second"]]);
   const text = markdownOf(findingAppendix(contextOf(design)));
   expect(text).toContain("### Single points of failure (2)\n\n- **Medium: first outage fails all requests");
-  expect(text).toContain("2 single points of failure in total.");
+  expect(text.indexOf("### Other risks")).toBeLessThan(text.indexOf("### Single points"));
   expect(text).toMatch(/### Other risks \(\d\)\n\n- \*\*High: first is above/);
   expect(text).toContain("Fix: Run 2 instances of first");
   expect(decisionSection(contextOf(design))).toEqual([]);

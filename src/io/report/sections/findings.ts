@@ -1,14 +1,7 @@
 import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import { severityTitles } from "#src/core/results/finding.ts";
-import {
-  countSection,
-  describeSinglePointCount,
-  listedRisks,
-  type RiskEntry,
-  riskSections,
-  riskSectionTitles,
-} from "#src/core/risks/listed-risks.ts";
+import { listedRisks, type RiskEntry, riskSections } from "#src/core/risks/listed-risks.ts";
 import { formatRiskCount, openHints } from "#src/core/risks/open-risks.ts";
 import { formatFix } from "../block-format.ts";
 import { type Blocks, caption, heading, list, type Run, sizedTable, strong, text } from "../document.ts";
@@ -59,17 +52,17 @@ export function riskSection(
 
 /** Lists all open risks as the Risks tab does, with detection, response, and prevention. Hints come last. */
 export function findingAppendix({ report }: Pick<ReportContext, "report">): Blocks {
-  const entries = listedRisks(report.risks);
-  const sections = riskSections(entries);
   const hints = openHints(report.risks);
   return [
-    ...(["overloads", "singlePoints", "others"] as const).flatMap((section) => {
-      const risks = sections[section];
-      const title = `${riskSectionTitles[section]} (${countSection(entries, section)})`;
-      const note = section === "singlePoints" ? describeSinglePointCount(entries) : null;
-      if (risks.length === 0 && note === null) return [];
-      return [heading(3, title, `risks-${section}`), ...list(risks.map(formatRisk)), ...caption(note ?? "")];
-    }),
+    ...riskSections(listedRisks(report.risks)).flatMap(({ id, title, entries, note }) =>
+      entries.length === 0
+        ? []
+        : [
+            heading(3, `${title} (${entries.length})`, `risks-${id}`),
+            ...list(entries.map(formatRisk)),
+            ...caption(note ?? ""),
+          ],
+    ),
     ...(hints.length === 0
       ? []
       : [heading(3, "Hints", "risks-hints"), ...list(hints.map(({ title, impact }) => `${title}. ${impact}`))]),

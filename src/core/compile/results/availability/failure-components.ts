@@ -38,14 +38,18 @@ function reliabilityIn(scope: KeyScope, kind: ComponentKind, rawSettings: unknow
   return { ...reliability, partitions: 1, units: 1 + units - unitsActive, unitsActive: 1, unitsNeeded: 1 };
 }
 
-/** Computes a node's failure metrics from its component type's reliability model. The settings must be valid. */
+/**
+ * Computes a node's failure metrics from its component type's reliability model. The settings must be valid.
+ * @param quorum Defaults to the larger of the read and write quorums.
+ */
 export function nodeFailures(
   kind: ComponentKind,
   rawSettings: unknown,
   scope: KeyScope = "any-key",
   zones: readonly ZoneShare[] = [],
+  quorum?: number,
 ): NodeFailures {
-  const reliability = reliabilityIn(scope, kind, rawSettings);
+  const reliability = { ...reliabilityIn(scope, kind, rawSettings), ...(quorum && { unitsNeeded: quorum }) };
   const unit = unitReliabilityOf(reliability);
   const { partitions = 1 } = reliability;
   // With an MTTR of 0, the node is never down.

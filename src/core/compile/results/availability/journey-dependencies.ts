@@ -2,6 +2,7 @@ import type { CompiledDesign } from "#src/core/compile/compile-design.ts";
 import { edgesForJourney } from "#src/core/compile/resolve/call-conditions.ts";
 import { meanCalls } from "#src/core/compile/resolve/call-plan.ts";
 import { fanOutOf } from "#src/core/compile/resolve/partitions.ts";
+import type { Operation } from "#src/core/compile/resolve/read-write-operations.ts";
 import { replicasOf } from "#src/core/compile/resolve/replica-reads.ts";
 import { containersOf, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { zoneOfUnit } from "#src/core/compile/resolve/zone-placement.ts";
@@ -41,8 +42,7 @@ class DependencyBuilder {
   private readonly graph = new DependencyGraph();
   private readonly compiled: CompiledDesign;
   private readonly sources: OutageSources;
-  private readonly byNode = new Map<number, Dependency>();
-  private readonly byNodeWithAllShards = new Map<number, Dependency>();
+  private readonly byNode = new Map<string, Dependency>();
   private readonly byRoutine = new Map<number, Dependency>();
   private multiKeyCalls: ReadonlyMap<number, MultiKeyCall> = new Map();
 
@@ -62,10 +62,12 @@ class DependencyBuilder {
       // A sync write to a replica requires all of its instances.
       const everyInstance = routine.operation === "write" ? sources.anyKey[routine.node]?.everyInstance : undefined;
       const needs = graph.all([
-        routine.edge === null ? this.ofNode(routine.node, multiKeyNodes.has(routine.node)) : graph.always,
+        routine.edge === null
+          ? this.ofNode(routine.node, multiKeyNodes.has(routine.node), routine.operation)
+          : graph.always,
         everyInstance === undefined
           ? graph.always
-          : graph.all([graph.component(everyInstance), this.ofZones(routine.node, 0, true)]),
+          : graph.all([graph.component(everyInstance), this.ofZones(routine.node, 0, "all")]),
         this.canServeStale(routine) ? graph.always : this.ofProgram(routine.program),
       ]);
       this.byRoutine.set(index, needs);
@@ -84,18 +86,20 @@ class DependencyBuilder {
   }
 
   /** A node needs its instances, its containers (such as its zone), and no failure that it shares with its copies. */
-  private ofInstances(index: number, shift: number): Dependency {
+  private ofInstances(index: number, shift: number, operation?: Operation): Dependency {
     const { nodes, design, nodeById } = this.compiled.resolved;
     const node = nodes[index]?.node;
     if (node === undefined) throw new Error(`No node ${index}`);
     const containers = containersOf(design.nodes, node).map(({ id }) => nodeById.get(id)?.index);
-    const components = [index, this.sources.anyKey[index]?.commonCauseIndex, ...containers];
+    const { commonCauseIndex, largerQuorum } = this.sources.anyKey[index] ?? {};
+    const isSmaller = operation !== largerQuorum?.operation;
+    const components = [index, commonCauseIndex, isSmaller ? undefined : largerQuorum?.index, ...containers];
     const own = components.filter((each) => each !== undefined).map((each) => this.graph.component(each));
-    return this.graph.all([...own, this.ofZones(index, shift)]);
+    return this.graph.all([...own, this.ofZones(index, shift, isSmaller ? largerQuorum?.otherQuorum : undefined)]);
   }
 
   /** A replica group needs the zones of enough of its machines. */
-  private ofZones(index: number, shift: number, needsAll = false): Dependency {
+  private ofZones(index: number, shift: number, quorum?: number | "all"): Dependency {
     const { graph, compiled, sources } = this;
     const placement = compiled.resolved.placements?.get(index);
     if (placement === undefined) return graph.always;
@@ -104,16 +108,18 @@ class DependencyBuilder {
     const machines = Array.from({ length: Math.min(units, needed * zones.length) }, (_, unit) =>
       graph.component(sources.zones.get(zoneOfUnit(placement, shift + unit)) ?? index),
     );
-    return needsAll ? graph.all(machines) : graph.atLeast(needed, machines);
+    return quorum === "all" ? graph.all(machines) : graph.atLeast(quorum ?? needed, machines);
   }
 
-  private ofNode(index: number, needsAllShards = false): Dependency {
+  private ofNode(index: number, needsAllShards = false, operation?: Operation): Dependency {
     const { graph, compiled, sources } = this;
-    return getOrCreate(needsAllShards ? this.byNodeWithAllShards : this.byNode, index, () => {
+    return getOrCreate(this.byNode, `${index} ${needsAllShards} ${operation}`, () => {
       const offset = sources.failovers.findIndex(({ node }) => node.index === index);
       const candidates = [index, ...(sources.failovers[offset]?.replicas ?? []).map((replica) => replica.index)];
       const groups = (compiled.resolved.placements?.get(index)?.shifts ?? [1]).flatMap((weight, shift) =>
-        weight === 0 ? [] : { weight, needs: graph.any(candidates.map((each) => this.ofInstances(each, shift))) },
+        weight === 0
+          ? []
+          : { weight, needs: graph.any(candidates.map((each) => this.ofInstances(each, shift, operation))) },
       );
       return graph.all([
         offset < 0 ? graph.always : graph.component(compiled.resolved.nodes.length + offset),

@@ -9,6 +9,7 @@ import type {
   JourneyOutageReport,
   OutageReport,
 } from "#src/core/results/outage-report.ts";
+import { sumBy } from "#src/core/util/collections.ts";
 import type { Result } from "#src/core/util/result.ts";
 import { hoursPerYear } from "#src/core/util/time-units.ts";
 import { nodeFailures, withExtraUnit } from "./failure-components.ts";
@@ -152,9 +153,10 @@ export function nodeOutages(
   const relatedByNode = new Map<number, ReadonlyMap<number, number>>();
   const add = (node: number, componentIndex: number, unavailability: number) =>
     relatedByNode.set(node, new Map(relatedByNode.get(node)).set(componentIndex, unavailability));
-  components.forEach(({ failover, commonCauseIndex }, componentIndex) => {
+  components.forEach(({ failover, commonCauseIndex, largerQuorum }, componentIndex) => {
     if (failover !== null) add(failover.node, componentIndex, failover.unavailabilityFromContainers);
     if (commonCauseIndex !== undefined) add(componentIndex, commonCauseIndex, 0);
+    if (largerQuorum !== undefined) add(componentIndex, largerQuorum.index, 0);
   });
   return resolved.nodes.map(({ kind, rawSettings, index }) => {
     const { units, unitsNeeded, partitions = 1, basis, mttrMinutes } = kind.reliability(rawSettings);
@@ -203,8 +205,9 @@ export function improvementsOf({ overall: outcome, resolved, components }: Desig
   const failoverNodes = new Set(components.map(({ failover }) => failover?.node));
   return resolved.nodes
     .flatMap((node): readonly Improvement[] => {
-      const birnbaum = overall.birnbaum(node.index);
-      const currentUnavailability = components[node.index]?.unavailability ?? 0;
+      const sources = [node.index, components[node.index]?.largerQuorum?.index].filter((each) => each !== undefined);
+      const birnbaum = Math.min(...sources.map((source) => overall.birnbaum(source)));
+      const currentUnavailability = sumBy(sources, (source) => components[source]?.unavailability ?? 0);
       if (birnbaum === 0 || currentUnavailability === 0 || currentUnavailability === 1) return [];
       const upgrade = withExtraUnit(resolved, node);
       if (upgrade === null) return [];

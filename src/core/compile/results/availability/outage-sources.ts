@@ -4,7 +4,13 @@ import { spreadZones } from "#src/core/compile/resolve/zone-losses.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
 import { withoutCommon } from "#src/core/engine/reliability/common-cause-failures.ts";
 import { inSeries, kOfNFailureMetrics } from "#src/core/engine/reliability/repairable-units.ts";
-import { failureComponentOf, failureComponents, type KeyScope, unitReliabilityOf } from "./failure-components.ts";
+import {
+  failureComponentOf,
+  failureComponents,
+  type KeyScope,
+  nodeFailures,
+  unitReliabilityOf,
+} from "./failure-components.ts";
 import { commonCauseFailuresOf, findRedundancyGroups, withRedundancyGroups } from "./redundancy-groups.ts";
 import {
   type OutageComponent,
@@ -12,7 +18,7 @@ import {
   replicaFailoversOf,
   withReplicaFailovers,
 } from "./replica-failovers.ts";
-import { zoneFailures } from "./zone-failures.ts";
+import { zoneFailures, zoneSharesOf } from "./zone-failures.ts";
 
 /** A design's independent sources of outages: its nodes, then its failovers, then failures that involve several copies. */
 export interface OutageSources {
@@ -35,9 +41,8 @@ export function outageSourcesOf(compiled: CompiledDesign): OutageSources {
     .map((id) => ({ ...failureComponentOf(id, zoneFailures(resolved, id)), failover: null }));
   const withCopies = (own: readonly FailureComponent[], scope: KeyScope): readonly OutageComponent[] => {
     const withFailovers = withReplicaFailovers(own, failovers, resolved, scope);
-    return withSynchronousReplicas(withRedundancyGroups(withFailovers, groups, scope), compiled, scope).concat(
-      undrawnZones,
-    );
+    const withGroups = withRedundancyGroups(withFailovers, groups, scope);
+    return withSynchronousReplicas(withQuorums(withGroups, compiled, scope), compiled, scope).concat(undrawnZones);
   };
   const nodes = failureComponents(resolved, state.down, "any-key");
   const anyKey = withCopies(nodes, "any-key");
@@ -45,6 +50,33 @@ export function outageSourcesOf(compiled: CompiledDesign): OutageSources {
   const oneKey = isPartitioned ? withCopies(failureComponents(resolved, state.down, "one-key"), "one-key") : anyKey;
   const zones = new Map(spreadZones(resolved).map((zone) => [zone, anyKey.findIndex(({ id }) => id === zone)]));
   return { nodes, failovers, anyKey, oneKey, zones };
+}
+
+/** Splits off the failures that leave enough replicas for the smaller of a node's read and write quorums. */
+function withQuorums(
+  components: readonly OutageComponent[],
+  { resolved, state }: CompiledDesign,
+  scope: KeyScope,
+): readonly OutageComponent[] {
+  const all = [...components];
+  for (const each of resolved.nodes) {
+    const { kind, rawSettings, index, node } = each;
+    const { readQuorum = 1, writeQuorum = 1 } = kind.partitioning(rawSettings) ?? {};
+    const own = all[index];
+    if (readQuorum === writeQuorum || own === undefined || state.down.has(node.id)) continue;
+    const otherQuorum = Math.min(readQuorum, writeQuorum);
+    const failuresAt = (quorum?: number) =>
+      nodeFailures(kind, rawSettings, scope, zoneSharesOf(resolved, each), quorum).units;
+    const extra = withoutCommon(failuresAt(), failuresAt(otherQuorum));
+    const largerQuorum = {
+      index: all.length,
+      operation: readQuorum > writeQuorum ? "read" : "write",
+      otherQuorum,
+    } as const;
+    all[index] = { ...own, ...failureComponentOf(node.id, withoutCommon(own, extra)), largerQuorum };
+    all.push({ ...failureComponentOf(node.id, extra), failover: null });
+  }
+  return all;
 }
 
 /**

@@ -1,4 +1,5 @@
 import { distanceOf } from "#src/core/compile/resolve/network-distance.ts";
+import type { Operation } from "#src/core/compile/resolve/read-write-operations.ts";
 import { containersOf, type ResolvedDesign, type ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { toReplica } from "#src/core/component-api/replication.ts";
 import type { FailureComponent } from "#src/core/engine/model/reliability.ts";
@@ -67,6 +68,11 @@ export interface OutageComponent extends FailureComponent {
    * down".
    */
   readonly everyInstance?: number;
+  /**
+   * Set if reads and writes need different quorums. The node's own entry then has the failures that stop both, and the
+   * entry at `index` has those that stop only `operation`.
+   */
+  readonly largerQuorum?: { readonly index: number; readonly operation: Operation; readonly otherQuorum: number };
   /** For a common-cause failure: the IDs of the affected nodes. */
   readonly affectedNodeIds?: readonly string[];
 }

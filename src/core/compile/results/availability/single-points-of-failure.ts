@@ -29,9 +29,9 @@ export function singlePointsOfFailure(
       if (node.kind.role === "source" || state.down.has(node.node.id)) continue;
       // An empty zone only names one that a zone count implies, and the zone outage rule reports those.
       if (node.kind.isContainer && !resolved.nodes.some((other) => other.node.parent === node.node.id)) continue;
-      const { unavailability = 0, commonCauseIndex, everyInstance } = components[node.index] ?? {};
-      const source = isRedundant[node.index] ? everyInstance : node.index;
-      if (source === undefined || (unavailability === 0 && commonCauseIndex === undefined)) continue;
+      const { unavailability = 0, commonCauseIndex, everyInstance, largerQuorum } = components[node.index] ?? {};
+      const source = isRedundant[node.index] ? everyInstance : (largerQuorum?.index ?? node.index);
+      if (source === undefined || (unavailability === 0 && (commonCauseIndex ?? largerQuorum) === undefined)) continue;
       let errorRate = failures.whileDown([source]) - failures.baseline;
       const partition = partitions.get(node.index);
       if (errorRate > 0 && partition !== undefined && !multiKeyComponents.has(source)) {

@@ -1,4 +1,4 @@
-import { descending } from "#src/core/util/collections.ts";
+import { descending, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatMultiple, formatPercent, formatRateOf } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";
@@ -48,7 +48,11 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
         failureMinutesPerYear(hoursBetweenOutages(settings.mtbfHours, node.metrics.units), minutes),
     };
     const names = design.journeys.filter(({ id }) => affected.has(id)).map(({ name }) => name);
-    if (worst === undefined) return { ...noFallbackFinding(node, cache.readsPerSecond, names, settings), budgetImpact };
+    const failedPerSecond = sumBy(
+      design.journeys,
+      ({ id, offeredPerSecond }) => offeredPerSecond * (affected.get(id) ?? 0),
+    );
+    if (worst === undefined) return { ...noFallbackFinding(node, failedPerSecond, names, settings), budgetImpact };
     const others = lost.length - 1;
     const overloadedLabel = `${worst.node.name}${others === 0 ? "" : ` and ${formatCountOf(others, "other component")}`}`;
     const { arrivalsPerSecond, capacityPerSecond, demandUtilization } = worst.without;
@@ -72,19 +76,24 @@ export const cacheDownRule: FailureRule<CacheReliabilitySettings> = {
 
 function noFallbackFinding(
   node: NodeFacts,
-  readsLost: number,
+  failedPerSecond: number,
   names: readonly string[],
   settings: CacheReliabilitySettings,
 ): Omit<Finding, "budgetImpact"> {
   const hasSpare = node.metrics.units > 1;
   return {
     title: hasSpare
-      ? `${formatRateOf(readsLost, "reads")} have no fallback if ${node.name} fails`
+      ? `${formatRateOf(failedPerSecond)} have no fallback if ${node.name} fails`
       : `${node.name} has no fallback`,
     ...(hasSpare && { waitsForReview: true }),
-    evidence: { readsLostPerSecond: readsLost, repairMinutes: settings.mttrMinutes, units: node.metrics.units },
-    impact: `${hasSpare ? "One bad deployment or config change can take down all instances. Reads" : `It serves ${formatRateOf(readsLost, "reads")}. If it fails, requests`} for ${joinWithAnd(names)} fail until it recovers in ${formatDurationMs(settings.mttrMinutes * 60_000)}. Callers have no other path to the data.`,
-    detection: `Failed health checks on ${node.name}, and errors above ${formatRateOf(readsLost / 100)}.`,
+    evidence: {
+      failedPerSecond,
+      readsLostPerSecond: node.metrics.cache?.readsPerSecond ?? null,
+      repairMinutes: settings.mttrMinutes,
+      units: node.metrics.units,
+    },
+    impact: `${hasSpare ? "One bad deployment or config change can take down all instances. Requests" : `If it fails, ${formatRateOf(failedPerSecond)}`} for ${joinWithAnd(names)} fail until it recovers in ${formatDurationMs(settings.mttrMinutes * 60_000)}. Callers have no other path to the data.`,
+    detection: `Failed health checks on ${node.name}, followed by a rising error rate.`,
     response: "Restore it, or route callers to another source of the data.",
     prevention: `${hasSpare || node.metrics.availabilityFrom === "service-level" ? "" : "Add a replica with automatic failover. "}If a database also has the data, fall back to it, and size it for these reads.`,
   };

@@ -1,5 +1,5 @@
 import { getOrCreate } from "#src/core/util/collections.ts";
-import { formatBytes, formatMultiple, formatPercent } from "#src/core/util/format.ts";
+import { formatBytes, formatPercent } from "#src/core/util/format.ts";
 import { type ContentSettings, hitRatioOf } from "../../cached-content.ts";
 import { storedBytes } from "../../memory-layout.ts";
 import { minutesAboveLoad } from "../failure-impact.ts";
@@ -47,7 +47,7 @@ export const evictionRule: FailureRule<SizedCache> = {
         memoryBytes: settings.memoryBytes,
         memoryNeededBytes: neededBytes,
       },
-      impact: `The cache has ${formatBytes(settings.memoryBytes)} but needs ${formatBytes(neededBytes)}. Its hit ratio would be ${formatPercent(achievable)} instead of ${formatPercent(cache.hitRatio)}, so the origin would get ${formatMultiple(factor)} the computed reads.`,
+      impact: `The cache has ${formatBytes(settings.memoryBytes)} but needs ${formatBytes(neededBytes)}. Its hit ratio would be ${formatPercent(achievable)} instead of ${formatPercent(cache.hitRatio)}, so the origin would get more reads than computed.`,
       detection: `Evictions in ${node.name}, and a hit ratio below ${formatPercent(cache.hitRatio)}.`,
       response: "Shorten the TTL, or cache only popular objects.",
       prevention: `Increase memory to ${formatBytes(neededBytes)} to fit all objects, or let the analysis compute the hit ratio from memory.`,

@@ -16,7 +16,7 @@ export const missStormRule: FailureRule<object> = {
     const cold = yield* solveWhatIf({ effects: [{ type: "cold", target: node.id }] });
     const first = cold === null ? null : findMissBottleneck(node, cold, design.load, hitRatio);
     if (first === null || first.minHitRatio < hitRatio / 2) return null;
-    const { downstream, minHitRatio, utilizationAtHalf } = first;
+    const { downstream, minHitRatio, utilizationAtHalf, coldUtilization } = first;
     return {
       title: `A miss storm in ${node.name} overloads ${downstream.name}`,
       nodes: [downstream.id],
@@ -28,7 +28,7 @@ export const missStormRule: FailureRule<object> = {
         utilizationNow: downstream.metrics.offeredUtilization,
         utilizationAtHalfTheHits: utilizationAtHalf,
       },
-      impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change halves the hit ratio, load on ${downstream.name} reaches ${formatMultiple(utilizationAtHalf)} its capacity.`,
+      impact: `The hit ratio is ${formatPercent(hitRatio)}. Below ${formatPercent(minHitRatio)}, latency grows without bound. If a flush, restart, or key change empties the cache, load on ${downstream.name} reaches ${formatMultiple(coldUtilization)} its capacity.`,
       detection: `${node.name} hit ratio below ${formatPercent((hitRatio + minHitRatio) / 2)}.`,
       response: "Throttle cache misses, and warm the cache before restoring full traffic.",
       prevention: `Add jitter to TTLs, warm new caches, or size ${downstream.name} for half the hit ratio.`,
@@ -41,6 +41,7 @@ interface MissBottleneck {
   /** The downstream node saturates if the cache's hit ratio drops below this. */
   readonly minHitRatio: number;
   readonly utilizationAtHalf: number;
+  readonly coldUtilization: number;
 }
 
 /**
@@ -62,7 +63,7 @@ function findMissBottleneck(
     if (warmUtilization >= 1 || coldUtilization <= 1) continue;
     const minHitRatio = (hitRatio * (coldUtilization - 1)) / (coldUtilization - warmUtilization);
     if (first === null || minHitRatio > first.minHitRatio)
-      first = { downstream, minHitRatio, utilizationAtHalf: (coldUtilization + warmUtilization) / 2 };
+      first = { downstream, minHitRatio, coldUtilization, utilizationAtHalf: (coldUtilization + warmUtilization) / 2 };
   }
   return first;
 }

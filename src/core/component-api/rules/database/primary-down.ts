@@ -77,8 +77,8 @@ export const primaryDownRule: FailureRule<StoreWithPrimary> = {
             : `The ${formatCount(partitions)} shards of ${name} have no failover replica`,
         impact:
           partitions === 1
-            ? `If the ${isReplica ? "replica" : "primary"} goes down, ${lost} fail until it's repaired in ${formatDurationMs(downMs)}.`
-            : `${isPerShard ? "" : "Each instance counts as a shard. "}If a shard goes down, its keys are unavailable for ${formatDurationMs(downMs)}. Up to ${formatPercent(trafficFraction)} of its requests fail: ${lost}. All scatter-gather reads fail too.`,
+            ? `If the ${isReplica ? "replica" : "primary"} goes down, ${lost} ${key === "lost" ? "fail" : "wait"} until it's repaired in ${formatDurationMs(downMs)}.`
+            : `${isPerShard ? "" : "Each instance counts as a shard. "}If a shard goes down, its keys are unavailable for ${formatDurationMs(downMs)}. All scatter-gather reads fail too.`,
         response: isReplica
           ? "Send its reads to the primary."
           : "Restart the primary, or restore the latest backup to a new instance.",

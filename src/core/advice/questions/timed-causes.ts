@@ -1,0 +1,124 @@
+import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
+import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { nodeNames } from "#src/core/design/names.ts";
+import { descending, sum, sumBy, unique } from "#src/core/util/collections.ts";
+import { formatDurationMs } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
+import { once } from "#src/core/util/once.ts";
+import { estimateDigits as digits } from "#src/core/util/precision.ts";
+import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { describeEffect } from "#src/core/what-if/format-effect.ts";
+import { formatShortList, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
+import { failedPerSecondOf, soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
+import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
+import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
+import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
+import { waitsFor } from "#src/core/what-if/waits-for.ts";
+import { isReached, lateFleets, overloadedBy } from "./timed-marks.ts";
+
+interface Cause {
+  readonly text: string;
+  /** Counts the requests that this cause fails. It can take a solution, so a lone cause isn't counted. */
+  readonly failed: () => number;
+}
+
+/** Returns the causes of a timed result as clauses. The one that fails the most requests is first. */
+export function timedCauses(
+  { design, catalog }: SolvedState,
+  effects: readonly ScenarioEffect[],
+  timed: TimedResult,
+  slowedJourney = "",
+): readonly string[] {
+  const { impact, failovers, undetected, normal, settled, network } = timed;
+  const { down, zoneLosses, errorRatio } = settled.compiled.state;
+  const { analysis, load } = normal;
+  const failures = effects.filter(({ type }) => type !== "traffic");
+  const rateOf = soleFailureRates({ analysis, catalog, load }, failures);
+  const trafficFactor = sum(network.offered) / sum(timed.normalNetwork.offered);
+  const countOf = (perSecond: number, ms: number): number =>
+    (trafficFactor * Math.max(0, perSecond - failedPerSecondOf(normal)) * ms) / 1000;
+  const failedBy = (id: string): number => countOf(rateOf(id), failovers.get(id) ?? impact.durationMs);
+  const causeOf = (ids: readonly string[], failed: typeof failedBy, format: (names: string) => string): Cause[] => {
+    const ranked = unique(ids).sort(descending(failed));
+    const [worst] = ranked;
+    return worst ? [{ text: format(formatShortList(nodeNames(design, ranked))), failed: () => failed(worst) }] : [];
+  };
+  const are = (ids: readonly string[], what: string, failed = failedBy): Cause[] =>
+    causeOf(ids, failed, (names) => `${names} ${ids.length === 1 ? "is" : "are"} ${what}`);
+  const longest = (times: ReadonlyMap<string, number>): string =>
+    `${new Set(times.values()).size > 1 ? "up to " : ""}${formatDurationMs(Math.max(...times.values()), { digits })}`;
+
+  const { failedPerSecond = 0 } = impact.timeline.find(({ atMs }) => atMs === impact.durationMs) ?? {};
+  const keepsFailing = (failedPerSecond * impact.durationMs) / 1000 > 0.1 * impact.failedRequests + 1;
+  // A short outage can end before a broker notices its failed consumers.
+  const isUndetected = (id: string): boolean => undetected.has(id) && errorRatio.has(id);
+  const isLasting =
+    keepsFailing ||
+    network.inboxes.some(({ success, queue }) => success < 0.99 && !isUndetected(queue.settings.node)) ||
+    network.droppedRate() > 1.01 * timed.normalNetwork.droppedRate() + 1e-6;
+  // Failures above the final rate end with the failovers and health checks.
+  const earlyFailures = sumBy(
+    impact.timeline.filter(({ atMs }) => atMs <= impact.durationMs),
+    ({ atMs, failedPerSecond: rate }, index) =>
+      (Math.max(0, rate - failedPerSecond) * (atMs - (impact.timeline[index - 1]?.atMs ?? 0))) / 1000,
+  );
+  const isDelay =
+    failovers.size + undetected.size > 0 &&
+    (keepsFailing ? earlyFailures > 0.1 * impact.failedRequests : impact.failedRequests > 1 || !isLasting);
+  const failingOver = isDelay ? [...failovers.keys()] : [];
+  const delays = causeOf(failingOver, failedBy, (names) => `the failover of ${names} takes ${longest(failovers)}`);
+  if (isDelay && undetected.size > 0)
+    delays.push({
+      text: `health checks take ${longest(undetected)}`,
+      failed: () => earlyFailures - sumBy(failingOver, failedBy),
+    });
+
+  const isUsed = (id: string): boolean => design.nodes.has(id) && itemById(normal.loads(), id)?.demandUtilization !== 0;
+  const losses = isLasting && zoneLosses !== undefined ? [...zoneLosses.values()] : [];
+  const stopped = losses.length === 0 ? [] : [...down].filter(isUsed);
+  const partial = losses.flatMap((loss) => (isListedAsDown(design, loss) && !down.has(loss.node) ? loss.node : []));
+  const ofZone = [...are(stopped, "down"), ...are(partial.filter(isUsed), "missing a shard or quorum")];
+  const covered = ofZone.length === 0 ? [] : [...zonesDownIn(design, failures), ...stopped];
+  const ofEffects = failures
+    .filter(({ target = "" }) => (isLasting || !isDelay) && !covered.includes(target))
+    .map((effect): Cause => {
+      const alone = () => evaluateVariant(deployedBase(analysis, catalog), { effects: [effect] }, load);
+      const ms = failovers.get(effect.target ?? "") ?? effectDurationMs(effect);
+      return { text: describeEffect(design, effect), failed: once(() => countOf(failedPerSecondOf(alone()), ms)) };
+    });
+
+  const rejectedBy = (id: string): number =>
+    sumBy(network.queues, ({ settings, rejected }) => (settings.node === id ? rejected * impact.durationMs : 0)) / 1000;
+  // Counts the requests and messages that a component delays or rejects.
+  const harmOf = (id: string): number =>
+    rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (node === id ? peak : 0));
+  // Without a spike, an overload that another component's failure causes counts toward that failure.
+  const failedByOverload = failures.length < effects.length ? rejectedBy : failedBy;
+  const overloaded = overloadedBy(timed)
+    .map(({ id }) => id)
+    .filter((id) => isReached(timed, id) && !effects.some(({ type, target }) => type === "slow" && target === id))
+    .sort(descending(harmOf));
+  const late = lateFleets(timed)
+    .filter(({ node, lost }) => lost === 0 && !overloaded.includes(node) && !itemById(settled.loads(), node)?.blockedBy)
+    .map(({ node }) => node);
+  const isLate = late.some(
+    (id) =>
+      overloaded.every((other) => harmOf(id) > harmOf(other)) || (impact.failedRequests > 1 && failedPerSecond < 1e-3),
+  );
+  const delaysJourney = (id: string): boolean => waitsFor(analysis, [slowedJourney], id);
+  const blamed = isLate ? late : overloaded.some(delaysJourney) ? [] : late.filter(delaysJourney);
+  return [
+    ...causeOf(
+      blamed,
+      () => earlyFailures,
+      (names) => `${names} can't scale fast enough`,
+    ),
+    ...(keepsFailing ? [] : delays),
+    ...ofZone,
+    ...ofEffects,
+    ...are(overloaded, "overloaded", failedByOverload),
+    ...(keepsFailing ? delays : []),
+  ]
+    .sort(descending(({ failed }) => Math.round(failed())))
+    .map(({ text }) => text);
+}

@@ -1,0 +1,34 @@
+import { minErrorRate } from "#src/core/results/outage-report.ts";
+import { once } from "#src/core/util/once.ts";
+import { assessOutage } from "#src/core/what-if/assess-outage.ts";
+import { computeBaseline } from "#src/core/what-if/baseline.ts";
+import type { Outage } from "#src/core/what-if/outage.ts";
+import { OutageCache } from "#src/core/what-if/outage-cache.ts";
+import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
+import { affectedByEffects } from "#src/core/what-if/scenario-analysis.ts";
+import {
+  type StructuralFinding,
+  type StructuralRule,
+  type StructureContext,
+  searchIfNeeded,
+} from "./structural-rule.ts";
+
+/** Builds findings from rows of the outage table, so that the two agree. */
+export function solveOutages(
+  { analysis, catalog, report }: StructureContext,
+  outages: readonly Outage[],
+  describe: (consequence: Consequence) => StructuralFinding | null,
+): ReturnType<StructuralRule["check"]> {
+  const baseline = once(() => computeBaseline(analysis, catalog, report.load, report));
+  const outageCache = once(() => new OutageCache(baseline()));
+  const isFailing = (journey: string): boolean =>
+    (baseline().journeys.get(journey)?.successFraction ?? 1) <= minErrorRate;
+  return searchIfNeeded(
+    outages.map((outage) => () => {
+      // If the journeys that the outage can affect already fail, it can't fail more requests.
+      if ([...affectedByEffects(analysis, outage.effects).journeys.keys()].every(isFailing)) return null;
+      const consequence = outageCache().recall(outage, () => assessOutage(baseline(), outage));
+      return consequence && describe(consequence);
+    }),
+  );
+}

@@ -1,0 +1,54 @@
+import { applyEffects } from "#src/core/compile/scenario.ts";
+import type { ScenarioEffect } from "#src/core/design/document.ts";
+import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { descending, getOrCreate, sumBy, unique } from "#src/core/util/collections.ts";
+import { once } from "#src/core/util/once.ts";
+import type { Baseline } from "./baseline.ts";
+import type { Outage } from "./outage.ts";
+import { evaluateVariant, type Variant } from "./variant.ts";
+
+type Deployment = Pick<Baseline, "analysis" | "catalog" | "load">;
+
+/** Returns the requests per second that don't complete. */
+export function failedPerSecondOf(variant: Variant | null): number {
+  return sumBy(variant?.solution().journeys ?? [], (each) => each.offeredPerSecond - each.completedPerSecond);
+}
+
+/**
+ * Returns a function that solves the design with only one component's failures among the effects, before any failover.
+ * Each component takes one solution.
+ */
+export function soleFailureRates(
+  { analysis, catalog, load }: Deployment,
+  effects: readonly ScenarioEffect[],
+): (id: string) => number {
+  const { state: usual } = analysis.compiled;
+  const applied = once(() => applyEffects(usual, effects, catalog));
+  const rates = new Map<string, number>();
+  return (id) =>
+    getOrCreate(rates, id, () => {
+      const during = applied();
+      if (!during.ok) throw new Error(during.problem.message);
+      const { design, down, instancesLeft, failedInstances, zoneLosses } = during.value;
+      const isOwn = (key: string): boolean => ownerId(key) === ownerId(id);
+      const merge = <Value>(before?: ReadonlyMap<string, Value>, after?: ReadonlyMap<string, Value>) =>
+        new Map([...(before ?? []), ...[...(after ?? [])].filter(([key]) => isOwn(key))]);
+      const scenario = {
+        ...usual,
+        design: { ...usual.design, nodes: merge(usual.design.nodes, design.nodes) },
+        down: new Set([...usual.down, ...[...down].filter(isOwn)]),
+        instancesLeft: merge(usual.instancesLeft, instancesLeft),
+        failedInstances: merge(usual.failedInstances, failedInstances),
+        zoneLosses: merge(usual.zoneLosses, zoneLosses),
+      };
+      return failedPerSecondOf(evaluateVariant({ design: scenario.design, catalog, scenario }, {}, load));
+    });
+}
+
+/** Moves the components that a zone outage stops to the front of its losses, most failed requests first. */
+export function withRankedLosses(outage: Outage, failedBy: (id: string) => number): Outage {
+  const { zoneLosses } = outage;
+  if (zoneLosses === undefined) return outage;
+  const stopped = zoneLosses.filter(({ isStopped }) => isStopped).sort(descending(({ node }) => failedBy(node)));
+  return { ...outage, zoneLosses: unique([...stopped, ...zoneLosses]) };
+}

@@ -1,0 +1,120 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { formatFindingLines } from "#src/cli/finding-lines.ts";
+import { withCheckedRisks } from "#src/core/analysis/full-report.ts";
+import type { Design } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { isSinglePoint, listedRisks, riskSections } from "#src/core/risks/listed-risks.ts";
+import { summarizeRisk } from "#src/core/risks/risk-summary.ts";
+import { formatWhatIfHeadline } from "#src/core/what-if/format-what-if.ts";
+import { whatIf } from "#src/core/what-if/what-if.ts";
+import { findingAppendix } from "#src/io/report/sections/findings.ts";
+import { sketchFrom } from "#tests/support/sketches.ts";
+import { solve } from "#tests/support/solved-state.ts";
+import { present } from "../design-reports.ts";
+
+function analyze(given: string | Design) {
+  const { analysis, report: metrics } = solve(typeof given === "string" ? sketchFrom(given) : given);
+  const report = withCheckedRisks(analysis, catalog, metrics);
+  const table = () => whatIf(analysis, catalog, { load: 1, report: metrics, among: ({ isLeast }) => isLeast });
+  return { report, entries: listedRisks(report.risks), table };
+}
+
+const plain = (text: string): string => text.replace(/\s/g, " ");
+
+it("lists a consumer's only cache as a single point of failure, with the backlog of the outage table", () => {
+  const { report, entries, table } = analyze(
+    "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> counters (redis)",
+  );
+  expect(entries[0]).toMatchObject({
+    rule: "structure.single-point-of-failure",
+    title: "Counters outage stalls Worker",
+  });
+  expect(plain(present(entries[0]).impact)).toContain("reaches 150,000 messages after 5 min");
+  expect([report.outages.singlePoints, table().singlePoints]).toEqual([["counters"], ["counters"]]);
+});
+
+it.each([
+  "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> counters (redis): optional",
+  "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> postgres with a standby",
+  "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> dynamodb",
+])("finds no stalled work in %s", (text) => {
+  const { entries, table } = analyze(text);
+  expect([entries.filter(isSinglePoint), table().singlePoints]).toEqual([[], []]);
+});
+
+it.each([
+  ["write quorum: 3, read quorum: 1", "users-writes", "users-reads"],
+  ["write quorum: 1, read quorum: 3", "users-reads", "users-writes"],
+])("fails only the requests that need every replica with %s", (quorums, failing, surviving) => {
+  const availabilityIn = (settings: string, journey: string) => {
+    const { report } = analyze(`users reads 900/s writes 100/s -> api -> cassandra x3 (${settings})`);
+    return { report, downtime: 1 - present(report.journeys.find(({ id }) => id === journey)).availability };
+  };
+  const { report, downtime } = availabilityIn(quorums, surviving);
+  expect(report.risks.find(isSinglePoint)?.singlePointOfFailure?.journeys).toEqual([{ id: failing, errorRate: 1 }]);
+  // Each journey is as available as if both quorums were its own.
+  expect(downtime / availabilityIn("write quorum: 1, read quorum: 1", surviving).downtime).toBeCloseTo(1, 6);
+  expect(
+    availabilityIn(quorums, failing).downtime / availabilityIn("write quorum: 3, read quorum: 3", failing).downtime,
+  ).toBeCloseTo(1, 6);
+});
+
+it("quotes the solved load of an empty cache if a replica serves the reads", () => {
+  const { entries } = analyze(
+    "users reads 3000/s writes 100/s -> api x4 -> redis 80% hit rate, postgres with 1 read replica",
+  );
+  const { title, evidence } = present(entries.find(({ rule }) => rule === "structure.cold-origin"));
+  expect(title).toBe("If Redis is empty, PostgreSQL gets 4.4× its load");
+  expect([evidence["demandPerSecond"], evidence["callsPerSecond"]]).toEqual([
+    expect.closeTo(700),
+    expect.closeTo(3100),
+  ]);
+});
+
+it("lists managed services separately, and doesn't count them as single points of failure", () => {
+  const { report, table } = analyze("users 90/s -> alb -> api x2 -> dynamodb, postgres x1, cognito, google maps");
+  const section = (id: string) => present(riskSections(listedRisks(report.risks)).find((each) => each.id === id));
+  expect(section("spofs").entries.map(({ at }) => at)).toEqual([["postgresql"]]);
+  expect(section("managed-services").entries.flatMap((entry) => entry.members ?? entry)).toHaveLength(4);
+  for (const view of [formatFindingLines(report.risks, true), findingAppendix({ report })])
+    expect(JSON.stringify(view)).toMatch(/Single points of failure \(1\).*Managed services and vendors/);
+  expect(plain(formatWhatIfHeadline(table()))).toBe("1 single point of failure (excluding 4 managed services)");
+});
+
+it("summarizes merged managed services by the one with the most downtime", () => {
+  const file = new URL("../../support/io/export-inputs/billing-31-final.plimsoll.json", import.meta.url);
+  const opened = readDesignFile(readFileSync(file, "utf8"), kindDirectory);
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
+  const vendors = present(analyze(opened.value).entries.find(({ topic }) => topic === "vendor-slas"));
+  expect(vendors.members).toHaveLength(2);
+  expect(plain(summarizeRisk(vendors))).toContain("down up to 8.8 h a year");
+});
+
+it("lists an overload at a default capacity first, and no low section above a high one", () => {
+  const { report, entries } = analyze("users 12k/s -> service x2 ~> queue");
+  expect(entries.slice(0, 2).map(({ severity, title }) => `${severity}: ${title}`)).toEqual([
+    "medium: Service may be overloaded",
+    "high: Queue has no consumer",
+  ]);
+  expect(formatFindingLines(report.risks, true).filter((line) => / \(\d+\)$/.test(line))).toEqual([
+    expect.stringMatching(/^Overloaded/),
+    expect.stringMatching(/^Other/),
+    expect.stringMatching(/^Single/),
+  ]);
+});
+
+it.each([
+  ["api -> consul x3", "structure.shared-coordinator"],
+  ["api -> kubernetes", "structure.shared-coordinator"],
+  ["api ~> kafka x3 (1 partitions) -> worker", "stream.poison"],
+  ["api ~> nats x3 -> worker", "queue.message-loss"],
+  ["api -> redis (strategy: write-behind) -> postgres with a standby", "structure.write-behind-loss"],
+])("ranks the harm of %s above missing timeouts and rate limits", (text, rule) => {
+  const { risks } = analyze(`users writes 50/s -> api x3 -> crm (external); ${text}`).report;
+  const generic = ["external.slow", "structure.no-circuit-breaker", "structure.no-rate-limit"];
+  const rules = risks.map((risk) => risk.rule).filter((each) => each === rule || generic.includes(each));
+  expect(rules).toContain("external.slow");
+  expect(rules[0]).toBe(rule);
+});
