@@ -1,5 +1,6 @@
 import { kindDirectory } from "#library/catalog.ts";
 import { offeredFixes } from "#src/core/advice/offered-fixes.ts";
+import { describeWorsenedAnswers } from "#src/core/advice/questions/worsened-answers.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
 import { describeChangedGuesses } from "#src/core/assumptions/changed-guesses.ts";
 import { findingKey } from "#src/core/design/accepted-findings.ts";
@@ -11,6 +12,7 @@ import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
+import { runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { normalizeForSearch } from "#src/core/util/search-match.ts";
 import { detectFormat } from "#src/io/files/identify-file.ts";
@@ -64,6 +66,7 @@ function applyFixes(original: Design, { fixes = [], ...circumstances }: EditOpti
     else if (current.report.risks.some((risk) => findingKey(risk) === id))
       throwInvalidValue("fixes", `"${name}" no longer helps after the earlier fixes`, "the list without it");
     notes.push(fix ? `Applied fix: ${fix.title}.` : `Skipped "${name}", because an earlier fix resolved its risk.`);
+    if (fix) notes.push(...runToEnd(describeWorsenedAnswers(current, design)));
   }
   return { design, notes };
 }

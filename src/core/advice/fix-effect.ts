@@ -9,12 +9,15 @@ import { openRisks } from "#src/core/risks/open-risks.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
+import { describeWorsenedAnswers } from "./questions/worsened-answers.ts";
 
 /** The predicted effect of an edit that hasn't been applied yet. */
 export interface FixEffect extends ReportChange {
   /** Risks that the edit would remove. Both this list and `introduced` exclude accepted risks. */
   readonly resolved: readonly Risk[];
   readonly introduced: readonly Risk[];
+  /** Sentences about the saved questions whose answer gets worse. */
+  readonly warnings: readonly string[];
 }
 
 export interface FixOptions {
@@ -44,6 +47,7 @@ export function* computeFixEffect(
   return succeed({
     resolved: risksMissingFrom(after.risks, openRisks(before.risks)),
     introduced: risksMissingFrom(before.risks, openRisks(after.risks)),
+    warnings: yield* describeWorsenedAnswers({ ...base, report: before }, edited.value.design),
     before,
     after,
   });

@@ -10,7 +10,7 @@ import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { findExceededLimit, type ReportChange } from "#src/core/risks/exceeded-limit.ts";
-import { ascending } from "#src/core/util/collections.ts";
+import { ascending, runToEnd } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { once } from "#src/core/util/once.ts";
@@ -26,6 +26,7 @@ import {
   rateLimitAction,
 } from "./manual-action.ts";
 import { corrections, improvements, type Proposal } from "./proposals.ts";
+import { describeWorsenedAnswers } from "./questions/worsened-answers.ts";
 
 /** A recommended change. Its benefit and cost assume that the actions before it are done. */
 export interface TopAction {
@@ -81,9 +82,10 @@ export function topActions(state: SolvedState, shown: AnalysisReport = refinedRe
     } else {
       const { proposal, variant } = step;
       const change = { before: current.shown, after: step.refined().metrics() };
+      const warnings = runToEnd(describeWorsenedAnswers(current.state, variant.design)).join(" ").slice(0, -1);
       actions.push({
         title: proposal.title,
-        benefit: describeBenefit(variant.design, proposal.risks, change),
+        benefit: [describeBenefit(variant.design, proposal.risks, change), warnings].filter(Boolean).join(". "),
         monthlyCost: addedCost(proposal, change),
         riskKeys: proposal.risks.map(findingKey),
         edits: proposal.edits,

@@ -3,6 +3,7 @@ import type { Design, Scenario, ScenarioEffect } from "#src/core/design/document
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import type { WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { formatDurationMs, formatMultiple } from "#src/core/util/format.ts";
+import { itemById } from "#src/core/util/item-by-id.ts";
 import type { SolvedState } from "./affected-subgraph.ts";
 import { describeEffect } from "./format-effect.ts";
 import { formatShortList } from "./format-what-if.ts";
@@ -25,6 +26,12 @@ export function reportedQuestions({
   return [...design.scenarios.values()].filter(
     ({ question, effects = [] }) => question !== undefined || effects.length > 0,
   );
+}
+
+/** A flushed cache misses every read for the time constant of its warm-up, which gives the same total of misses. */
+export function withWarmUp(report: () => SolvedState["report"] | undefined, effect: ScenarioEffect): ScenarioEffect {
+  const warmUpMs = effect.type === "cold" && itemById(report()?.nodes ?? [], effect.target ?? "")?.cache?.warmUpMs;
+  return warmUpMs ? { ...effect, forMs: warmUpMs / Math.LN10 } : effect;
 }
 
 /** Returns a title such as "Traffic spikes 8× for 2 h." */

@@ -18,6 +18,7 @@ import { computeBaseline } from "#src/core/what-if/baseline.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeDataLoss, describeFallbacks, formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
+import { withWarmUp } from "#src/core/what-if/saved-questions.ts";
 import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
 import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { timedCauses } from "./timed-causes.ts";
@@ -44,7 +45,7 @@ export function* answerTimed(state: SolvedState, question: TimedQuestion): Answe
 
 function* buildAnswer(state: SolvedState, question: TimedQuestion): Answering {
   const { design, analysis, catalog, report } = state;
-  const effects = question.effects.map((effect) => withWarmUp(state, effect));
+  const effects = question.effects.map((effect) => withWarmUp(() => report, effect));
   const timed = yield* timedImpact(state, effects, report.load);
   if (!timed.ok) return timed;
   const result = timed.value;
@@ -75,12 +76,6 @@ function* buildAnswer(state: SolvedState, question: TimedQuestion): Answering {
     impact: result.impact,
     ...(fixed && { impactWithFixes: fixed.impact }),
   });
-}
-
-/** A flushed cache misses every read for the time constant of its warm-up, which gives the same total of misses. */
-function withWarmUp({ report }: SolvedState, effect: ScenarioEffect): ScenarioEffect {
-  const warmUpMs = effect.type === "cold" && itemById(report.nodes, effect.target ?? "")?.cache?.warmUpMs;
-  return warmUpMs ? { ...effect, forMs: warmUpMs / Math.LN10 } : effect;
 }
 
 function list(title: string, texts: readonly string[]): readonly AnswerList[] {

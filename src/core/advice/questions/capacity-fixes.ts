@@ -243,12 +243,14 @@ function describeScaling(
   return {
     ...candidate,
     title: `Scale ${name} from ${count(Number(before.settings["instances"]))} to ${minInstances ? "at least " : ""}${count(instances)} instances${perShard}`,
+    // These instances are shards.
+    isPermanent: kind.role === "store" && kind.partitioning(rawSettings) !== null,
     ...(caveat.length > 0 && { caveat: caveat.join(" ") }),
   };
 }
 
 /** Starts the instances that would otherwise arrive too late. Null if every component can wait for its own. */
-export function scaleAheadFix({ impact, normal, fleets }: TimedResult): CandidateFix | null {
+export function scaleAheadFix({ impact, normal, settled, fleets }: TimedResult): CandidateFix | null {
   // A consumer can catch up later, unless its broker drops messages.
   const canWait = (id: string): boolean =>
     impact.lostMessages + impact.deadLetters === 0 &&
@@ -257,7 +259,11 @@ export function scaleAheadFix({ impact, normal, fleets }: TimedResult): Candidat
     );
   const late = fleets
     .filter(({ node, from, lost, demand }) => !canWait(node) && demand > maxUsableUtilization * (from - lost))
-    .map(({ node, from, lost, steady }) => ({ node, from, to: steady + lost }))
+    .map(({ node, from, lost, steady }) => {
+      const resolved = settled.compiled.state.zoneLosses?.has(node) && normal.compiled.resolved.nodeById.get(node);
+      const zones = resolved ? fleetsOf(normal.compiled.resolved)(resolved).zones : 1;
+      return { node, from, lost, to: zones * Math.ceil((steady + lost) / zones) };
+    })
     .filter(({ from, to }) => to > from);
   const [first] = late;
   if (first === undefined) return null;
@@ -268,11 +274,12 @@ export function scaleAheadFix({ impact, normal, fleets }: TimedResult): Candidat
     .toSorted((a, b) => b.to - b.from - (a.to - a.from))
     .map(({ node, from, to }) => `${nodeName(normal.design, node)} from ${count(from)} to at least ${count(to)}`);
   const edit = { nodeSettings: Object.fromEntries(settings) };
+  const purpose = late.some(({ lost }) => lost > 0) ? "for spare capacity" : "ahead of time";
   return late.length === 1
-    ? { node: first.node, title: `Scale ${counts[0]} instances ahead of time`, edit, isAhead: true }
+    ? { node: first.node, title: `Scale ${counts[0]} instances ${purpose}`, edit, isAhead: true }
     : {
         node: null,
-        title: `Scale ${late.length} components ahead of time`,
+        title: `Scale ${late.length} components ${purpose}`,
         edit,
         isAhead: true,
         caveat: `Scales ${formatNameList(counts)}.`,

@@ -22,6 +22,7 @@ import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixe
 import { failureFixes } from "./failure-fixes.ts";
 import { manuallyPromoted, overloadedBy } from "./timed-marks.ts";
 import type { FixedResult } from "./timed-rows.ts";
+import { describeWorsenedAnswers } from "./worsened-answers.ts";
 
 interface TimedFixes {
   readonly fixes: readonly AnswerFix[];
@@ -34,6 +35,7 @@ interface Trial extends TimedResult {
   readonly fixes: readonly CandidateFix[];
 }
 
+type PricedFix = AnswerFix & { readonly monthly: number; readonly isPermanent: boolean | undefined };
 type Search<Value> = Generator<Progress, Value, undefined>;
 
 /** Each round uncovers the components that were blocked by an overload, or shielded by a rate limit. */
@@ -129,14 +131,26 @@ export function* timedFixes(
       ],
     };
   const monthly = (best.normal.cost().monthlyTotal ?? 0) - (original.normal.cost().monthlyTotal ?? 0);
-  const price = isSpike ? money((monthly * best.impact.durationMs) / monthMs) : `${money(monthly)}/month`;
+  const priced = withCosts(original, best, isSpike);
+  const lasting = isSpike ? sumBy(priced, (each) => (each.isPermanent ? each.monthly : 0)) : monthly;
+  const price = [
+    monthly - lasting >= 1 && money(((monthly - lasting) * best.impact.durationMs) / monthMs),
+    lasting >= 1 && `${money(lasting)}/month`,
+  ].filter(Boolean);
   const total =
-    isSpike && monthly >= 1
-      ? [`The table prices the fixes for the spike only. Keeping them costs ${money(monthly)}/month.`]
+    monthly - lasting >= 1
+      ? [`The table prices temporary fixes for the spike only. Keeping all fixes costs ${money(monthly)}/month.`]
       : [];
+  const verb = priced.length > 1 ? "Without the other fixes, it worsens" : "Worsens";
+  const fixes: AnswerFix[] = [];
+  for (const { node, title, detail, edit } of priced) {
+    const edited = applyEdit(base.design, { edit, kinds });
+    const warnings = edited.ok ? yield* describeWorsenedAnswers(base, edited.value, verb) : [];
+    fixes.push({ node, title, detail: [detail, ...warnings].join(" "), edit });
+  }
   return {
-    fixes: withCosts(original, best, isSpike),
-    fixed: { ...best, ...(monthly >= 1 && { price }) },
+    fixes,
+    fixed: { ...best, ...(monthly >= 1 && { price: price.join(" + ") }) },
     notes: [...describeNextLimit(effects, best, isHarmed(best)), ...total],
   };
 }
@@ -239,7 +253,7 @@ function formatCost(monthly: number, { impact: { durationMs } }: TimedResult, is
 }
 
 /** A fix costs what its components add to the bill at normal traffic. The last fix of a component gets its cost. */
-function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boolean): readonly AnswerFix[] {
+function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boolean): readonly PricedFix[] {
   const nodesOf = ({ edit }: CandidateFix): readonly string[] => [
     ...Object.keys(edit.nodeSettings ?? {}),
     ...(edit.newNodes ?? []).map(({ id }) => id),
@@ -265,7 +279,7 @@ function withCosts(original: TimedResult, { fixes, normal }: Trial, isSpike: boo
           ? "Its price isn't set."
           : "No added cost at normal traffic.";
     const detail = [monthly >= 1 && formatCost(monthly, original, isSpike && !isPermanent), caveat, ...splits];
-    return { node, title, detail: detail.filter(Boolean).join(" ") || noCost, edit };
+    return { node, title, detail: detail.filter(Boolean).join(" ") || noCost, edit, monthly, isPermanent };
   });
 }
 

@@ -8,7 +8,7 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 
 export interface FixedResult extends TimedResult {
-  /** The cost of the fixes during a spike, or per month for a failure. */
+  /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */
   readonly price?: string;
 }
 

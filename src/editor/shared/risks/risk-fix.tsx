@@ -77,6 +77,9 @@ export function RiskFix({ risk, fix, isCompact, onApplied, children }: RiskFixPr
               <p className={styles["note"]}>The risk remains. {preview.assessment.explanation}</p>
             ) : null}
             <SideEffects risk={risk} effect={effect} />
+            {effect.warnings.length > 0 ? (
+              <p className={styles["note"]}>{isolateRtl(effect.warnings.join(" "))}</p>
+            ) : null}
           </>
         )}
       </div>

@@ -1,0 +1,96 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { catalog, kindDirectory } from "#library/catalog.ts";
+import { solvedStateOf } from "#src/api/solved-state.ts";
+import { computeFixEffect } from "#src/core/advice/fix-effect.ts";
+import { answerQuestion } from "#src/core/advice/questions/answer-question.ts";
+import { totalErrorRate } from "#src/core/advice/questions/timed-rows.ts";
+import { describeWorsenedAnswers } from "#src/core/advice/questions/worsened-answers.ts";
+import { topActions } from "#src/core/advice/top-actions.ts";
+import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
+import type { DesignEdit } from "#src/core/design/design-edit.ts";
+import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { indexById, maxBy, runToEnd } from "#src/core/util/collections.ts";
+import type { Result } from "#src/core/util/result.ts";
+import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
+import { sampleOf } from "../support/sample-size.ts";
+import { sketchFrom } from "../support/sketches.ts";
+import { solve } from "../support/solved-state.ts";
+import { present } from "./design-reports.ts";
+import { spike, timed } from "./timeline/timeline-designs.ts";
+
+function unwrap<Value>(result: Result<Value, unknown>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+const edited = (design: Design, edit: DesignEdit): Design => unwrap(applyEdit(design, { edit, kinds: kindDirectory }));
+const answerOf = (design: Design, effect: ScenarioEffect) =>
+  unwrap(runToEnd(answerQuestion(solve(design), { type: "failure", effects: [effect] })));
+const withSaved = (design: Design, ...effects: ScenarioEffect[]): Design => ({
+  ...design,
+  scenarios: indexById(effects.map((effect, index) => ({ id: `q${index}`, name: `Q${index}`, effects: [effect] }))),
+});
+const warningsOf = (design: Design, edit: DesignEdit) =>
+  unwrap(runToEnd(computeFixEffect(design, catalog, { edit, load: 1, whatIfEffects: [] }))).warnings;
+
+const file = new URL("../support/realistic/billing-31-before-zone-fixes.plimsoll.json", import.meta.url);
+const billing = unwrap(readDesignFile(readFileSync(file, "utf8"), kindDirectory));
+
+test("the fixes for a zone outage keep a gateway scaling in a spike, and a fixed count gets a warning", () => {
+  const sale = spike(8, 7200);
+  const { fixes } = answerOf(billing, { type: "down", target: "zone:1", forMs: 600_000 });
+  expect(fixes.map(({ title, detail }) => title + detail).join()).toContain("API gateway from 2 to at least 3");
+  const fixed = fixes.reduce((design, { edit }) => edited(design, edit), billing);
+  expect(totalErrorRate(timed(fixed, [sale]))).toBeLessThan(0.02);
+  const pinned = edited(billing, { nodeSettings: { "api-gateway": { instances: 3 } } });
+  expect(runToEnd(describeWorsenedAnswers(solve(withSaved(billing, sale)), pinned))).toEqual([
+    "Worsens “Q0”: its error rate rises from 1% to 100%.",
+  ]);
+});
+
+test("a spike's fixes cost a reshard per month, and instances only while the spike lasts", () => {
+  const { rows, fixes } = answerOf(sketchFrom("Users 20k/s writes -> API -> Postgres"), spike(8, 7200));
+  const monthly = /\$[\d,]+\/month/.exec(present(fixes.find(({ title }) => title.startsWith("Reshard"))).detail)?.[0];
+  const cost = rows.find(({ label }) => label === "Cost of fixes")?.withFixes?.text;
+  expect(cost?.split(" + ")).toEqual([expect.stringMatching(/^\$[\d.]+$/), monthly]);
+});
+
+test("a fix for one question names the saved question that it worsens, and counts those that it skips", () => {
+  const slow = { type: "slow", target: "payments", amount: 10, forMs: 600_000 } as const;
+  const design = sketchFrom("Users 10/s -> API -> Payments (external, 200ms)");
+  const [call = ""] = [...design.edges.keys()].slice(-1);
+  const edit = { edgeSettings: { [call]: { timeoutMs: 1000 } } };
+  expect(warningsOf(design, edit)).toEqual([]);
+  expect(warningsOf(withSaved(design, spike(1, 60), slow), edit).at(-1)).toMatch(/^Worsens “Q1”: its error rate rises/);
+  const many = withSaved(design, ...Array.from({ length: 70 }, () => spike(1, 60)));
+  expect(warningsOf(many, {})).toEqual(["Not checked against 4 saved questions."]);
+});
+
+test.each(sampleOf(realisticDesigns, 19))("no fix of $id worsens a saved answer without saying so", ({ open }) => {
+  const target = present(maxBy(solve(open()).report.nodes, ({ demandUtilization }) => demandUtilization)).id;
+  const saved = [spike(4, 600), { type: "slow", target, amount: 5, forMs: 600_000 } as const];
+  const design = withSaved(open(), ...saved);
+  const state = solvedStateOf(design, {});
+  const riskEdits = state.report.risks.flatMap(({ fix }) => fix?.edit ?? []).slice(0, 2);
+  const fixes = [
+    ...answerOf(design, spike(4, 600)).fixes.map(({ edit, detail }) => ({ edits: [edit], text: detail })),
+    ...topActions(state)
+      .slice(0, 1)
+      .map(({ edits, benefit }) => ({ edits, text: benefit })),
+    ...riskEdits.map((edit) => ({ edits: [edit], text: warningsOf(design, edit).join(" ") })),
+  ];
+  expect(fixes).not.toEqual([]);
+  for (const [index, effect] of saved.entries()) {
+    const before = timed(design, [effect]);
+    for (const { edits, text } of fixes) {
+      const after = timed(edits.reduce(edited, design), [effect]);
+      const isWorse =
+        totalErrorRate(after) > 1.1 * totalErrorRate(before) + 1e-4 ||
+        after.impact.lostMessages > 1.1 * before.impact.lostMessages + 1 ||
+        (after.impact.recoveryMs === null && before.impact.recoveryMs !== null && before.usual.growing.length === 0);
+      if (isWorse) expect(text, JSON.stringify(edits)).toContain(`orsens “Q${index}”`);
+    }
+  }
+});
