@@ -1,3 +1,4 @@
+import { whatIfHeading } from "#src/core/results/what-if-answer.ts";
 import { formatTextTable, wrapLine } from "./text-layout.ts";
 import type { Answer } from "./types.ts";
 
@@ -17,7 +18,10 @@ export function formatAnswerSummary(answer: Answer, width = Number.POSITIVE_INFI
     ...wrapLine("", `${result} ${reason}`.trim(), width),
     ...(rows.length === 0
       ? []
-      : ["", ...formatTextTable(["", "Now", "What if", ...(hasFixes ? ["With fixes"] : [])], cells)]),
+      : [
+          "",
+          ...formatTextTable(["", "Now", whatIfHeading(answer.question), ...(hasFixes ? ["With fixes"] : [])], cells),
+        ]),
     ...section(
       "Fixes",
       fixes.map((fix) => `${fix.title}. ${fix.detail}`.trim()),

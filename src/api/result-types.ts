@@ -292,8 +292,13 @@ export interface Simulation {
 export interface Plan {
   readonly format: "plimsoll-plan";
   readonly version: 1;
-  /** Changes to the instance count, by component. */
-  readonly changes: readonly { readonly node: string; readonly from: number; readonly to: number }[];
+  /** Changes to the instance count, with the settings to apply. Those are null if auto-sizing makes the change. */
+  readonly changes: readonly Readonly<{
+    node: string;
+    from: number;
+    to: number;
+    settings: Record<string, unknown> | null;
+  }>[];
   /** More units or a higher quota for managed services, with the settings to apply. */
   readonly unitChanges: readonly Readonly<{ node: string; title: string; settings: Record<string, unknown> }>[];
   /** Components whose problem can't be fixed by adding instances. */

@@ -24,7 +24,7 @@ export async function planDesign(design: Design, args: ToolArguments, context: T
       passed: isPlanMet(plan),
       load: plan.load,
       monthlyCost: plan.after.monthlyCost,
-      changes: plan.changes.map(({ node, from, to }) => ({ node, from, to })),
+      changes: plan.changes.map(({ node, from, to, settings }) => ({ node, from, to, ...(settings && { settings }) })),
       ...(plan.unitChanges.length > 0 && { unitChanges: plan.unitChanges }),
     },
   };

@@ -174,7 +174,7 @@ it("plans the units for 70% utilization, and names the unit that limits the desi
   expect([unitChanges.map(({ title }) => title), stuck]).toEqual([["Scale it to 150 write units"], []]);
   expectNear(before.maxLoad, 0.5, 1e-3);
   expectNear(after.maxLoad, 1.5, 1e-3);
-  const applied = unwrap(applyInstancePlan(design, { counts: [], unitChanges, kinds: kindDirectory }));
+  const applied = unwrap(applyInstancePlan(design, { changes: unitChanges, kinds: kindDirectory }));
   expect(unwrap(computeInstancePlan(applied, catalog)).unitChanges).toEqual([]);
 });
 

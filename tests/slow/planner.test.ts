@@ -81,6 +81,7 @@ describe("planning for capacity", () => {
         node: "api",
         from: 1,
         to: 4,
+        settings: { instances: 4 },
         because: { of: "headroom", node: "api", utilization: 2.5 / 3 },
         utilizationBefore: 2.5,
         utilizationAfter: 0.625,

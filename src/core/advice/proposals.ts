@@ -1,4 +1,5 @@
 import { catalog } from "#library/catalog.ts";
+import { withAutoSizes } from "#src/core/compile/auto-size.ts";
 import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { formatInstanceSettings } from "#src/core/component-api/rules/fixes.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
@@ -65,7 +66,7 @@ const plannerStepCost = 0.1;
 /** Runs the instance planner on up to half of the remaining budget. Returns null if it doesn't finish. */
 function planWithin(budget: VariantBudget, { design, catalog, report }: SolvedState): InstancePlan | null {
   const floor = Math.max(1, budget.remaining / 2);
-  const steps = planInstances(design, catalog, { load: report.load });
+  const steps = planInstances(withAutoSizes(design, catalog), catalog, { load: report.load });
   for (; budget.remaining - plannerStepCost >= floor; budget.take(plannerStepCost)) {
     const step = steps.next();
     if (step.done) return step.value.ok ? step.value.value : null;

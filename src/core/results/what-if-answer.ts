@@ -27,6 +27,10 @@ export interface WhatIfAnswer {
   readonly combinations?: FailureCombinations;
 }
 
+/** Returns the heading of the `whatIf` cells. For growth, they keep today's counts. */
+export const whatIfHeading = ({ type }: Pick<WhatIfQuestion, "type">): string =>
+  type === "growth" ? "Without scaling" : "What if";
+
 export interface AnswerRow {
   readonly label: string;
   /** The journey or component that the row describes. */

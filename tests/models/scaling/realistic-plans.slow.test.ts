@@ -35,9 +35,10 @@ test.each(cases)(
     const steps = plan.steps.filter(({ change }) => change.type !== "review-slo");
     expect(steps.length).toBeLessThanOrEqual(7);
     let before = solve(open(), 1);
-    for (const { design, fromLoad, toLoad, change } of steps) {
+    for (const { design, fromLoad, toLoad, change, monthlyCost } of steps) {
       const after = solve(design, toLoad);
       expect(fromLoad).toBe(before.load);
+      expect(Number(after.cost().monthlyTotal) / Number(monthlyCost)).toBeCloseTo(1, 2);
       const { overloaded, slos } = after.report().verdict;
       expect(overloaded && plan.stop?.load !== 1).toBe(false);
       const missed = slos.filter(({ met, type }) => !met && type !== "budget");

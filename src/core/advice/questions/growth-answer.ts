@@ -1,3 +1,5 @@
+import { catalog } from "#library/catalog.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { saturates } from "#src/core/engine/sizing/sizing-policy.ts";
 import { formatPlannedCost } from "#src/core/metrics/cost-text.ts";
@@ -69,8 +71,12 @@ function marksOf({ steps, metrics, stop }: ScalingPlan): readonly AnswerMark[] {
     const load = moves.find((move) => move.node === node)?.neededAtLoad;
     if (load !== undefined)
       return { ...mark, role: "cause", label: load > 1 ? `Act before ${formatMultiple(load)}` : "Change now" };
-    return saturates(utilization)
-      ? { ...mark, role: "affected", label: "Scale out" }
-      : { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
+    const drawn = steps.at(-1)?.design.nodes.get(node);
+    const kind = catalog.get(drawn?.kind ?? "");
+    if (!saturates(utilization))
+      return { ...mark, role: null, label: `${formatUtilization(rounded(utilization))} util` };
+    return drawn && kind && isAutoSized(drawn, kind)
+      ? { node, utilization: metrics?.planned.utilizations.get(node) ?? null, role: null, label: "Auto-sized" }
+      : { ...mark, role: "affected", label: "Scale out" };
   });
 }

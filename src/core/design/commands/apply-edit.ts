@@ -10,7 +10,7 @@ import { addEdge } from "./edge-commands.ts";
 import { addNode } from "./node-commands.ts";
 import { reconnectEdge } from "./rewire-commands.ts";
 import { setRouteCalls } from "./route-commands.ts";
-import { setEdgeSetting, setSetting, setSettings } from "./setting-commands.ts";
+import { setEdgeSetting, setSettings } from "./setting-commands.ts";
 
 /** Applies an edit atomically. If any step is rejected, the design is unchanged. */
 export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: KindDirectory }> = (
@@ -69,21 +69,15 @@ export const applyEdit: Command<{ readonly edit: DesignEdit; readonly kinds: Kin
 };
 
 export interface ApplyInstancePlanArgs {
-  readonly counts: readonly { readonly id: string; readonly instances: number }[];
-  readonly unitChanges?: readonly { readonly node: string; readonly settings: Settings }[];
+  readonly changes: readonly { readonly node: string; readonly settings: Settings }[];
   readonly kinds: KindDirectory;
 }
 
 /** Sets the instance counts and vendor units of several nodes atomically. */
-export const applyInstancePlan: Command<ApplyInstancePlanArgs> = (design, { counts, unitChanges = [], kinds }) => {
+export const applyInstancePlan: Command<ApplyInstancePlanArgs> = (design, { changes, kinds }) => {
   let changed = design;
-  for (const { node, settings } of unitChanges) {
+  for (const { node, settings } of changes) {
     const outcome = applyEdit(changed, { edit: { nodeSettings: { [node]: settings } }, kinds });
-    if (!outcome.ok) return outcome;
-    changed = outcome.value;
-  }
-  for (const { id, instances } of counts) {
-    const outcome = setSetting(changed, { id, key: "instances", value: instances, kinds });
     if (!outcome.ok) return outcome;
     changed = outcome.value;
   }

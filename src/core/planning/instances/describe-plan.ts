@@ -13,13 +13,21 @@ import {
 } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
 import type { LatencyContributor } from "../scaling/sizing/latency-breakdown.ts";
-import type { InstancePlan, PlannedChange, PlannedTarget, PlanViolation } from "./instance-plan.ts";
+import {
+  changesToApply,
+  type InstancePlan,
+  type PlannedChange,
+  type PlannedTarget,
+  type PlanViolation,
+} from "./instance-plan.ts";
 
 /** Explains why the plan can't use one fewer instance. */
 export function describeChangeReason(design: Design, change: PlannedChange, headroom: number): string {
-  if (change.because === null)
-    return "The extra instances aren't needed for load or latency. Two remain for redundancy.";
-  return `With only ${formatCount(change.to - 1)}, ${describeViolation(design, change.node, change.because, headroom)}.`;
+  const { node, to, because, settings } = change;
+  if (settings === null) return "Its count is automatic, so it follows the load.";
+  if (because === null) return "The extra instances aren't needed for load or latency. Two remain for redundancy.";
+  const minimum = "minInstances" in settings ? " The count stays automatic, with this minimum." : "";
+  return `With only ${formatCount(to - 1)}, ${describeViolation(design, node, because, headroom)}.${minimum}`;
 }
 
 function describeViolation(design: Design, node: string, violation: PlanViolation, headroom: number): string {
@@ -112,6 +120,7 @@ export function describePlan(plan: InstancePlan): string {
           ? `; the plan misses ${findNonLatencyMisses(plan)[0]?.type === "budget" ? "the budget" : "an availability SLO"}`
           : "";
   if (isUnchanged) return `${caveat === "" ? "No changes needed" : "No instances to add"} for ${loadLabel}${caveat}`;
+  if (changesToApply(plan).length === 0) return `Auto-sizing handles ${loadLabel}${caveat}`;
   const delta = plan.after.instances - plan.before.instances;
   const verb = delta < 0 ? "still handles" : "handles";
   return `${describeNetChange(plan)} ${verb} ${loadLabel}${caveat}`;

@@ -37,11 +37,18 @@ export interface PlannedChange {
   readonly node: string;
   readonly from: number;
   readonly to: number;
+  /** The settings to apply. Null if auto-sizing gives this count at the planned load. */
+  readonly settings: Settings | null;
   /** The constraint that one fewer instance would violate. */
   readonly because: PlanViolation | null;
   /** Utilization at the planned load. Null if unbounded. */
   readonly utilizationBefore: number | null;
   readonly utilizationAfter: number | null;
+}
+
+/** Lists the changes that need an edit. */
+export function changesToApply({ changes, unitChanges }: InstancePlan): readonly Omit<PlannedUnits, "title">[] {
+  return [...unitChanges, ...changes.flatMap(({ node, settings }) => (settings === null ? [] : { node, settings }))];
 }
 
 /** More of a managed service's units, or a higher quota. */

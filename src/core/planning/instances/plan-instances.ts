@@ -1,5 +1,7 @@
 import { withAutoSizes } from "#src/core/compile/auto-size.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { dependsOnSizingLoad, originOf, sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { ownerId, replicaSetId } from "#src/core/design/replica-set-id.ts";
 import { quantile } from "#src/core/engine/latency/quantile.ts";
@@ -14,9 +16,9 @@ import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { defaultHeadroom } from "../scaling/scaling-plan.ts";
 import { computeLatencyContributors } from "../scaling/sizing/latency-breakdown.ts";
 import { sloLatencyMs } from "../scaling/sizing/slo-misses.ts";
-import { createTrial, type Trial } from "../scaling/sizing/trial.ts";
+import type { Trial } from "../scaling/sizing/trial.ts";
 import type { InstancePlan, PlanMetrics, PlannedTarget, PlanOptions } from "./instance-plan.ts";
-import { instancesOf, sizeInstances, utilizationOf } from "./size-instances.ts";
+import { createInstanceTrial, instancesOf, sizeInstances, utilizationOf } from "./size-instances.ts";
 import { sizeUnits } from "./size-units.ts";
 
 type PlanOutcome = Result<InstancePlan, readonly Problem[]>;
@@ -30,21 +32,27 @@ export function* planInstances(
   catalog: Catalog,
   { load = 1, headroom = defaultHeadroom, mayReduce = false }: PlanOptions = {},
 ): Generator<Progress, PlanOutcome, undefined> {
-  const today = variantOrProblems({ design: withAutoSizes(design, catalog), catalog }, {}, load);
+  const atLoad = (each: Design) => variantOrProblems({ design: withAutoSizes(each, catalog), catalog }, {}, load);
+  const today = atLoad(originOf(design));
   if (!today.ok) return today;
-  const { sized, unitChanges } = sizeUnits(today.value, catalog, 1 - headroom);
+  const scaled = load !== 1 && dependsOnSizingLoad(today.value.compiled) ? atLoad(sizedFor(design, load)) : today;
+  if (!scaled.ok) return scaled;
+  const { sized, unitChanges } = sizeUnits(scaled.value, catalog, 1 - headroom);
+  const before = createInstanceTrial(today.value);
   const { scalable, fixed } = classifyNodesForPlanning(sized.analysis);
-  const search = sizeInstances({ today: sized, catalog, scalable, maxUtilization: 1 - headroom, mayReduce });
+  const search = sizeInstances({ today: sized, before, catalog, scalable, maxUtilization: 1 - headroom, mayReduce });
   let [step, evaluations] = [search.next(), 0];
   for (; !step.done; step = search.next()) yield { done: ++evaluations, total: null };
-  const { before, after, reasons } = step.value;
+  const { after, reasons } = step.value;
 
   const changes = scalable
-    .filter(({ id, instances }) => instancesOf(after, id) !== instances)
-    .map(({ id, instances }) => ({
+    .map((each) => ({ ...each, from: instancesOf(before, each.id), to: instancesOf(after, each.id) }))
+    .filter(({ from, to, instances }) => to !== from || to !== instances)
+    .map(({ id, node: { node, kind }, instances, from, to }) => ({
       node: id,
-      from: instances,
-      to: instancesOf(after, id),
+      from,
+      to,
+      settings: to === instances ? null : instanceCountSettings(node, kind, to),
       because: reasons.get(id) ?? null,
       utilizationBefore: finiteOrNull(utilizationOf(before, id)),
       utilizationAfter: finiteOrNull(utilizationOf(after, id)),
@@ -57,8 +65,7 @@ export function* planInstances(
         : [];
     },
   );
-  const original = unitChanges.length === 0 ? before : createTrial(today.value);
-  const targets = plannedTargets(original, after);
+  const targets = plannedTargets(before, after);
   const metricsOf = (trial: Trial, latency: "beforeMs" | "afterMs"): PlanMetrics => ({
     instances: sumBy(scalable, ({ id }) => instancesOf(trial, id)),
     maxLoad: trial.analysis.maxLoad(),
@@ -77,7 +84,7 @@ export function* planInstances(
     unitChanges,
     stuck,
     targets,
-    before: metricsOf(original, "beforeMs"),
+    before: metricsOf(before, "beforeMs"),
     after: metricsOf(after, "afterMs"),
     evaluations,
   });

@@ -1,4 +1,5 @@
 import { reportForRules } from "#src/core/analysis/full-report.ts";
+import { isAutoSized } from "#src/core/compile/auto-size.ts";
 import type { Catalog, ResolvedNode } from "#src/core/compile/resolve/resolved-design.ts";
 import { maxStorageUse } from "#src/core/compile/results/data/growth-report.ts";
 import { dataDiskBytes } from "#src/core/component-api/deployment/machine-families.ts";
@@ -26,8 +27,10 @@ import { createTrial, resourceKey, type Trial, type Usages } from "../scaling/si
 import type { PlanViolation } from "./instance-plan.ts";
 
 export interface InstanceProblem {
-  /** Today's design at the planned load, with its auto-sized counts. */
+  /** Today's design, auto-sized for the planned load. */
   readonly today: Variant;
+  /** It has today's counts. */
+  readonly before: Variant;
   readonly catalog: Catalog;
   readonly scalable: readonly ScalableNode[];
   readonly maxUtilization: number;
@@ -35,7 +38,6 @@ export interface InstanceProblem {
 }
 
 interface SizedInstances {
-  readonly before: Trial;
   readonly after: Trial;
   /** By node ID, the constraint that one fewer instance would violate. */
   readonly reasons: ReadonlyMap<string, PlanViolation>;
@@ -45,7 +47,7 @@ const countKey = (id: string): string => sizeKey("instances", id);
 
 /** Runs the scaling plan's sizer on instance counts alone, and then removes every instance that nothing needs. */
 export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances> {
-  const { today, scalable, mayReduce } = problem;
+  const { today, before, scalable, mayReduce } = problem;
   const architecture = instanceArchitecture(problem);
   const { sizing, constraints } = yield* sizeWithinReach(problem, architecture);
   const exceededLimit = limitCheckOf(problem, sizing.trial);
@@ -55,7 +57,10 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
 
   for (const node of scalable.toSorted(descending(countOf))) {
     const { id, instances, fleet } = node;
+    const isAuto = isAutoSized(node.node.node, node.node.kind);
     let low = mayReduce ? Math.min(instances, 2) : instances;
+    // An auto count can't be lowered, but a trial of one fewer explains why it grew.
+    if (isAuto) low = instances > instancesOf(before, id) ? instances - 1 : instances;
     // The policy's count and the one below it usually end the search.
     const expected = Math.min(
       countOf(node),
@@ -71,14 +76,16 @@ export function* sizeInstances(problem: InstanceProblem): Search<SizedInstances>
         fewer === null
           ? limitViolation(id, "its other settings would be invalid")
           : (findViolation(problem, constraints, fewer.trial, id) ??
-            (count < instances ? limitViolation(id, exceededLimit(fewer.trial, node)) : null));
+            (count < instances
+              ? limitViolation(id, isAuto ? "auto-sizing would add an instance" : exceededLimit(fewer.trial, node))
+              : null));
       if (violation !== null) {
         reasons.set(id, violation);
         low = count + 1;
       } else if (fewer !== null) ({ values, trial: after } = fewer);
     }
   }
-  return { before: architecture.smallestAt(today.load), after, reasons };
+  return { after, reasons };
 }
 
 export function utilizationOf(trial: Trial, id: string): number {
@@ -95,19 +102,11 @@ function instanceArchitecture({ today, catalog, scalable }: InstanceProblem): Ar
     ({ node, fleet, instances: min, maxInstances: max }) =>
       machineScaler(today, node, fleet, { type: "instances", min, max }) ?? [],
   );
-  const trialOf = (variant: Variant): Trial => {
-    const trial = createTrial(variant);
-    return {
-      ...trial,
-      minimumUsages: once(() => withPoolsAsCapacity(trial.minimumUsages())),
-      usages: once(() => withPoolsAsCapacity(trial.usages())),
-    };
-  };
   return {
     ...today,
     scalers,
     sizes: scalers.flatMap(({ sizes }) => sizes.filter(({ type }) => type === "instances")),
-    smallestAt: (load) => trialOf(today.at(load)),
+    smallestAt: (load) => createInstanceTrial(today.at(load)),
     tryValues(values, load) {
       let { design } = today;
       for (const { id, instances } of scalable) {
@@ -115,8 +114,17 @@ function instanceArchitecture({ today, catalog, scalable }: InstanceProblem): Ar
         if (count !== instances) design = updateNode(design, id, { instances: count });
       }
       const variant = evaluateVariant({ design, catalog }, {}, load);
-      return variant && { values, trial: trialOf(variant) };
+      return variant && { values, trial: createInstanceTrial(variant) };
     },
+  };
+}
+
+export function createInstanceTrial(variant: Variant): Trial {
+  const trial = createTrial(variant);
+  return {
+    ...trial,
+    minimumUsages: once(() => withPoolsAsCapacity(trial.minimumUsages())),
+    usages: once(() => withPoolsAsCapacity(trial.usages())),
   };
 }
 

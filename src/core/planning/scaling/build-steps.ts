@@ -11,6 +11,7 @@ import type { RuledOutMove } from "#src/core/sizing/move.ts";
 import { MoveContext } from "#src/core/sizing/move-context.ts";
 import { ascending, descending, maxBy, sumBy, unique } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
+import { withAutoCounts } from "./auto-counts.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { coordinated, impliedMoves } from "./implied-moves.ts";
 import { findMoves } from "./moves/find-moves.ts";
@@ -43,6 +44,8 @@ const capacityMoves: readonly string[] = ["larger-machine", "cache", "read-repli
 
 /** The plan so far. */
 export interface History {
+  /** As the user drew it. */
+  readonly given: Design;
   readonly today: Architecture;
   readonly steps: readonly ScalingStep[];
   /** The end of the last step. */
@@ -52,7 +55,7 @@ export interface History {
 /** Describes a draft from the end of the previous step. `needed` is its sizing before migrations allow for growth. */
 export function* buildStep(
   constraints: Goal,
-  { today, steps, previous }: History,
+  { given, today, steps, previous }: History,
   draft: Draft,
   limit: Bottleneck | null,
   needed: Sizing = draft.sizing,
@@ -124,7 +127,12 @@ export function* buildStep(
     runnerUp:
       previous && bottleneck?.type === "utilization" ? runnerUpOf(constraints, previous, draft, bottleneck.node) : null,
     ruledOut: bottleneck === null ? [] : ruledOutFor(today, bottleneck),
-    design: placeAddedNodes(today.design, finishDesign(trial, steps.at(-1)?.design)),
+    design: withAutoCounts(
+      placeAddedNodes(today.design, finishDesign(trial, steps.at(-1)?.design)),
+      given,
+      constraints.catalog,
+      1,
+    ),
     startingDesign: architecture.design,
   };
 }

@@ -1,10 +1,12 @@
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
+import { originOf } from "#src/core/compile/sizing-load.ts";
 import type { Design, Problem } from "#src/core/design/document.ts";
 import { groupBy, runToEnd } from "#src/core/util/collections.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { type Variant, variantOrProblems } from "#src/core/what-if/variant.ts";
+import { withAutoCounts } from "./auto-counts.ts";
 import { bottleneckAt, buildStep, metricsOf, ruledOutFor, withCause } from "./build-steps.ts";
 import { daysUntilLoad } from "./days-until-load.ts";
 import { sloAdvice } from "./describe-step.ts";
@@ -38,10 +40,11 @@ type Outcome = Result<ScalingPlan, readonly Problem[]>;
  * Yields after each trial so that the caller can cancel.
  */
 export function* planScaling(
-  design: Design,
+  sized: Design,
   catalog: Catalog,
   { load = defaultScalingLoad, headroom = defaultHeadroom }: ScalingOptions = {},
 ): Generator<ScalingProgress, Outcome, undefined> {
+  const design = originOf(sized);
   const given = variantOrProblems({ design, catalog }, {}, 1);
   if (!given.ok) return given;
   const steps: ScalingStep[] = hasTraffic(design) ? [] : [noticeStep("add-traffic", design, null)];
@@ -96,7 +99,11 @@ function* searchSteps(
     if (tolerable.length + misses.length === 0) break;
     for (const [key, { utilization }] of tolerable) relaxed.set(key, Math.max(utilization, relaxedUtilization));
     for (const miss of misses) waived.add(sloKey(miss));
-    steps.push(...misses.map((miss) => noticeStep("review-slo", design, withCause(miss, trial))));
+    steps.push(
+      ...misses.map((miss) =>
+        noticeStep("review-slo", withAutoCounts(design, given.design, catalog, 1), withCause(miss, trial)),
+      ),
+    );
     draft = yield* relieveLimits(goal, yield* sizeDraft(goal, draft, 1), 1);
   }
 
@@ -120,7 +127,7 @@ function* searchSteps(
     const saving = yield* addSavings(goal, draft);
     if (saving !== null) [draft, failure] = yield* extend(goal, saving.draft, load);
     bottleneck ??= saving?.reason ?? null;
-    let step = yield* buildStep(goal, { today, steps, previous }, draft, bottleneck);
+    let step = yield* buildStep(goal, { given: given.design, today, steps, previous }, draft, bottleneck);
     // No vendor grants a quota for a distant future, so a long step is split.
     const isRequest = ({ type, node }: PlannedMove): boolean =>
       type === "quota" && !step.sizes.some((size) => size.node === node && size.type === "capacity");
@@ -129,7 +136,13 @@ function* searchSteps(
     const needed: Draft = shorter !== null && isFeasible(shorter.sizing) ? shorter : draft;
     const migrated: Draft = yield* migrateOnce(goal, needed);
     if (migrated !== draft)
-      step = yield* buildStep(goal, { today, steps, previous }, migrated, bottleneck, needed.sizing);
+      step = yield* buildStep(
+        goal,
+        { given: given.design, today, steps, previous },
+        migrated,
+        bottleneck,
+        needed.sizing,
+      );
     steps.push(step);
     [draft, previous] = [migrated, migrated.sizing];
     const { trial } = previous;

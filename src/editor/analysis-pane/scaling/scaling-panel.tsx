@@ -4,7 +4,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
-import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
+import { changesToApply } from "#src/core/planning/instances/instance-plan.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";
 import { changePlanSettings, planSettingsSlice, scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
@@ -73,11 +73,10 @@ function CapacityPlan() {
     return () => session.stopBackgroundAnalysis("plan");
   }, [session, settings, revision, effects, isCanceled]);
   const plan = result?.revision === revision && shallow(result.question, question) ? result.value : null;
-  const changeCount = plan === null ? 0 : plan.changes.length + plan.unitChanges.length;
+  const changes = plan === null ? [] : changesToApply(plan);
 
-  function apply({ changes, unitChanges }: InstancePlan): void {
-    const counts = changes.map(({ node, to }) => ({ id: node, instances: to }));
-    if (session.runOrNotify("Apply capacity plan", applyInstancePlan, { counts, unitChanges, kinds: kindDirectory }))
+  function apply(): void {
+    if (session.runOrNotify("Apply capacity plan", applyInstancePlan, { changes, kinds: kindDirectory }))
       focusQuestion();
   }
 
@@ -96,10 +95,10 @@ function CapacityPlan() {
         onRestart={() => changePlanSettings(session, {})}
       />
       {plan === null ? null : <CapacityResult plan={plan} />}
-      {plan === null || changeCount === 0 || isReadOnly ? null : (
+      {changes.length === 0 || isReadOnly ? null : (
         <p>
-          <Button variant="primary" onClick={() => apply(plan)}>
-            Apply {formatUnits(changeCount, "change")}
+          <Button variant="primary" onClick={apply}>
+            Apply {formatUnits(changes.length, "change")}
           </Button>
         </p>
       )}

@@ -5,6 +5,7 @@ import type { Command } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { AnswerCell, AnswerFix, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { whatIfHeading } from "#src/core/results/what-if-answer.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { NO_VALUE, UNIT_SPACE } from "#src/core/util/format.ts";
 import { succeed } from "#src/core/util/result.ts";
@@ -44,7 +45,7 @@ export function AnswerView({ question }: { readonly question: WhatIfQuestion }):
       {answer === null || status === "failed" ? null : (
         <div className={styles["answer"]} inert={current === null}>
           <FixedPair before={beforeFix} after={answer} />
-          <AnswerTable rows={answer.rows} />
+          <AnswerTable {...answer} />
           <ImpactChart answer={answer} />
           {answer.impact === undefined ? null : <Fixes answer={answer} onApply={setBeforeFix} />}
           {answer.lists.map(({ title, items }) => (
@@ -109,7 +110,7 @@ export function useMarks(answer: WhatIfAnswer | null): void {
   }, [session, answer, isSimulating]);
 }
 
-export function AnswerTable({ rows }: Pick<WhatIfAnswer, "rows">): ReactNode {
+export function AnswerTable({ rows, question }: Pick<WhatIfAnswer, "rows" | "question">): ReactNode {
   if (rows.length === 0) return null;
   const hasFixes = rows.some(({ withFixes }) => withFixes !== undefined);
   return (
@@ -118,7 +119,7 @@ export function AnswerTable({ rows }: Pick<WhatIfAnswer, "rows">): ReactNode {
         <tr>
           <td />
           <th scope="col">Now</th>
-          <th scope="col">What if</th>
+          <th scope="col">{whatIfHeading(question)}</th>
           {hasFixes ? <th scope="col">With fixes</th> : null}
         </tr>
       </thead>

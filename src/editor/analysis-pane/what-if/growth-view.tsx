@@ -26,9 +26,7 @@ export function GrowthView({ multiple }: { readonly multiple: number }): ReactNo
   useMarks(answer);
   return (
     <ScalingPanel>
-      <ScalingSteps answer={answer}>
-        <AnswerTable rows={answer?.rows ?? []} />
-      </ScalingSteps>
+      <ScalingSteps answer={answer}>{answer ? <AnswerTable {...answer} /> : null}</ScalingSteps>
       <AnswerNotes notes={answer?.notes ?? []} />
       {previewEditor === undefined ? null : (
         <EditorContext value={previewEditor}>

@@ -1,4 +1,5 @@
 import type { AnswerCell, WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
+import { whatIfHeading } from "#src/core/results/what-if-answer.ts";
 import { questionOf, questionTitle, reportedQuestions, savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
 import { type Blocks, type Cell, caption, firstItems, heading, list, sizedTable, strong, text } from "../document.ts";
 import type { ReportContext, RowLimit } from "../report-context.ts";
@@ -64,10 +65,10 @@ export function savedQuestionSection(context: ReportContext, limit: RowLimit, ta
 }
 
 /** Has a column for each metric, which takes less of the page than a row. */
-function answerTable({ rows }: WhatIfAnswer): Blocks {
+function answerTable({ rows, question }: WhatIfAnswer): Blocks {
   const cases = [
     ["Now", "now"],
-    ["What if", "whatIf"],
+    [whatIfHeading(question), "whatIf"],
     ["With fixes", "withFixes"],
   ] as const;
   const titles = rows.map(({ label, subject }) => (subject === undefined ? label : `${label} (${subject})`));

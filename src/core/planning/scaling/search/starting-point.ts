@@ -33,7 +33,7 @@ export const maxPlannedReplicas = 5;
 /** Estimate. A database cluster grows to this many nodes before larger machines are worth the work. */
 const smallClusterNodes = 24;
 
-/** Turns auto-sized counts and machines into ordinary settings. They're sized for today's load, so they'd undo the plan. */
+/** Turns auto-sized counts and machines into ordinary settings. `withAutoCounts` undoes it for the counts. */
 export function startingDesign(given: Variant, catalog: Catalog): Design {
   let design = withAssumedWrites(given);
   for (const { id, guessed, settings = {} } of withAutoSizes(design, catalog).nodes.values()) {
