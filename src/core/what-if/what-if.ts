@@ -121,7 +121,7 @@ export function* assessOutages(
     consequences: outages.flatMap((outage) => found.get(outage) ?? []),
     singlePoints: unique([
       ...singlePoints,
-      ...[...found.values()].flatMap((each) => (stallsWork(resolved, each) ? each.loss.target : [])),
+      ...[...found.values()].flatMap((each) => (stallsWork(analysis, each) ? each.loss.target : [])),
     ]),
     managedServices,
     spared,

@@ -39,6 +39,7 @@ it.each([
   "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> counters (redis): optional",
   "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> postgres with a standby",
   "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> dynamodb",
+  "users reads 500/s writes 70/s -> api x2 -> redis, postgres with a standby; api ~> kafka x3 -> worker x2 -> google maps",
 ])("finds no stalled work in %s", (text) => {
   const { entries, table } = analyze(text);
   expect([entries.filter(isSinglePoint), table().singlePoints]).toEqual([[], []]);

@@ -220,11 +220,14 @@ function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRu
     const outages = listOutages(analysis).filter(({ isLeast, target }) => {
       const node = itemById(design.nodes, target);
       if (!isLeast || node === undefined || !isSubject(node) || node.outageErrorRates.size > 0) return false;
+      // A primary and the replicas that only it calls cover for each other.
+      if (node.store?.oneLost.remedy === "failover" || node.callers.every(({ mode }) => mode === "replication"))
+        return false;
       const isBackground = [...upstreamNodes(node)].some(({ metrics }) => metrics.backlog !== null);
       return isBackground && lacksSpare(analysis.compiled.resolved, target);
     });
     return solveOutages(context, outages, (consequence) =>
-      stallsWork(analysis.compiled.resolved, consequence) ? describeStall(context, consequence) : null,
+      stallsWork(analysis, consequence) ? describeStall(context, consequence) : null,
     );
   };
 }
