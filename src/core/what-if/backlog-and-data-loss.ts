@@ -41,7 +41,7 @@ export function computeBacklogs(
       ({ target }) => baseline.nodes.get(target.node.id)?.arrivalsPerSecond ?? 0,
     );
     const arriving = Math.min(visits, now.arrivalsPerSecond + fromFailedCopies);
-    const growthPerSecond = visits > 0 ? arriving * (1 - done / visits) - now.backlogGrowthPerSecond : 0;
+    const growthPerSecond = visits > 0 ? arriving * (1 - done / visits) - (now.backlog?.growthPerSecond ?? 0) : 0;
     if (growthPerSecond <= Math.max(minMessageRate, 0.001 * now.arrivalsPerSecond)) return [];
     const index = baseline.analysis.compiled.resolved.nodeById.get(consumer.node.id)?.index ?? -1;
     const rates = consumerRates(baseline.analysis, baseline.solution, index);
