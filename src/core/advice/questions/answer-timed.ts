@@ -266,9 +266,9 @@ function notesOf(
     deadlineMs >= maxRequestWaitMs &&
       `Assumes that a request is dropped after ${duration(deadlineMs)} in a queue. One that waits less stalls, but counts as a success.`,
     burstable.length > 0 &&
-      `Assumes that ${names(burstable)} has no CPU credits left. A simulation never runs out of them.`,
+      `Assumes that no CPU credits are left for ${names(burstable)}. A simulation never runs out of them.`,
     paced.length > 0 &&
-      `Assumes that ${names(paced)} drains its backlog within the quotas that it uses. Otherwise, more messages run out of attempts.`,
+      `Assumes that the backlog for ${names(paced)} drains within quotas. Otherwise, more messages run out of attempts.`,
     impact.mayCollapse.length > 0 &&
       `Random timeouts at ${names(impact.mayCollapse)} can open a circuit breaker, which these totals only average or omit. Simulate to count the failed requests.`,
     (impact.recoveryMs ?? 0) > 3_600_000 && "Recovery assumes the current load all day. Off-peak hours shorten it.",

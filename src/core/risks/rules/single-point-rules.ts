@@ -265,7 +265,7 @@ function describeStall(context: StructureContext, consequence: Consequence): Str
     singlePointOfFailure: outage,
     evidence: { backlogPerHour: Math.round(3600 * growthPerSecond) },
     impact: [
-      "Messages wait until it's back.",
+      ...(backlogs.some(({ runsOutOfAttempts }) => runsOutOfAttempts) ? [] : ["Messages wait until it's back."]),
       ...describeBacklogs(analysis.compiled.resolved.design, consequence),
     ].join(" "),
     detection: "The age of the oldest message.",
