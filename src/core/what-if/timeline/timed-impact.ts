@@ -133,7 +133,9 @@ export function* timedImpact(
     requests: sumBy(journeys, ({ requests }) => requests),
     failedRequests: sumBy(journeys, ({ failedRequests }) => failedRequests),
     peakBacklog: Math.round(timeline.reduce((peak, { backlog }) => Math.max(peak, backlog), 0)),
-    recoveryMs: isRecovered ? Math.max(run.atMs - durationMs, ...backlogs.map(({ recoveryMs }) => recoveryMs ?? 0)) : null,
+    recoveryMs: isRecovered
+      ? Math.max(run.atMs - durationMs, ...backlogs.map(({ recoveryMs }) => recoveryMs ?? 0))
+      : null,
     extraCost: Math.max(0, extraCost),
     lostMessages: Math.round(lostMessages),
     deadLetters: Math.round(deadLetters),
