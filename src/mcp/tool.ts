@@ -10,7 +10,7 @@ export interface ToolArguments
     SimulateOptions,
     ExportOptions,
     EditOptions,
-    Partial<Record<"allRisks" | "scale" | "preview" | "overwrite", boolean>>,
+    Partial<Record<"allRisks" | "preview" | "overwrite", boolean>>,
     WhatIfOptions,
     Omit<CalibrateOptions, "results" | "replace" | "journey">,
     Partial<

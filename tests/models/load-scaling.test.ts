@@ -2,32 +2,41 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
+import type { Design } from "#src/core/design/document.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { describeLimitWithoutScaling, formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
 import { bottleneckOf, maxLoadOf, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
+import { indexById } from "#src/core/util/collections.ts";
 import { generatedDesigns, realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { runCli } from "#tests/support/run-cli.ts";
 import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
-const reportOf = (design, load = 1) =>
-  reportAt(prepareAnalysis(design, catalog).value, load, { pathsOf: [], isBrief: true });
-const slide = (design, load) => reportOf(sizedFor(design, load), load);
-const plain = (text) => text.replace(/\s/g, " ");
-const instancesOf = ({ nodes }) => Object.fromEntries(nodes.map(({ id, instances }) => [id, instances]));
-
-function withTypedRates(design, factor) {
-  const journeys = [...design.journeys].map(([id, journey]) => [
-    id,
-    { ...journey, ratePerSecond: journey.ratePerSecond * factor },
-  ]);
-  return { ...design, journeys: new Map(journeys) };
+function analysisOf(design: Design) {
+  const analysis = prepareAnalysis(design, catalog);
+  if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
+  return analysis.value;
 }
 
-function expectSameResults(slid, typed) {
-  const near = (value, share = 1e-3) =>
-    value === null ? null : expect.toSatisfy((other) => Math.abs(other - value) <= share * value + 1e-9);
+const reportOf = (design: Design, load = 1) => reportAt(analysisOf(design), load, { pathsOf: [], isBrief: true });
+const slide = (design: Design, load: number) => reportOf(sizedFor(design, load), load);
+const plain = (text: string) => text.replace(/\s/g, " ");
+const instancesOf = ({ nodes }: AnalysisReport) =>
+  Object.fromEntries(nodes.map(({ id, instances }) => [id, instances]));
+
+function withTypedRates(design: Design, factor: number): Design {
+  const journeys = [...design.journeys.values()].map((journey) => ({
+    ...journey,
+    ratePerSecond: Number(journey.ratePerSecond) * factor,
+  }));
+  return { ...design, journeys: indexById(journeys) };
+}
+
+function expectSameResults(slid: AnalysisReport, typed: AnalysisReport) {
+  const near = (value: number | null, share = 1e-3) =>
+    value === null ? null : expect.toSatisfy((other: number) => Math.abs(other - value) <= share * value + 1e-9);
   expect(instancesOf(slid)).toEqual(instancesOf(typed));
   expect(slid.verdict.passed).toBe(typed.verdict.passed);
   expect(slid.cost.monthlyTotal).toEqual(near(typed.cost.monthlyTotal));
@@ -41,7 +50,7 @@ function expectSameResults(slid, typed) {
   expect(maxThroughputOf(slid)).toEqual(near(maxThroughputOf(typed), 0.04));
 }
 
-const chain = (rate) => sketchFrom(`client ${rate}/s -> lb -> gateway -> service -> database`);
+const chain = (rate: number) => sketchFrom(`client ${rate}/s -> lb -> gateway -> service -> database`);
 
 describe("the load slider", () => {
   it("gives the same counts as a typed rate", () => {
@@ -57,7 +66,7 @@ describe("the load slider", () => {
     ["default partitions", "users writes RATE/s -> api -> kafka -> worker 200ms", 300, 40],
     ["a function's concurrency", "users RATE/s -> api gateway -> lambda 100ms -> dynamodb", 2, 90],
   ])("matches a typed rate with %s", (_name, text, rate, load) => {
-    const open = (perSecond) => sketchFrom(text.replace("RATE", perSecond));
+    const open = (perSecond: number) => sketchFrom(text.replace("RATE", `${perSecond}`));
     expectSameResults(slide(open(rate), load), reportOf(open(rate * load)));
   });
 
@@ -106,15 +115,15 @@ describe("max throughput", () => {
     2,
   );
   it.each(scalable)("is where the slider reaches a limit in $id", ({ open }) => {
-    const limit = maxLoadOf(reportOf(open()));
-    const isWithin = (load) => prepareAnalysis({ ...open(), sizingLoad: load }, catalog).value.loadLimit().load >= load;
+    const limit = Number(maxLoadOf(reportOf(open())));
+    const isWithin = (load: number) => Number(analysisOf(sizedFor(open(), load)).loadLimit()?.load) >= load;
     expect([0.97, 1.03].map((factor) => isWithin(factor * limit))).toEqual([true, false]);
   });
 });
 
 it("resizes on the command line only with --scale", () => {
   const input = "client 1k/s -> lb -> service -> database";
-  const run = (...flags) => runCli(["analyze", "-", "--load", "5", "--check", ...flags], { input });
+  const run = (...flags: string[]) => runCli(["analyze", "-", "--load", "5", "--check", ...flags], { input });
   expect(run()).toMatchObject({ status: 1, stdout: expect.stringContaining("Add --scale") });
   expect(run("--scale")).toMatchObject({ status: 0, stdout: expect.stringContaining("Service × 4") });
 });

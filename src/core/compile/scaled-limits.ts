@@ -91,7 +91,7 @@ function fixedPoints(sized: SizedLimits): readonly SaturationPointReport[] {
   };
   const fleetOf = fleetsOf(sized.compiled.resolved);
   const isAboveSizing = ({ load }: SaturationPointReport): boolean => load > sizingLoadOf(sized) * (1 + tolerance);
-  // A component that can't even carry the load that it's sized for is at its most instances, such as one per partition.
+  // If a component saturates at the load that it's sized for, its count is at a cap, such as one per partition.
   const isRaised = (point: SaturationPointReport | undefined): boolean =>
     point !== undefined && grows(point.node, point) && (point.waitsFor !== undefined || isAboveSizing(point));
   return sized.breaksFirst.flatMap((point) => {

@@ -73,7 +73,7 @@ describe("a scaling plan", () => {
     expect(growthAnswer(plan).marks).toContainEqual(expect.objectContaining({ node: "api", label: "Auto-sized" }));
   });
 
-  test("gives a step's design the minimums that carry its load without scaling", () => {
+  test("gives a step's design the minimums that handle its load without scaling", () => {
     const planned = plan.steps[0]?.design ?? design;
     expect(autoSizedIn(planned)).toEqual(["web", "api"]);
     expect(instancesOf(solve(planned, 12), "api")).toBe(instancesOf(slide(design, 12), "api"));
