@@ -1,4 +1,4 @@
-import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { reportAt } from "#src/core/compile/analyze.ts";
 import { sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import { limitsOf, maxThroughputOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
@@ -8,6 +8,7 @@ import { unique } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { WorkBudget } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
+import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { Estimator, type EstimatorModel } from "./estimator.ts";
 import { journeyRanges } from "./journey-ranges.ts";
 import { measureEffects, planProbes } from "./measure-effects.ts";
@@ -154,10 +155,9 @@ function scaledModel(unscaled: EstimatorModel, { loadLimit, maxLoad }: Limits): 
   if (!loadLimit?.load || Math.abs(estimate / Number(maxLoad) - 1) < 0.02) return model;
   // Near the limit, the design has other machines, quotas, or hit ratios.
   const design = { ...model.state.design, sizingLoad: 0.9 * loadLimit.load };
-  const analysis = prepareAnalysis(design, model.state.catalog);
-  if (!analysis.ok) return model;
-  const report = reportAt(analysis.value, design.sizingLoad, { pathsOf: [], isTrial: true, mayBePending: true });
-  const state = { ...model.state, design, analysis: analysis.value, report };
+  const variant = evaluateVariant({ design, catalog: model.state.catalog }, {}, design.sizingLoad);
+  if (variant === null) return model;
+  const state = { ...model.state, design, analysis: variant.analysis, report: variant.report() };
   return { ...model, state, limits: withGrowth(state, resourceLimitsOf(state)) };
 }
 
