@@ -171,10 +171,14 @@ function* throughputRange(
 ): Generator<undefined, LikelyRange | null, undefined> {
   const [measure, value] = [throughputMeasure(model.state, true, loadLimit), maxThroughputOf(shown, shownLimits)];
   if (!value) return null;
-  const hasRetries = model.state.report.retrySafeUpToLoad !== null;
-  const solved = throughputMeasure(model.state, loadLimit?.cause !== "saturation" || hasRetries, loadLimit);
+  const needsSearch = loadLimit?.cause !== "saturation" || model.state.report.retrySafeUpToLoad !== null;
+  const solved = throughputMeasure(model.state, needsSearch, loadLimit);
+  // If callers scale, saturation follows from the utilization law, as the estimate does.
+  const isExact = !needsSearch && model.limits.some(({ growth }) => growth);
   // Any component can be the bottleneck of a sample, even if it has no effect near the central values.
-  const inputs = inputsAffecting(model, solved, ({ setting }) => (setting === "variability" ? 0.01 : -1));
+  const inputs = isExact
+    ? []
+    : inputsAffecting(model, solved, ({ setting }) => (setting === "variability" ? 0.01 : -1));
   const { range } = yield* solveRange(model, samples, solved, inputs, measure);
   // The report's load limit is just below saturation.
   return including(around(range, measure, value), Number(shownLimits.loadLimit?.load) * peakRateOf(shown));

@@ -36,11 +36,7 @@ export function throughputMeasure(state: SolvedState, withSlos = true, limit = s
     term: "throughput",
     central: (limit?.load ?? Number.NaN) * peak,
     estimate: (estimator) => estimator.maxThroughput(withSlos),
-    sizingLoad(estimator) {
-      const limit = estimator.maxLoad(withSlos);
-      // With spare instances, callers that block on the bottleneck don't saturate ahead of it.
-      return (sample) => limit(sample) * (withSlos ? 1 : 4);
-    },
+    sizingLoad: (estimator) => estimator.maxLoad(withSlos),
     solve: (variant) => ((limitOf(variant) || Number.NaN) * peak * rate.solve(variant)) / rate.central,
   };
 }
