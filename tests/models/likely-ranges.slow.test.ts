@@ -1,15 +1,16 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { kindDirectory } from "#library/catalog.ts";
+import { enterSetting } from "#src/core/assumptions/enter-setting.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
-import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
 import { describeLoadInRange } from "#src/core/metrics/likely-text.ts";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
-import { runToEnd } from "#src/core/util/collections.ts";
+import { getOrCreate, runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
@@ -201,8 +202,12 @@ describe("defaults", () => {
   });
 });
 
-function withSetting(design: Design, id: string, setting: string, value: number): Design {
-  const edited = applyEdit(design, { edit: { nodeSettings: { [id]: { [setting]: value } } }, kinds: kindDirectory });
+const reports = new WeakMap<Design, AnalysisReport>();
+
+/** Enters a value as the editor does. */
+function withSetting(design: Design, id: string, key: string, value: number): Design {
+  const { nodes } = getOrCreate(reports, design, () => solve(design).report);
+  const edited = enterSetting(design, { id, key, value, work: itemById(nodes, id)?.work });
   if (!edited.ok) throw new Error(edited.problem.message);
   return edited.value;
 }

@@ -28,31 +28,50 @@ export function settingsToEnter(
   kind: ComponentKind,
   { key, value, work }: Omit<EnteredSetting, "id"> & { readonly value: JsonValue },
 ): Settings {
-  const [values, pinned] = [kind.resolve(settings), pinnedSpeedOf(kind, settings)];
+  const values = kind.resolve(settings);
   const entered: Record<string, unknown> = { [key]: value };
   if (key === capacity && typeof value === "number") {
-    // A stored capacity is that of reads, and includes their payload and the machine's limits.
-    const { slowdown = 1, readPayload = 1, writePayload = 1 } = work ?? {};
-    const ofReads = Number(values[key]) / readPayload;
-    entered[key] = roundToDigits(
-      (value * ofReads) / slowdown / Number(displayedSettings(kind, settings, work)[key]),
-      8,
-    );
-    if (key in settings) return entered as Settings;
-    Object.assign(entered, pinned);
-    if (kinds.numberOf(kind.id, { ...settings, [key]: ofReads }, "concurrency") === values["concurrency"])
-      delete entered["concurrency"];
-    if (writePayload !== readPayload)
-      entered["writeWork"] = roundToDigits((Number(values["writeWork"]) * writePayload) / readPayload, 6);
+    const fraction = value / Number(displayedSettings(kind, settings, work)[key]);
+    Object.assign(entered, storedSpeed(kind, settings, work, fraction));
   }
-  if (key === "latencyMs" && values["model"] && !(key in settings)) Object.assign(entered, pinned);
+  // A stored latency turns off the time for tokens, payloads, and disk reads, which the capacity depends on.
+  if (
+    key === "latencyMs" &&
+    !(key in settings) &&
+    (values["model"] || work?.delayMs || work?.writePayload !== work?.readPayload)
+  ) {
+    const speed = storedSpeed(kind, settings, work, 1);
+    if (kind.check({ ...settings, ...speed, ...entered }).length === 0) Object.assign(entered, speed);
+  }
   if (isFailureTime(key) && values["commonCauseShare"]) entered["commonCauseShare"] = values["commonCauseShare"];
   // A small sketch's machine is guessed only while these aren't set.
-  if ([capacity, "concurrency", "memoryBytes", "cpusPerInstance", "ramBytes"].includes(key))
+  if ([capacity, "concurrency", "memoryBytes", "cpusPerInstance", "ramBytes"].some((name) => name in entered))
     for (const name of ["hosting", "machine", "cpusPerInstance", "ramBytes"])
       if (guessed[name] === autoSizeRule && (name !== "machine" || !key.match(/^cpus|^ram/)))
         entered[name] ??= settings[name];
   return entered as Settings;
+}
+
+/** Returns the settings for a multiple of the capacity in use. They include payloads and the machine's limits. */
+function storedSpeed(
+  kind: ComponentKind,
+  settings: Settings,
+  work: RequestWork | undefined,
+  multiple: number,
+): Settings {
+  const values = kind.resolve(settings);
+  const { slowdown = 1, readPayload = 1, writePayload = 1, concurrency = Number(values["concurrency"]) } = work ?? {};
+  const ofReads = Number(values[capacity]) / readPayload / slowdown;
+  const speed: Record<string, JsonValue> = { [capacity]: roundToDigits(multiple * ofReads, 8) };
+  if (capacity in settings) return speed;
+  const { concurrency: batch, ...pinned } = pinnedSpeedOf(kind, settings);
+  if (values["model"] && batch) speed["concurrency"] = batch;
+  // Unless they're stored, these can follow the capacity.
+  for (const [name, amount] of Object.entries({ concurrency, cpusPerInstance: values["cpusPerInstance"] }))
+    if (amount && kinds.numberOf(kind.id, { ...settings, ...speed, [capacity]: ofReads }, name) !== amount)
+      speed[name] = Number(amount);
+  const writeWork = roundToDigits((Number(values["writeWork"]) * writePayload) / readPayload, 6);
+  return { ...speed, ...pinned, ...(writePayload !== readPayload && { writeWork }) };
 }
 
 function withSettings(node: DesignNode, values: Settings): DesignNode {
@@ -98,9 +117,11 @@ function withoutKeptDefaults(node: DesignNode, kind: ComponentKind, key: string)
   const without = (keys: readonly string[]): Settings =>
     Object.fromEntries(Object.entries(node.settings ?? {}).filter(([name]) => !keys.includes(name)));
   const bare = without([key, ...names]);
-  const removed = names.filter(
-    (name) =>
-      node.settings?.[name] === kinds.numberOf(kind.id, bare, name) || (name === "writeWork" && bare["productId"]),
-  );
+  const removed = names.filter((name) => {
+    const [stored, usual] = [Number(node.settings?.[name]), Number(kinds.numberOf(kind.id, bare, name))];
+    // A machine's limit lowers the concurrency of a component that doesn't block.
+    if (name === "concurrency" && !kind.serving(node.settings)?.holdsWorkerWhileWaiting) return stored <= usual;
+    return stored === usual || (name === "writeWork" && bare["productId"]);
+  });
   return { ...node, settings: without(removed) };
 }

@@ -1,5 +1,4 @@
 import { capacitySpreadOf, type Spread, settingSpreads, spreads } from "#src/core/component-api/default-ranges.ts";
-import { workerSurplusOf } from "#src/core/component-api/deployment/varied-speed.ts";
 import type { Preset } from "#src/core/component-api/kind.ts";
 import { presetOf } from "#src/core/component-api/matching-preset.ts";
 import { serviceTimeMs } from "#src/core/component-api/serving-settings.ts";
@@ -74,7 +73,7 @@ function nodeInputs({ kind, cache: content }: ResolvedNode, node: DesignNode): D
   const owner = settings["model"] || settings["productId"] || (deployment === null && preset?.id) || kind.id;
   const inputs: DefaultInput[] = [];
   const add = (setting: string, spread: Spread, ...scales: ScaledQuantity[]): void => {
-    const value = Number(settings[setting]) / (setting === capacity ? workerSurplusOf(kind, node.settings) : 1);
+    const value = Number(settings[setting]);
     if (isKnown(setting) || !(value > 0)) return;
     // A failure rate is a default for machines in general, whatever they run.
     const group = `${setting} ${setting === "mtbfHours" ? value : owner}`;

@@ -19,7 +19,9 @@ export interface RequestWork {
   readonly mean: number;
   /** Above 1 if the disk or the network runs out before the CPU. */
   readonly slowdown: number;
-  /** The time that a request waits for disk reads. */
+  /** A slowdown lowers it. */
+  readonly concurrency: number;
+  /** The time that disk reads and its payload add to a read. */
   readonly delayMs: number;
   readonly readPayload: number;
   readonly writePayload: number;

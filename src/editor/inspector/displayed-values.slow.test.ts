@@ -14,7 +14,7 @@ import { roundToDigits } from "#src/core/util/numbers.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { client, designOf, serves } from "#tests/models/design-reports.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
-import { sampleOf } from "#tests/support/sample-size.ts";
+import { bySize, sampleOf } from "#tests/support/sample-size.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { solve } from "#tests/support/solved-state.ts";
 import { nodeSettingsForm } from "./settings-form.ts";
@@ -85,26 +85,29 @@ function expectNoChange(design: Design, ids: readonly string[]): void {
       for (const name of names.filter((each) => (alone ? each === alone : !enteredAlone.includes(each))))
         if (shown(name) !== undefined && shown(name) !== "") type(name, shown(name));
     }
-    expect(differences(report, reportOf(finishEdit(design, state.design))), alone ?? "other settings").toEqual([]);
+    expect.soft(differences(report, reportOf(finishEdit(design, state.design))), alone ?? "other settings").toEqual([]);
   }
 }
 
-const smallSketch =
-  "users 15/s -> lb -> rails api -> redis, postgres; postgres -> replica; rails api -> kafka -> worker";
-
 describe("entering a displayed setting changes no result", () => {
-  test.each(sampleOf(realisticDesigns, 10))("in $id", ({ open }) => {
+  test.each(sampleOf(realisticDesigns, 19))("in $id", ({ open }) => {
     expectNoChange(withCurrentProducts(open()), [...open().nodes.keys()]);
   });
 
-  test("on the guessed machines of a small sketch", () => {
-    expectNoChange(sketchFrom(smallSketch), [...sketchFrom(smallSketch).nodes.keys()]);
+  test.each([
+    ["guessed machines", "users 15/s -> rails api -> postgres; postgres -> replica"],
+    ["batched writes", "users 2k reads/s 9k writes/s -> api; api -> postgres: batch 50"],
+    ["small messages", "users writes 9k/s -> api; api -> kafka: 200 B"],
+    ["a network limit", "users reads 300/s -> api; api -> redis: 2 MB"],
+    ["a model server", "users 1/s -> vllm x1 (llama 7B, A10G)"],
+  ])("with %s", (_, text) => {
+    expectNoChange(sketchFrom(text), [...sketchFrom(text).nodes.keys()]);
   });
 
   test.each([...catalog.values()].filter(({ isContainer, role }) => !isContainer && role !== "source"))(
     "for the type $id",
     ({ id, presets }) => {
-      for (const settings of sampleOf([{}, ...presets.map((preset) => preset.settings)], 1000)) {
+      for (const settings of bySize({ small: [{}], full: [{}, ...presets.map((preset) => preset.settings)] })) {
         const design = designOf({
           journeys: [
             { id: "read", source: "client", ratePerSecond: 3 },
@@ -120,6 +123,19 @@ describe("entering a displayed setting changes no result", () => {
       }
     },
   );
+});
+
+test("entering a capacity that the disk limits changes only the latency, by the wait for disk reads", () => {
+  const design = sketchFrom("users 2k reads/s 200 writes/s -> api -> postgres (2 TB)");
+  const state = { design, report: reportOf(design) };
+  const { shown, type } = inspect(state, "postgresql");
+  type("capacityPerSecond", shown("capacityPerSecond"));
+  const after = reportOf(finishEdit(design, state.design));
+  const { work, limitingResource } = itemById(state.report.nodes, "postgresql") ?? {};
+  expect(limitingResource).toBe("Disk IOPS");
+  expect(differences(state.report, after).filter((text) => !text.includes(" ms:"))).toEqual([]);
+  const [old, next] = [state.report, after].map(({ journeys }) => Number(journeys[0]?.latencyMs.p99));
+  expect(Number(old) - Number(next)).toBeCloseTo(Number(work?.delayMs), 1);
 });
 
 test("a database has one capacity in its field, its metrics, and the least certain input", () => {

@@ -33,6 +33,8 @@ export function requestWorkReporter(
       : meanServiceMs;
     const { slowdown = 1, delayMs = 0 } = machineLimits?.get(node.index) ?? {};
     const mean = (slowdown * ownMs) / serviceTimeMs(serving);
-    return { mean, slowdown, delayMs, readPayload: payloadOf("read"), writePayload: payloadOf("write") };
+    const [readPayload, writePayload] = [payloadOf("read"), payloadOf("write")];
+    const extraMs = delayMs + (readPayload - 1) * serviceTimeMs(serving);
+    return { mean, slowdown, concurrency: serving.concurrency, delayMs: extraMs, readPayload, writePayload };
   };
 }
