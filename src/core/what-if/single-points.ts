@@ -1,8 +1,10 @@
-import type { PreparedAnalysis } from "#src/core/compile/analyze.ts";
 import type { ResolvedDesign } from "#src/core/compile/resolve/resolved-design.ts";
 import { runsInZones } from "#src/core/compile/resolve/zone-placement.ts";
+import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { failsRequests } from "./format-what-if.ts";
 import type { Consequence } from "./outage-impact-types.ts";
+import type { Deployment } from "./sole-failure-rates.ts";
+import { evaluateEffects } from "./variant.ts";
 import { nodeWaitsFor } from "./waits-for.ts";
 
 /** Whether a provider runs the component on machines that the user doesn't choose, and so can't make redundant. */
@@ -20,14 +22,19 @@ export function lacksSpare(resolved: ResolvedDesign, id: string): boolean {
 }
 
 /** Whether an outage fails no requests, but stops consumers until the repair for lack of a spare, not of capacity. */
-export function stallsWork(analysis: PreparedAnalysis, consequence: Consequence): boolean {
+export function stallsWork({ analysis, catalog, load }: Deployment, consequence: Consequence): boolean {
   const { loss, backlogs, saturated } = consequence;
-  const overloadAt = new Map(saturated.map(({ node, growthPerSecond }) => [node, growthPerSecond]));
-  const stalled = backlogs.filter(
-    ({ node, growthPerSecond }) =>
-      growthPerSecond > 1.01 * (overloadAt.get(node) ?? 0) && nodeWaitsFor(analysis, node, loss.target),
-  );
-  const overloadsOthers = saturated.some(({ node }) => !stalled.some((backlog) => backlog.node === node));
-  const isStalled = stalled.length > 0 && !overloadsOthers && !failsRequests(consequence);
-  return isStalled && loss.isLeast && lacksSpare(analysis.compiled.resolved, loss.target);
+  if (!loss.isLeast || failsRequests(consequence) || !lacksSpare(analysis.compiled.resolved, loss.target)) return false;
+  const consumers = backlogs.map(({ node }) => node).filter((id) => nodeWaitsFor(analysis, id, loss.target));
+  if (consumers.length === 0 || saturated.length === 0) return consumers.length > 0;
+  // Redeliveries can cause an overload too, so check whether messages also fail at a low load.
+  const quiet = evaluateEffects(analysis, catalog, loss.effects, load / 100);
+  if (quiet === null) return false;
+  const { routines, nodeIds } = quiet.compiled.model;
+  return quiet
+    .solution()
+    .routines.some(
+      ({ successRatio }, index) =>
+        successRatio < 1 - minErrorRate && consumers.includes(nodeIds[routines[index]?.node ?? -1] ?? ""),
+    );
 }

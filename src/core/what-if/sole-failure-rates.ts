@@ -7,7 +7,7 @@ import type { Baseline } from "./baseline.ts";
 import type { Outage } from "./outage.ts";
 import { evaluateVariant, type Variant } from "./variant.ts";
 
-type Deployment = Pick<Baseline, "analysis" | "catalog" | "load">;
+export type Deployment = Pick<Baseline, "analysis" | "catalog" | "load">;
 
 /** Returns the requests per second that don't complete. */
 export function failedPerSecondOf(variant: Variant | null): number {

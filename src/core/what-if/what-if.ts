@@ -114,15 +114,13 @@ export function* assessOutages(
   const total = outages.length + removalCandidates.length;
   const outageCache = new OutageCache(baseline);
   const found = new Map<Outage, Consequence>();
+  const stalls: string[] = [];
   const spared: RemovalResult[] = [];
   let overBudget = 0;
   const soFar = (): WhatIf => ({
     load,
     consequences: outages.flatMap((outage) => found.get(outage) ?? []),
-    singlePoints: unique([
-      ...singlePoints,
-      ...[...found.values()].flatMap((each) => (stallsWork(analysis, each) ? each.loss.target : [])),
-    ]),
+    singlePoints: unique([...singlePoints, ...stalls]),
     managedServices,
     spared,
     lostBefore: journeysDownAtBaseline(baseline),
@@ -146,6 +144,7 @@ export function* assessOutages(
       );
       if (consequence === undefined) overBudget++;
       else if (consequence !== null) found.set(outage, withBusiestOfDesign(baseline, consequence));
+      if (consequence && stallsWork(baseline, consequence)) stalls.push(outage.target);
       yield { done: ++done, total };
     }
     if (isMinimal) yield { done, total, soFar: soFar() };

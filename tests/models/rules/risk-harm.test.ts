@@ -35,6 +35,16 @@ it("lists a consumer's only cache as a single point of failure, with the backlog
   expect([report.outages.singlePoints, table().singlePoints]).toEqual([["counters"], ["counters"]]);
 });
 
+it("lists a stall whose redeliveries overload the consumer", () => {
+  const { report, table } = analyze(
+    "users writes 500/s -> api x2 ~> sqs (maxReceives=5) -> worker x2 -> counters (redis)",
+  );
+  expect(report.risks.filter(isSinglePoint)).toMatchObject([
+    { at: ["counters"], impact: expect.stringContaining("run out of delivery attempts") },
+  ]);
+  expect(table().singlePoints).toContain("counters");
+});
+
 it.each([
   "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> counters (redis): optional",
   "users writes 500/s -> api x2 ~> kafka x3 -> worker x2 -> postgres with a standby",

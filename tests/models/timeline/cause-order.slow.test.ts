@@ -10,6 +10,7 @@ import { seededRandom } from "#src/core/util/random.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeZoneLosses, formatOutageVerdict } from "#src/core/what-if/format-what-if.ts";
+import { listOutages } from "#src/core/what-if/outage.ts";
 import { timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
@@ -43,7 +44,10 @@ describe.each(designs)("in $id, the first cause fails at least as many requests 
     const design = open();
     const state = solve({ ...design, requirements: { ...design.requirements, zones: 3 } }, load);
     const zone = [...(state.analysis.compiled.resolved.placements?.values() ?? [])][0]?.zones[0];
-    const effects = [down(present(zone))];
+    // A design with only managed services has no zones.
+    if (zone === undefined)
+      return expect(listOutages(state.analysis).filter(({ scope }) => scope === "zone")).toEqual([]);
+    const effects = [down(zone)];
     const timed = follow(state, effects);
     const [cause = ""] = timedCauses(state, effects, timed);
     const stopped = [...timed.settled.compiled.state.down].filter((id) => design.nodes.has(id));

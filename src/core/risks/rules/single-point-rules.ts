@@ -227,7 +227,7 @@ function stalledWorkCheck(isSubject: (node: NodeFacts) => boolean): StructuralRu
       return isBackground && lacksSpare(analysis.compiled.resolved, target);
     });
     return solveOutages(context, outages, (consequence) =>
-      stallsWork(analysis, consequence) ? describeStall(context, consequence) : null,
+      stallsWork({ ...context, load: design.load }, consequence) ? describeStall(context, consequence) : null,
     );
   };
 }
