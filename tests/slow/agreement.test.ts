@@ -55,7 +55,7 @@ const cases = [
 class Comparisons {
   readonly disagreements: string[] = [];
   count = 0;
-  statedLimits = 0;
+  collapseWarnings = 0;
 
   /** Two values agree within a fraction of the larger one, plus `slack`. */
   add(label: string, computed: number | null, other: number | null, fraction: number, slack = 0): void {
@@ -191,7 +191,7 @@ async function compareTimed(
   const { impact = expect.unreachable() } = runToEnd(answerDesign(probed, { question: "probe", load })).answer;
   // The answer then says that its totals don't hold.
   if (impact.mayCollapse.length > 0) {
-    found.statedLimits++;
+    found.collapseWarnings++;
     return;
   }
   const shortest = (effect.atMs + (effect.type === "traffic" ? 4 : 2.6) * effect.forMs) / 1000;
@@ -266,7 +266,7 @@ describe.each(Object.entries(simulatedChecks))("the simulator confirms %s", (nam
       await check(await open(), found);
       const labels = found.disagreements.map((text) => text.split(":")[0]);
       expect(labels, found.disagreements.join("\n")).toEqual(knownDisagreements[`${id}, ${name}`] ?? []);
-      expect(found.count + found.statedLimits, "comparisons within the budget").toBeGreaterThan(0);
+      expect(found.count + found.collapseWarnings, "comparisons within the budget").toBeGreaterThan(0);
     },
     600_000,
   );
