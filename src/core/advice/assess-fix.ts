@@ -1,3 +1,4 @@
+import { findingKey } from "#src/core/design/accepted-findings.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { slowRecoveryRuleId } from "#src/core/metrics/slow-recoveries.ts";
@@ -52,7 +53,10 @@ function assessBenefit(risk: Risk, change: ReportChange): FixAssessment {
   if (metric !== undefined && measured === null)
     return { outcome: "rejected", explanation: `It doesn't improve ${metric.name}.` };
   const remaining = remainingRisks(risk, change);
-  if (remaining.length === 0) return { outcome: "resolves" };
+  if (remaining.length === 0)
+    return change.after.risks.some((other) => findingKey(other) === findingKey(risk))
+      ? { outcome: "mitigates", explanation: "Survives one failed instance, but not the failure of all of them." }
+      : { outcome: "resolves" };
   const explanation = measured ?? estimatedImprovement(risk, remaining);
   return explanation === null
     ? { outcome: "rejected", explanation: "It doesn't reduce the risk." }
