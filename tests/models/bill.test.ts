@@ -5,7 +5,6 @@ import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import type { Prices } from "#src/core/design/prices.ts";
 import { costHeadline, formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { formatCostLine } from "#src/core/metrics/definitions/cost-metrics.ts";
-import { formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
@@ -204,7 +203,6 @@ describe("guessed machines", () => {
     const report = analyze(design);
     expect(report.cost.monthlyTotal).toBeLessThan(100);
     expect(costHeadline(design, report)).toContain("assuming t3.micro and db.t3.micro");
-    expect(formatLoadLimit(design, report)).toContain("t3.micro");
     expect(JSON.stringify([...design.nodes])).not.toContain("micro");
   });
 

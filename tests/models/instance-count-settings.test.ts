@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
+import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
+import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { sketchFrom } from "../support/sketches.ts";
-import { isAutoSized, withAutoSizes } from "#src/core/compile/auto-size.ts";
-import { instanceCountSettings } from "#src/core/compile/instance-count-settings.ts";
 
 function withCount(design: Design, count: number): Design {
   const [node, kind] = [design.nodes.get("api"), catalog.get("service")];

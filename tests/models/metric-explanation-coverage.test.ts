@@ -23,6 +23,7 @@ const nonMetrics = {
   "verdict.slos[].actual": "repeats a journey metric or the total cost",
   "verdict.failing.errorRate": "a journey's error rate without its intentional rejections",
   "verdict.slos[].errorRate": "a journey's error rate without its intentional rejections",
+  "verdict.messages[].perSecond": "repeats a consumer's backlog growth or failed messages",
   "verdict.coverage.reached": "a count of components",
   "verdict.coverage.total": "a count of components",
   "verdict.collapse.meanSeconds": "repeats a component's time to collapse",

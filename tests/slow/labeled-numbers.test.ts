@@ -103,7 +103,7 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   );
   const [labels = [], values = [], details = []] = tableIn(
     markdown,
-    /^\| (?:Max throughput|Saturates at).*\| Monthly cost \|/m,
+    /^\| (?:Max throughput|Max without scaling|Saturates at).*\| Monthly cost \|/m,
   );
   for (const [index, tile] of [throughput, latency, availability, cost].entries())
     expect.soft(tile.join(" "), "report tile").toContain(`${labels[index]} ${values[index]}`);

@@ -19,6 +19,7 @@ test("a card keeps its identity until something that it shows changes", () => {
     };
     const state: Partial<SessionState> = {
       design: { ...emptyDesign(), nodes: new Map([[node.id, node]]) },
+      load: 1,
       headline: null,
       whatIfEffects: [],
       nodeMetrics: new Map([[node.id, { id: node.id, ...load, saturated: false, availability: 1 }]]),
