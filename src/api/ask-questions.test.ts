@@ -166,9 +166,7 @@ it("is part of the library's analysis, and prints one line per answer", () => {
   const { questions } = analyze(readDesign(text));
   expect(formatQuestions(sketchFrom(text), questions, "Answer them.").slice(1, 4)).toEqual([
     '  How often does API call Elasticsearch? Answer: "API" -> "Elasticsearch": <percent>%',
-    expect.stringMatching(
-      /^ {4}Every request \(assumed\): passes, max [\d,]+\sreq\/s, \$[\d,]+\/month, .* 1,000\sreq\/s$/,
-    ),
+    expect.stringMatching(/^ {4}Every request \(assumed\): max [\d,]+\sreq\/s, \$[\d,]+\/month, .* 1,000\sreq\/s$/),
     expect.stringMatching(/^ {4}10% of requests: .* 100\sreq\/s$/),
   ]);
 }, 60_000);

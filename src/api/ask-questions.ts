@@ -30,7 +30,7 @@ export function formatQuestions(design: Design, questions: readonly Question[], 
     `  ${question} Answer: ${template}`,
     ...answers.map(({ label, isAssumed, result: { passed, maxThroughputPerSecond, monthlyCost, traffic } }) => {
       const metrics = [
-        passed ? "passes" : "fails",
+        !passed && "fails",
         maxThroughputPerSecond !== null && `max ${formatMaxRateOf(maxThroughputPerSecond)}`,
         monthlyCost !== null && `${formatMoney(monthlyCost, { digits: 2 })}/month`,
         traffic[0] && `${edgeName(design, traffic[0].edge)} ${formatRateOf(traffic[0].callsPerSecond)}`,

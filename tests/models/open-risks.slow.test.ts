@@ -155,7 +155,7 @@ it("lists each required single instance as at least a medium risk, but not a byp
   expect(toleratedCacheOutages(report, report.risks)).toEqual(["redis"]);
 });
 
-it("lists a cache whose outage overloads the database under the other risks, and resolves it with a replica", () => {
+it("lists a cache whose outage overloads the database under the other risks, and mitigates it with a replica", () => {
   const before = sketch(cacheShieldsDatabase);
   const { after, risk, fix, outcome } = withFix(before, before.others[0]);
   expect(before.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);
@@ -169,7 +169,7 @@ it("lists a cache whose outage overloads the database under the other risks, and
     "PostgreSQL gets 40,000 req/s: 125% of capacity",
     "Users: reads: 100% errors",
   ]);
-  expect(outcome).toBe("resolves");
+  expect(outcome).toBe("mitigates");
   expect(after.singlePoints.map(({ at }) => at[0])).toEqual(["postgresql"]);
   const failure = failureOf(risk);
   expect(failure).toEqual({ type: "down", target: "redis" });

@@ -108,8 +108,7 @@ function expectSameHeadlines({ design, report, cli, markdown, pane }: Views): vo
   for (const [index, tile] of [throughput, latency, availability, cost].entries())
     expect.soft(tile.join(" "), "report tile").toContain(`${labels[index]} ${values[index]}`);
 
-  const maxThroughput =
-    /(?:Max throughput: (?:at most )?|nothing limits throughput up to )([\d,.]+)/.exec(cli)?.[1] ?? "";
+  const maxThroughput = /Max throughput: (?:at most |over )?([\d,.]+)/.exec(cli)?.[1] ?? "";
   if (/No load meets/.test(cli)) expect.soft(throughput.join(" ")).toMatch(/^Saturates at [1-9].*No load meets/);
   else expect.soft(throughput[1]?.replace(/^[≤>]\s/, ""), "max throughput").toBe(maxThroughput);
   const unscaled = [cli, markdown, pane(createElement(Bottlenecks)).flat().join(" ")].map(

@@ -49,7 +49,7 @@ export function describeUnusedDefault(
   }
   if (/^(cpusPerInstance|ramBytes)$/.test(name) && settings["machine"]) return "from machine";
   const isStandbyWait = name === "commitWaitMs" && values[name] === 0 && values["standbys"];
-  if (isStandbyWait || name === "coldRatio" || name === "pointsPerWrite") return "auto";
+  if (isStandbyWait || name === "coldRatio" || name === "diskIops" || name === "pointsPerWrite") return "auto";
   const isUnused =
     // A vendor's service and an embedded library have no size until they're given one.
     (name === "cpusPerInstance" &&

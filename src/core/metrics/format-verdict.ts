@@ -10,6 +10,7 @@ import {
   formatAvailability,
   formatDurationMs,
   formatMoney,
+  formatMultiple,
   formatNumber,
   formatPercent,
   formatRateOf,
@@ -96,10 +97,16 @@ export function missedSlos({ slos }: Verdict): readonly SloResult[] {
   return sortWorstFirst(slos.filter((slo) => !slo.met && isEvaluated(slo)));
 }
 
+/** Returns the ID of the overloaded dependency that a consumer waits for. */
+function limitOfConsumer(node: NodeHeadline | undefined): string | undefined {
+  return node?.backlog && node.backlog.growthPerSecond > 0 ? (node.blockedBy ?? node.backlog.limitedBy) : undefined;
+}
+
 /** Finds the first component to saturate, preferring one with a user-set capacity over one with an assumed capacity. */
 function findOverloadedNode(
   design: Design,
   report: HeadlineReport,
+  isPreferred: (id: string) => boolean = () => true,
 ): { readonly node: string; readonly isAssumed: boolean } | null {
   // If a caller is saturated only because it blocks on a callee, the callee is the cause.
   const causes = new Map(
@@ -110,7 +117,8 @@ function findOverloadedNode(
     if (cause === undefined) return [];
     return { node: cause, isAssumed: hasAssumedLimit(design, report, cause) };
   });
-  return overloads.find(({ isAssumed }) => !isAssumed) ?? overloads[0] ?? null;
+  const preferred = overloads.filter(({ node }) => isPreferred(node));
+  return preferred.find(({ isAssumed }) => !isAssumed) ?? preferred[0] ?? overloads[0] ?? null;
 }
 
 /** Whether the design is overloaded only at components whose capacity is a default or a guess. */
@@ -181,13 +189,16 @@ export function describeThrottling(design: Design, { nodes }: HeadlineReport): s
 }
 
 /** Returns a sentence about the most messages that a consumer never processes, or null if there are none. */
-export function describeUnprocessed(design: Design, { messages = [] }: Verdict): string | null {
+export function describeUnprocessed(design: Design, { verdict, nodes }: HeadlineReport): string | null {
+  const { messages = [] } = verdict;
   const worst = messages.find(({ outcome }) => outcome !== "backlog") ?? messages[0];
   if (worst === undefined) return null;
   const [name, rate] = [nodeName(design, worst.node), formatRateOf(worst.perSecond, "messages")];
+  const cause = limitOfConsumer(itemById(nodes, worst.node));
+  const reason = cause === undefined ? "" : `, because ${nodeName(design, cause)} can't keep up`;
   return worst.outcome === "backlog"
-    ? `The backlog for ${name} grows by ${rate}.`
-    : `${rate} for ${name} are ${worst.outcome}.`;
+    ? `The backlog for ${name} grows by ${rate}${reason}.`
+    : `${rate} for ${name} are ${worst.outcome}${reason}.`;
 }
 
 /** Examples: "Meets all 4 SLOs", "Misses 1 of 2 SLOs", "Overloaded", "May be overloaded", "Unstable". */
@@ -231,7 +242,10 @@ function formatSymptom(design: Design, report: HeadlineReport): string | null {
     const worst = missedSlos(verdict)[0] ?? verdict.slos.find((slo) => !isEvaluated(slo));
     return worst === undefined ? null : formatSlo(design, worst);
   }
-  const overload = findOverloadedNode(design, report);
+  // Failed requests matter more than delayed messages.
+  const background = new Set(report.nodes.flatMap((node) => (node.backlog ? [node.id, limitOfConsumer(node)] : [])));
+  const failsRequests = journeys.some(({ saturated }) => saturated);
+  const overload = findOverloadedNode(design, report, (id) => !failsRequests || !background.has(id));
   const overloaded = itemById(report.nodes, overload?.node);
   if (overloaded?.limitBasis !== undefined && !overloaded.saturated) return formatExceededLimit(design, overloaded);
   if (overload !== null)
@@ -282,7 +296,7 @@ export function formatLoadLimit(design: Design, report: HeadlineReport, omitsCau
   if (isLimitPending(report)) return "Computing max throughput.";
   if (failsBelowLimit(report)) return `No max throughput: ${formatFailure(design, report)}.`;
   if (checked !== null)
-    return `With auto-sizing, nothing limits throughput up to ${formatRateAndLoad(report, checked)}.`;
+    return `Max throughput: over ${formatRateAtLoad(report, checked)}. With auto-sizing, there's no limit up to ${formatMultiple(checked)} peak.`;
   if (loadLimit === null || maxLoad === null)
     return "Max throughput is unlimited: no journey reaches a component with limited capacity.";
   const cause = formatLimitCause(design, report, loadLimit);
@@ -310,7 +324,7 @@ export function formatOutcome(design: Design, report: HeadlineReport, atLoad: st
   // An idle component looks healthy, so a pass would say little about this design.
   const result = verdict.passed && coverage !== null ? null : formatResult(design, report, atLoad);
   const throttling = verdict.overloaded ? null : describeThrottling(design, report);
-  return [result, coverage, throttling, describeUnprocessed(design, verdict)]
+  return [result, coverage, throttling, describeUnprocessed(design, report)]
     .filter((sentence) => sentence !== null)
     .join(" ");
 }

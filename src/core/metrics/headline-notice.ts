@@ -33,7 +33,7 @@ export function headlineNotice(
   if (unsolved !== null) return { tone: "near", text: `${unsolved.summary}. ${unsolved.cause}.` };
   const { verdict, omitted } = report;
   if (verdict.overloaded || verdict.unboundedLoopEdge !== undefined) {
-    const text = `${formatFailure(design, report)}. ${describeUnprocessed(design, verdict) ?? ""}`.trimEnd();
+    const text = `${formatFailure(design, report)}. ${describeUnprocessed(design, report) ?? ""}`.trimEnd();
     if (verdict.unboundedLoopEdge !== undefined) return { tone: "over", text };
     return isOverloadAssumed(design, report)
       ? { tone: "near", text, overload: "assumed" }
@@ -53,7 +53,7 @@ export function headlineNotice(
   }
   // Without any traffic, the pane already asks for a rate.
   const coverage = peakRateOf(report) === 0 ? null : describePartialCoverage(design, verdict);
-  const warning = coverage ?? describeUnprocessed(design, verdict) ?? describeThrottling(design, report);
+  const warning = coverage ?? describeUnprocessed(design, report) ?? describeThrottling(design, report);
   if (warning !== null) return { tone: "near", text: warning };
   return omitted === undefined ? null : { tone: "near", text: formatOmissions(design, omitted) };
 }

@@ -62,8 +62,7 @@ const summaries: Readonly<Record<string, (read: EvidenceReader) => string | null
   "structure.low-hit-ratio": () => "Most reads still go to the origin",
   "structure.monitoring-shares-failure": () => "One outage takes down both",
   "structure.no-circuit-breaker": () => "Requests pile up if a dependency hangs",
-  "structure.no-rate-limit": (read) =>
-    read("sparePerSecond") ? `One client can saturate the design with ${formatRateOf(read("sparePerSecond"))}` : null,
+  "structure.no-rate-limit": () => "One client can slow down all others",
   "structure.orchestrator-single": () => "Nothing restarts failed components meanwhile",
   "structure.reconnect-storm": (read) =>
     `${formatRate(read("reconnectsPerSecond"))} reconnect, and it accepts ${formatRate(read("capacityPerSecond"))}`,

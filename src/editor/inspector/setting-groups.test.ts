@@ -16,6 +16,13 @@ test.each([...catalog.values()].filter(({ form }) => form.length > 0))(
   },
 );
 
+test("a minimum is listed once", () => {
+  for (const kind of catalog.values()) {
+    const names = mainSettingsOf(kind, { minInstances: 3 });
+    expect(names).toEqual([...new Set(names)]);
+  }
+});
+
 test("searchSettings finds a setting by its title or file key, before those whose help mentions it", () => {
   const search = (query: string) => searchSettings(catalog.get("service")?.form ?? [], query).map(({ name }) => name);
   expect([search("Repair time")[0], search("mttr")[0]]).toEqual(["mttrMinutes", "mttrMinutes"]);

@@ -61,9 +61,11 @@ const ownSettingsByKind: Readonly<Record<string, readonly string[]>> = {
 export function mainSettingsOf(kind: ComponentKind, settings: Settings | undefined): readonly string[] {
   const has = (name: string): boolean => kind.form.some((field) => field.name === name);
   const hasMinimum = settings?.["minInstances"] != null && settings["maxInstances"] == null;
-  const names = unique(["productId", ...candidatesOf(kind, settings), "storedBytes"])
-    .flatMap((name) => (name === "instances" && hasMinimum ? [name, "minInstances"] : name))
-    .filter(has);
+  const names = unique(
+    ["productId", ...candidatesOf(kind, settings), "storedBytes"].flatMap((name) =>
+      name === "instances" && hasMinimum ? [name, "minInstances"] : name,
+    ),
+  ).filter(has);
   return names.length > 0 ? names : kind.form.slice(0, 2).map(({ name }) => name);
 }
 

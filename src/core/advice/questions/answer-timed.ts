@@ -190,7 +190,7 @@ function listsOf(design: Design, { impact }: TimedResult): readonly AnswerList[]
           recoveryMs === null
             ? "never drains"
             : recoveryMs === 0
-              ? "drains before the end"
+              ? `drains within the ${duration(impact.durationMs)}`
               : `drains in ${duration(recoveryMs)}`;
         return `${nodeName(design, node)}: ${count(peak)} ${broker === undefined ? "requests" : broker === node ? "messages" : `messages in ${nodeName(design, broker)}`}, ${end}`;
       }),

@@ -75,10 +75,13 @@ export function timedCauses(
 
   const isUsed = (id: string): boolean => design.nodes.has(id) && itemById(normal.loads(), id)?.demandUtilization !== 0;
   const losses = isLasting && zoneLosses !== undefined ? [...zoneLosses.values()] : [];
-  const stopped = losses.length === 0 ? [] : [...down].filter(isUsed);
+  const inZone = losses.length === 0 ? [] : [...down].filter(isUsed);
+  // If requests fail, the sentence is about them, so it omits a component that they survive.
+  const failing = inZone.length > 1 ? inZone.filter((id) => failedBy(id) >= 1) : [];
+  const stopped = failing.length > 0 && impact.recoveryMs === 0 ? failing : inZone;
   const partial = losses.flatMap((loss) => (isListedAsDown(design, loss) && !down.has(loss.node) ? loss.node : []));
   const ofZone = [...are(stopped, "down"), ...are(partial.filter(isUsed), "missing a shard or quorum")];
-  const covered = ofZone.length === 0 ? [] : [...zonesDownIn(design, failures), ...stopped];
+  const covered = ofZone.length === 0 ? [] : [...zonesDownIn(design, failures), ...inZone];
   const ofEffects = failures
     .filter(({ target = "" }) => (isLasting || !isDelay) && !covered.includes(target))
     .map((effect): Cause => {
@@ -89,9 +92,10 @@ export function timedCauses(
 
   const rejectedBy = (id: string): number =>
     sumBy(network.queues, ({ settings, rejected }) => (settings.node === id ? rejected * impact.durationMs : 0)) / 1000;
-  // Counts the requests and messages that a component delays or rejects.
+  // Counts the requests and messages that a component rejects or delays, also in the callers that it blocks.
+  const ownerOf = (node: string): string => itemById(settled.loads(), node)?.blockedBy ?? node;
   const harmOf = (id: string): number =>
-    rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (node === id ? peak : 0));
+    rejectedBy(id) + sumBy(impact.backlogs, ({ node, peak }) => (ownerOf(node) === id ? peak : 0));
   // Without a spike, an overload that another component's failure causes counts toward that failure.
   const failedByOverload = failures.length < effects.length ? rejectedBy : failedBy;
   const overloaded = overloadedBy(timed)

@@ -335,5 +335,7 @@ function describeNextLimit(
   if (failover && impact.failedRequests > 0)
     return limit(failover[0], `takes ${formatDurationMs(failover[1])} to fail over.`);
   const [next] = busierIn(result);
-  return next && next.demandUtilization >= minLimitUtilization ? limit(next.id, reaches(next)) : [];
+  return next && next.demandUtilization >= minLimitUtilization
+    ? [`Closest to its limit: ${nodeName(normal.design, next.id)} ${reaches(next)}`]
+    : [];
 }

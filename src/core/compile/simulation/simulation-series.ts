@@ -114,7 +114,8 @@ function stationsByNode(compiled: CompiledDesign): readonly NodeStations[] {
     const { kind, quotas = [] } = resolved.nodes[node] ?? {};
     const limit = kind?.role === "external" ? rateLimits.get(node) : undefined;
     const limiter = limit?.type === "limiter" ? model.limiters[limit.limiter] : undefined;
-    const ratePerSecond = limiter === undefined ? Math.min(...quotas.map(maxRateOf)) : limitPerSecond(limiter);
+    const otherLimit = limit?.type === "shaper" ? limit.limit.ratePerSecond : Math.min(...quotas.map(maxRateOf));
+    const ratePerSecond = limiter === undefined ? otherLimit : limitPerSecond(limiter);
     return { servers, queues: stations, imbalance, ratePerSecond, skipsServers: skipsServers(compiled, node) };
   });
 }

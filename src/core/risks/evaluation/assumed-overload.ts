@@ -35,7 +35,7 @@ export function describeAssumedOverload(finding: RiskText, assumption: Assumptio
     case "quota":
       return {
         title: `${name} gets ${offered}; the default ${component.role === "external" ? "quota" : "limit"} is ${formatNumber(capacity)}`,
-        impact: `If that applies to you, ${metrics.rejectedPerSecond > 0 ? `it rejects ${formatRequests(Math.max(metrics.rejectedPerSecond, metrics.demandPerSecond - capacity))}` : "the excess is delayed or rejected"}.`,
+        impact: `If that applies to you, ${metrics.rejectedPerSecond > 0 && !isHeldBack(metrics) ? `it rejects ${formatRequests(metrics.rejectedPerSecond)}` : "the excess is delayed or rejected"}.`,
         prevention: confirm("limit"),
       };
     case "partitions":
@@ -53,9 +53,10 @@ export function describeAssumedOverload(finding: RiskText, assumption: Assumptio
   }
 }
 
-function formatAssumedCapacity({ settings, callees, definition }: NodeFacts, perInstance: number): string {
+function formatAssumedCapacity({ settings, callees, definition, metrics }: NodeFacts, perInstance: number): string {
   const rate = `${formatRequests(perInstance)} per instance`;
   if (definition.guessed?.["capacityPerSecond"] === scenarioRule) return `In this scenario, it handles ${rate}.`;
+  if ((metrics.imbalance?.busiestOverMean ?? 1) > 1.02) return `With uneven load, the default allows ${rate}.`;
   const blocks = settings["holdsWorkerWhileWaiting"] === true && callees.some(({ mode }) => mode === "synchronous");
   return blocks ? `It handles ${rate}, including the time that it waits for its calls.` : `The default is ${rate}.`;
 }

@@ -225,10 +225,7 @@ const noRateLimit: StructuralRule = {
         topic: "rate-limits",
         title: "Clients have no rate limit",
         evidence: { unlimitedEntries: new Set(entries).size, sparePerSecond: spare },
-        impact:
-          spare > 0
-            ? `One client that sends ${formatRateOf(spare)} more saturates the design and slows down all other clients.`
-            : `One client can flood ${first.name} and slow down all other clients.`,
+        impact: `One client can flood ${first.name} and slow down all other clients.`,
         detection: "One client sends 100× the median request rate.",
         response: "Block the client at the gateway or load balancer.",
         prevention: "Add a per-client rate limit at the gateway or load balancer, allowing for legitimate bursts.",

@@ -83,11 +83,11 @@ function statusOf({ journey, slos }: RankedJourney, likely: LikelyRanges | null)
   const missed = slos.filter((slo) => !slo.met && isEvaluated(slo));
   if (missed.some((slo) => sloOutlook(slo, likely) === null)) return { text: "Missed", tone: "missed" };
   if (missed.length > 0)
-    return { text: "At risk", tone: "missed", note: "estimate misses", inlineNote: "estimate misses" };
+    return { text: "At risk", tone: "missed", note: "estimate misses it", inlineNote: "estimate misses it" };
   if (slos.length === 0) return { text: journey.saturated ? "Overloaded" : isStalled(journey) ? "Failing" : "No SLO" };
   if (!slos.every(isEvaluated)) return { text: "Unknown" };
   const outlooks = slos.map((slo) => sloOutlook(slo, likely));
   if (outlooks.includes("at risk"))
-    return { text: "At risk", tone: "near", note: "estimate meets", inlineNote: "estimate meets" };
+    return { text: "At risk", tone: "near", note: "estimate meets it", inlineNote: "estimate meets it" };
   return { text: outlooks.includes("likely met") ? "Likely met" : "Met", tone: "met" };
 }

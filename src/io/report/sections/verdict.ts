@@ -110,11 +110,13 @@ export function verdictOf(context: Pick<ReportContext, "design" | "report">): st
 }
 
 /** Builds the banner that says whether the design passes, and what fails first as its load grows. */
-export function verdictBanner(context: Pick<ReportContext, "design" | "report">): Block {
-  const { design, report } = context;
+export function verdictBanner(context: Pick<ReportContext, "design" | "report" | "likely">): Block {
+  const { design, report, likely = null } = context;
   if (formatTraffic(report) === "" || report.isUnsolved === true)
     return { type: "verdict", tone: "info", label: "No verdict", text: verdictOf(context), detail: "" };
   const tone = verdictStatus(design, report);
+  const atRisk = tone === "met" ? report.verdict.slos.filter((slo) => sloOutlook(slo, likely) === "at risk").length : 0;
+  const doubt = atRisk === 0 ? "" : `The likely ranges put ${formatQuantity(atRisk, "SLO")} at risk.`;
   const info = report.verdict.passed && !report.verdict.coverage.isPartial ? "Load checked" : "No verdict";
   const omitted = report.omitted === undefined ? "" : formatOmissions(design, report.omitted);
   return {
@@ -122,7 +124,9 @@ export function verdictBanner(context: Pick<ReportContext, "design" | "report">)
     tone,
     label: { met: "Pass", near: "At risk", missed: "Fail", info }[tone],
     text: formatOutcome(design, report, formatLoad(report)),
-    detail: [describeGuessedRoutes(design, report), describeFirstLimit(context), omitted].filter(Boolean).join(" "),
+    detail: [doubt, describeGuessedRoutes(design, report), describeFirstLimit(context), omitted]
+      .filter(Boolean)
+      .join(" "),
     ...singlePointWarning(context),
   };
 }
