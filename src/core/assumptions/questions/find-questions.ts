@@ -102,7 +102,10 @@ function solveCandidate(
 
 function outlookOf(variant: Variant, base: AnalysisReport): Outlook {
   const { analysis, load } = variant;
-  const [passed, loadLimit, withScaling] = [variant.passes(), analysis.loadLimit(), analysis.withScaling()];
+  const [passed, withScaling] = [variant.passes(), analysis.withScaling()];
+  // The limit of the current counts takes another search, and isn't shown if they pass below the limit with scaling.
+  const isWithin = passed && withScaling !== null && (withScaling.loadLimit?.load ?? load) >= load;
+  const loadLimit = isWithin ? withScaling.loadLimit : analysis.loadLimit();
   // A report is slow. Max throughput needs one only for fixed users, or to see if requests fail below the load limit.
   const needsReport = base.journeys.some(({ closed }) => closed) || (!passed && (loadLimit?.load ?? load) >= load);
   const limit = maxThroughputOf({
