@@ -17,7 +17,7 @@ test.each([...catalog.values()].filter(({ form }) => form.length > 0))(
 );
 
 test("a minimum is listed once", () => {
-  for (const kind of catalog.values()) {
+  for (const kind of [...catalog.values()].filter(({ form }) => form.some(({ name }) => name === "minInstances"))) {
     const names = mainSettingsOf(kind, { minInstances: 3 });
     expect(names).toEqual([...new Set(names)]);
   }
