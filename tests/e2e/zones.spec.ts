@@ -23,7 +23,8 @@ test("spreads a design over three zones and shows a zone outage in five actions"
   await expect(blastRadius).toContainText("Down until the zone recovers");
 
   await blastRadius.getByRole("button", { name: /^What fails/ }).click();
-  await page.keyboard.press("ControlOrMeta+z");
+  await expect(blastRadius.getByLabel("Search outages")).toBeFocused();
+  await page.getByRole("button", { name: /^Undo/ }).click();
   await expect(blastRadius.getByRole("radio", { name: "Not set" })).toBeChecked();
 });
 

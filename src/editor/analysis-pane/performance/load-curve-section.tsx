@@ -148,7 +148,7 @@ function Chart({ design, report, journey, view, curve, thresholds }: ChartProps)
         {low === undefined ? likely?.note : <p data-mark="band">Likely p99 (to the top if overload chance &gt; 10%)</p>}
         {limitText === null ? null : (
           <p>
-            Likely max throughput{isRaisedByScaling(report) ? " without scaling" : ""}: {limitText}
+            Likely max throughput{report.withScaling === undefined ? "" : " without scaling"}: {limitText}
           </p>
         )}
       </div>
