@@ -81,7 +81,7 @@ test("a candidate confirms the routes, then sees each solution only after answer
   await expect(button(page, /^Error: ID generator calls MySQL only on a cache miss/)).toBeVisible();
 });
 
-test("a curveball applies until it ends, and its new requirements remain", { tag: "@prove" }, async ({ page }) => {
+test("a curveball applies until it ends, and its new requirements remain", async ({ page }) => {
   await page.clock.install();
   await startInterview(page);
   await goToPhase(page, "Design");

@@ -82,9 +82,9 @@ async function wrapUp(page: Page): Promise<void> {
   await expect(level(page)).toBeVisible({ timeout: 60_000 });
 }
 
-test("an attempt that skips steps and has no idea stays below mid, even with yes on every checklist", {
-  tag: "@prove",
-}, async ({ page }) => {
+test("an attempt that skips steps and has no idea stays below mid, even with yes on every checklist", async ({
+  page,
+}) => {
   await chooseQuestion(page, "Ticket booking", "Senior");
   await showAnswersAfterEachStep(page);
   await expectAccessible(page, "the question picker", "dialog");

@@ -51,7 +51,9 @@ describe("a consumer that sends 72 calls/s to a quota of 50", () => {
     const { report } = solve(design);
     expect(report.verdict).toMatchObject({ overloaded: true, passed: false });
     expect(itemById(report.nodes, "worker")?.backlog?.deadLettersPerSecond).toBe(0);
-    expect(formatOutcome(design, report, "now")).toMatch(/The backlog for Worker grows by 22\smessages\/s, because Google Maps/);
+    expect(formatOutcome(design, report, "now")).toMatch(
+      /The backlog for Worker grows by 22\smessages\/s, because Google Maps/,
+    );
     expect(solve(design, 0.98 * Number(report.maxLoad)).report.verdict.overloaded).toBe(false);
     const simulated = simulate(design, 160);
     expectNear(itemById(simulated.nodes, "google-maps")?.arrivalsPerSecond, 72);
