@@ -139,10 +139,9 @@ export function prepareAnalysis(
   const scaling = once(() => {
     if (state !== undefined || design.nodes === inputDesign.nodes || !hasAutoSizes(compiled.value)) return null;
     const earlier = scaledSearches.get(originOf(inputDesign));
-    // Without a limit, the search has to reach further if the load is higher.
-    const found = earlier?.isDone() === true ? earlier.finish() : null;
-    const isShort = found?.loadLimit === null && found.upToLoad !== horizonOf(design);
-    const next = earlier === undefined || isShort ? stepper(searchScaling(true)) : earlier;
+    // A limit that was found for another load applies here too, if this load's search would reach it.
+    const limit = earlier?.isDone() === true ? earlier.finish()?.loadLimit : null;
+    const next = earlier && limit && limit.load < horizonOf(design) ? earlier : stepper(searchScaling(true));
     scaledSearches.set(originOf(inputDesign), next);
     return next;
   });

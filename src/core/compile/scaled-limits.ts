@@ -6,6 +6,7 @@ import type { LoadLimit } from "#src/core/results/verdict-report.ts";
 import { isAutoSized } from "./auto-size.ts";
 import type { CompiledDesign } from "./compiled-design.ts";
 import { fleetsOf } from "./fleet.ts";
+import type { ResolvedNode } from "./resolve/resolved-design.ts";
 
 /** The limits of a design that's sized for one load. */
 export interface SizedLimits {
@@ -16,14 +17,17 @@ export interface SizedLimits {
 }
 
 /** The search ends at 100 times the load. */
-export const horizonOf = ({ sizingLoad = 1 }: Design): number => 100 * Math.max(1, sizingLoad);
+export const horizonOf = ({ sizingLoad = 1 }: Design): number => 100 * sizingLoad;
 /** A limit this close to the load that the design is sized for needs no other sizing. */
 const tolerance = 0.02;
 const maxSizings = 6;
 
+const followsLoad = ({ node, kind }: ResolvedNode): boolean =>
+  isAutoSized(node, kind) || assumedMachineOf(node) !== null;
+
 /** Whether any of the design's counts or machines follows the load. */
 export function hasAutoSizes({ resolved }: CompiledDesign): boolean {
-  return resolved.nodes.some(({ node, kind }) => isAutoSized(node, kind) || assumedMachineOf(node) !== null);
+  return resolved.nodes.some(followsLoad);
 }
 
 /**
@@ -85,9 +89,9 @@ function fixedPoints(sized: SizedLimits): readonly SaturationPointReport[] {
   const grows = (id: string, { resource }: SaturationPointReport): boolean => {
     const resolved = nodeById.get(id);
     if (resolved === undefined || resource === "link") return false;
-    const { node, kind, rawSettings } = resolved;
+    const { kind, rawSettings } = resolved;
     if (resource === "rate-limit" && kind.rateLimit(rawSettings)?.growsWithInstances !== true) return false;
-    return isAutoSized(node, kind) || assumedMachineOf(node) !== null;
+    return followsLoad(resolved);
   };
   const fleetOf = fleetsOf(sized.compiled.resolved);
   const isAboveSizing = ({ load }: SaturationPointReport): boolean => load > sizingLoadOf(sized) * (1 + tolerance);

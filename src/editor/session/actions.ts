@@ -272,6 +272,6 @@ function loadLimitDisabledReason(report: AnalysisReport | null): string | null {
   if (failsBelowLimit(report)) return "Too many requests already fail at this load.";
   const { loadLimit } = limitsOf(report);
   if (loadLimit === null)
-    return `Max throughput is ${unlimitedUpTo(report) === null ? "unlimited" : "beyond the slider"}.`;
+    return `Max throughput is ${unlimitedUpTo(report) === null ? "unlimited" : "over 100× this load"}.`;
   return loadLimit.load === 0 ? "A latency SLO is missed at any load." : null;
 }
