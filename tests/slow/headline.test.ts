@@ -13,6 +13,7 @@ test.each(realisticDesigns)("the details of $id change nothing that its headline
   const analysis = prepareAnalysis(design, catalog);
   if (!analysis.ok) throw new Error(JSON.stringify(analysis.problem));
   analysis.value.loadLimit();
+  analysis.value.withScaling();
   const shown = (report: HeadlineReport) => ({
     tiles: [null, ...design.journeys.keys()].map((id) => headlineTiles(design, report, id)),
     notice: headlineNotice(design, report, null),
