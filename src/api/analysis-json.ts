@@ -1,7 +1,7 @@
 import { offeredFixes, withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import { analyzeGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { reportTrafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { withHandledBy } from "#src/core/planning/journeys/guessed-routes.ts";
+import { withHandledBy } from "#src/core/editing/journeys/guessed-routes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { intervalReport } from "#src/core/uncertainty/intervals/interval-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";

@@ -10,7 +10,7 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { upsertRecords } from "#src/core/design/commands/upsert-records.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { applyFix } from "#src/core/risks/apply-fix.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

@@ -8,6 +8,7 @@ import { comparisonTable } from "#src/core/calibration/format-comparison.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { describeGuessedRoutes, withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { describeAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { costHeadline, formatBudgetStatus } from "#src/core/metrics/cost-text.ts";
@@ -32,7 +33,6 @@ import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrival
 import { isVendorScaled } from "#src/core/metrics/resource-text.ts";
 import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
 import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
-import { describeGuessedRoutes, withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";

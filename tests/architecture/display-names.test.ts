@@ -9,7 +9,7 @@ import { dottedName, lineAt, literalText, nodeAt, nodesAt, parse, type SyntaxNod
 const judge = "src/features/interview/model/evaluation/";
 const checkedFolders = [
   "component-library/",
-  ...["advice", "analysis", "compile", "component-api/rules", "planning", "risks", "sizing", "what-if"].map(
+  ...["advice", "analysis", "compile", "component-api/rules", "editing", "planning", "risks", "sizing", "what-if"].map(
     (folder) => `src/core/${folder}/`,
   ),
   "src/features/guide/model/experiments/",

@@ -28,6 +28,7 @@ export const coreModules: readonly (readonly string[])[] = [
   ["what-if"],
   ["assumptions", "calibration", "risks"],
   ["analysis", "appearance", "uncertainty"],
+  ["editing"],
   ["planning", "comparison"],
   ["advice"],
 ];
@@ -82,7 +83,7 @@ export const layers: readonly Layer[] = [
   {
     name: "derived",
     files:
-      /^src\/core\/(?:metrics|sizing|what-if|calibration|assumptions|risks|analysis|appearance|uncertainty|planning|comparison|advice)\//,
+      /^src\/core\/(?:metrics|sizing|what-if|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

@@ -16,7 +16,7 @@ const entryPoints = [
   "src/io/import/review-guesses.ts",
   // These only validate the routes that the user wrote.
   "src/cli/read-design.ts",
-  "src/core/planning/journeys/finish-route-edit.ts",
+  "src/core/editing/journeys/finish-route-edit.ts",
   "src/io/import/complete-traffic.ts",
   "src/io/text-syntax/plan-journeys.ts",
 ];

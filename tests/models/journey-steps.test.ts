@@ -5,6 +5,8 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import { addSimilarJourney, setJourneyOperation } from "#src/core/design/commands/journey-commands.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
+import { handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
+import { applyConnectionEdit, planConnectionToggle } from "#src/core/editing/journeys/toggle-connection.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
   describeAlternatives,
@@ -14,8 +16,6 @@ import {
   journeySteps,
   journeyToFeature,
 } from "#src/core/metrics/journey-steps.ts";
-import { handledByOf, movedJourneys } from "#src/core/planning/journeys/handled-by.ts";
-import { applyConnectionEdit, planConnectionToggle } from "#src/core/planning/journeys/toggle-connection.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import type { Result } from "#src/core/util/result.ts";

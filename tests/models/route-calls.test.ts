@@ -2,14 +2,14 @@ import { describe, expect, it } from "vitest";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
   addCall,
   moveCall,
   removeCall,
   setCallParallel,
   setHandledBy,
-} from "#src/core/planning/journeys/call-commands.ts";
+} from "#src/core/editing/journeys/call-commands.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { writeMermaidSequence } from "#src/io/formats/mermaid/write-mermaid-sequence.ts";
 import { writeTextSyntax } from "#src/io/text-syntax/write-text-syntax.ts";
 import { importChart } from "../support/io/charts.ts";

@@ -9,7 +9,6 @@ import { addEdge } from "#src/core/design/commands/edge-commands.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import {
   addCall,
   moveCall,
@@ -18,11 +17,12 @@ import {
   setCallParallel,
   setHandledBy,
   updateCall,
-} from "#src/core/planning/journeys/call-commands.ts";
-import { setEdgeParallel, sharedCallNumbers } from "#src/core/planning/journeys/call-order.ts";
-import { describeGuessedRoutes, withHandledBy } from "#src/core/planning/journeys/guessed-routes.ts";
-import { formatHandlers, handledByOf } from "#src/core/planning/journeys/handled-by.ts";
-import { joiningJourney, setJourneyCalls } from "#src/core/planning/journeys/toggle-connection.ts";
+} from "#src/core/editing/journeys/call-commands.ts";
+import { setEdgeParallel, sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
+import { describeGuessedRoutes, withHandledBy } from "#src/core/editing/journeys/guessed-routes.ts";
+import { formatHandlers, handledByOf } from "#src/core/editing/journeys/handled-by.ts";
+import { joiningJourney, setJourneyCalls } from "#src/core/editing/journeys/toggle-connection.ts";
+import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { templateDesign } from "../support/io/sample-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";

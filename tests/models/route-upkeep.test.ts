@@ -17,14 +17,14 @@ import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { copyFragment, withDependents } from "#src/core/design/fragment.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import {
   moveCall,
   removeCall,
   resetRoute,
   setCallParallel,
   updateCall,
-} from "#src/core/planning/journeys/call-commands.ts";
+} from "#src/core/editing/journeys/call-commands.ts";
+import { reachedBy } from "#src/core/metrics/edge-uses.ts";
 import { applyVariations } from "#src/core/uncertainty/apply-variations.ts";
 import { mergeChange } from "#src/features/collaboration/state/merge-change.ts";
 import { reportOf, templateDesign } from "../support/io/sample-designs.ts";

@@ -6,10 +6,10 @@ import { stationResultOf } from "#src/core/compile/results/solved-design.ts";
 import type { MachineChoice } from "#src/core/component-api/deployment/with-machine.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
+import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { maxBy, sum } from "#src/core/util/collections.ts";
 import { evaluateVariant, type Variant } from "#src/core/what-if/variant.ts";
-import { chooseMachine } from "./deployment-commands.ts";
-import { finishEdit } from "./journeys/finish-edit.ts";
 
 export interface MachineTrialOptions {
   readonly load: number;

@@ -11,7 +11,7 @@ import {
   chooseProduct,
   clearMachineOverrides,
   machineOverrides,
-} from "#src/core/planning/deployment-commands.ts";
+} from "#src/core/editing/deployment-commands.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { useIsReadOnly, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";

@@ -7,7 +7,7 @@ import type { Design, Journey } from "#src/core/design/document.ts";
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { limits } from "#src/core/design/limits.ts";
 import { p99SloOf, withP99Slo } from "#src/core/design/slo-targets.ts";
-import { withRouteNote } from "#src/core/planning/journeys/guessed-routes.ts";
+import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import { toDisplayUnit, toFileUnit } from "#src/editor/shared/amount-units.ts";
 import { HandledByField } from "#src/editor/shared/journeys/handled-by-field.tsx";

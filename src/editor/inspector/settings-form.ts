@@ -19,7 +19,7 @@ import type {
 } from "#src/core/design/document.ts";
 import { type CalibrationStatus, calibrationStatusOf } from "#src/core/design/measurements.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { chooseHosting, chooseMachine, chooseProduct } from "#src/core/planning/deployment-commands.ts";
+import { chooseHosting, chooseMachine, chooseProduct } from "#src/core/editing/deployment-commands.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -4,8 +4,8 @@ import { applyChange, type Change, diffDesigns, invertChange, isEmpty } from "#s
 import { type ChangeScope, changeScopeOf } from "#src/core/design/change-scope.ts";
 import type { Command, Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isDerivedId, ownerId } from "#src/core/design/replica-set-id.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { changesTraits } from "#src/core/inference/traits/traits.ts";
-import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { Clock } from "./ports.ts";
 import type { ChangeListener, ChangeSource, CollaborativeUndo, Session, SessionState } from "./session.ts";

@@ -3,7 +3,7 @@ import { kindDirectory } from "#library/catalog.ts";
 import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
-import { chooseMachine } from "#src/core/planning/deployment-commands.ts";
+import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
 import { graphOf, importGraph, listEdges, sourceOf } from "#tests/support/io/import-graph.ts";
 import { openFile } from "#tests/support/io/open-one-file.ts";
 import type { ImportPreview } from "./import-preview.ts";

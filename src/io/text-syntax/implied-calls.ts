@@ -6,10 +6,10 @@ import type { Design, DesignEdge, Journey, Settings } from "#src/core/design/doc
 import { userSettings } from "#src/core/design/guesses.ts";
 import { isPlainRecord } from "#src/core/design/json-value.ts";
 import { isListedWithout, listedCalls, type RouteCall, type RouteEntry } from "#src/core/design/route.ts";
+import { forwardsRequests, routableEdges } from "#src/core/editing/journeys/pass-through-path.ts";
 import { labeledOperation } from "#src/core/inference/rules/guess-from-labels.ts";
 import { roleOf } from "#src/core/inference/sketch.ts";
 import { tokenize } from "#src/core/inference/tokens.ts";
-import { forwardsRequests, routableEdges } from "#src/core/planning/journeys/pass-through-path.ts";
 import { groupBy, sumBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { sameJson } from "#src/core/util/same-json.ts";

@@ -6,8 +6,8 @@ import type { Design, ParseWarning as DocumentWarning } from "#src/core/design/d
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { DesignReadResult } from "#src/core/design/file/read-design-file.ts";
 import { limits } from "#src/core/design/limits.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
-import { finishEdit } from "#src/core/planning/journeys/finish-edit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { fail } from "#src/core/util/result.ts";
 import { withoutProse } from "./detect-sketch.ts";

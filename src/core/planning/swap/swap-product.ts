@@ -13,6 +13,8 @@ import { removeItems } from "#src/core/design/commands/remove-items.ts";
 import { reconnectEdge } from "#src/core/design/commands/rewire-commands.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { confirmGuesses } from "#src/core/design/guesses.ts";
+import { chooseMachine, clearMachineOverrides } from "#src/core/editing/deployment-commands.ts";
+import { finishEdit } from "#src/core/editing/journeys/finish-edit.ts";
 import { withSameWorkerSpeed } from "#src/core/inference/change-component-type.ts";
 import { withCurrentProducts } from "#src/core/inference/current-products.ts";
 import { inferTraffic } from "#src/core/inference/infer-traffic.ts";
@@ -22,8 +24,6 @@ import { groupBy } from "#src/core/util/collections.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 import { succeed } from "#src/core/util/result.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
-import { chooseMachine, clearMachineOverrides } from "../deployment-commands.ts";
-import { finishEdit } from "../journeys/finish-edit.ts";
 import { resolveSwap, runsProduct } from "./swap-choices.ts";
 import { hasPrimary, swappedSettings } from "./swapped-settings.ts";
 

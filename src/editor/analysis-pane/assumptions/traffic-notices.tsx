@@ -1,6 +1,6 @@
 import { useDeferredValue, useMemo } from "react";
 import { type TrafficWarning, trafficWarnings } from "#src/core/assumptions/traffic-warnings.ts";
-import { handledByOf } from "#src/core/planning/journeys/handled-by.ts";
+import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";

@@ -4,7 +4,7 @@ import { catalog } from "#library/catalog.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { p99SloOf } from "#src/core/design/slo-targets.ts";
-import { isRouteGuessed } from "#src/core/planning/journeys/guessed-routes.ts";
+import { isRouteGuessed } from "#src/core/editing/journeys/guessed-routes.ts";
 import { formatNumber } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { AddTrafficButton } from "#src/editor/shared/journeys/add-traffic-button.tsx";

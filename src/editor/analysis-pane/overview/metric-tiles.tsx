@@ -1,11 +1,11 @@
 import { type Ref, useMemo, useState } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
+import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { isLimitPending } from "#src/core/metrics/headline-metrics.ts";
 import { emptyTiles, headlineTiles } from "#src/core/metrics/headline-tiles.ts";
 import { withLikelyRanges } from "#src/core/metrics/likely-text.ts";
 import { liveTiles } from "#src/core/metrics/live-tiles.ts";
 import type { MetricTile, MetricTiles as Tiles } from "#src/core/metrics/metric-tile.ts";
-import { markGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { SessionState } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { playbackSlice } from "#src/editor/ui-store/playback.ts";

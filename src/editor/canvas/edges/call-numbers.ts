@@ -3,8 +3,8 @@ import { callOrderOf } from "#src/core/design/commands/parallel-calls.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { callsFrom, kindOfNode } from "#src/core/design/queries.ts";
+import { sharedCallNumbers } from "#src/core/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { sharedCallNumbers } from "#src/core/planning/journeys/call-order.ts";
 import { unique } from "#src/core/util/collections.ts";
 
 export const parallelCallsLabel = "Run calls in parallel";

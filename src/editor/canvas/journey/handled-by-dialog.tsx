@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import type { Design } from "#src/core/design/document.ts";
-import { handledByOf } from "#src/core/planning/journeys/handled-by.ts";
+import { handledByOf } from "#src/core/editing/journeys/handled-by.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import { HandledByField, isHandledByOpenSlice } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";

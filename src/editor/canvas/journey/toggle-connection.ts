@@ -3,7 +3,7 @@ import {
   applyConnectionEdit,
   type ConnectionToggle,
   planConnectionToggle,
-} from "#src/core/planning/journeys/toggle-connection.ts";
+} from "#src/core/editing/journeys/toggle-connection.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { describeMovedJourneys } from "#src/editor/shared/journeys/handled-by-field.tsx";
 import { journeyHighlightSlice, routingOf } from "#src/editor/shared/journeys/journey-highlight.ts";

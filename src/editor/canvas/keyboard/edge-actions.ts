@@ -8,8 +8,8 @@ import {
 } from "#src/core/design/commands/rewire-commands.ts";
 import type { Design, DesignEdge } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { setEdgeParallel } from "#src/core/editing/journeys/call-order.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
-import { setEdgeParallel } from "#src/core/planning/journeys/call-order.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import type { Action } from "#src/editor/session/actions.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { layoutSequence } from "#src/core/appearance/sequence/layout-sequence.ts";
 import { traceSequence } from "#src/core/compile/trace-routing.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { removeCall } from "#src/core/planning/journeys/call-commands.ts";
+import { removeCall } from "#src/core/editing/journeys/call-commands.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { areParallel, callersOf, callsOf, forEachOf, movePast, type RouteEdit, setParallel } from "./row-commands.ts";
 

@@ -3,7 +3,7 @@ import type { SequenceRow } from "#src/core/appearance/sequence/sequence-layout.
 import { journeyCallsOf } from "#src/core/compile/journey-calls.ts";
 import type { CommandResult } from "#src/core/design/commands/command-result.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
-import { moveCall, setCallParallel } from "#src/core/planning/journeys/call-commands.ts";
+import { moveCall, setCallParallel } from "#src/core/editing/journeys/call-commands.ts";
 import { ascending, unique } from "#src/core/util/collections.ts";
 import { succeed } from "#src/core/util/result.ts";
 

@@ -3,7 +3,7 @@ import type { SequenceChip } from "#src/core/appearance/sequence/sequence-layout
 import type { Box } from "#src/core/design/geometry/box.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { listedCalls } from "#src/core/design/route.ts";
-import { resetRoute } from "#src/core/planning/journeys/call-commands.ts";
+import { resetRoute } from "#src/core/editing/journeys/call-commands.ts";
 import { GuessMenu } from "#src/editor/shared/guess-menu.tsx";
 import { showSettings } from "#src/editor/shared/show-settings.ts";
 import { useIsReadOnly, useSession } from "#src/editor/ui-store/use-session.ts";

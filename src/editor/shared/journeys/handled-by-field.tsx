@@ -1,8 +1,8 @@
 import { useRef } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { setHandledBy } from "#src/core/planning/journeys/call-commands.ts";
-import { formatHandlers, handledByOf, movedJourneys } from "#src/core/planning/journeys/handled-by.ts";
+import { setHandledBy } from "#src/core/editing/journeys/call-commands.ts";
+import { formatHandlers, handledByOf, movedJourneys } from "#src/core/editing/journeys/handled-by.ts";
 import { defineSlice } from "#src/editor/ui-store/ui-store.ts";
 import { useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";

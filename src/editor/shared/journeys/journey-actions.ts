@@ -5,9 +5,9 @@ import { addSimilarJourney } from "#src/core/design/commands/journey-commands.ts
 import type { Command, Design } from "#src/core/design/document.ts";
 import { nextId } from "#src/core/design/ids.ts";
 import { connectionName, journeyName } from "#src/core/design/names.ts";
+import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { isCallerListed } from "#src/core/metrics/edge-uses.ts";
 import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
-import { applyConnectionEdit, joiningJourney, routableUsesOf } from "#src/core/planning/journeys/toggle-connection.ts";
 import { succeed } from "#src/core/util/result.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";

@@ -6,7 +6,7 @@ import { applyChange, invertChange } from "#src/core/design/change.ts";
 import type { Command, Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { joinRoute } from "#src/core/planning/journeys/whole-route.ts";
+import { joinRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { fail, succeed } from "#src/core/util/result.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import { confirmPathEvent, listPaths } from "#src/features/interview/model/evaluation/confirmations.ts";

@@ -2,6 +2,7 @@ import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
+import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
 import {
@@ -16,7 +17,6 @@ import {
 } from "#src/core/metrics/format-verdict.ts";
 import { formatLoadMultiple, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
 import { formatSloRange, sloOutlook } from "#src/core/metrics/likely-text.ts";
-import { describeGuessedRoutes } from "#src/core/planning/journeys/guessed-routes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isSinglePoint } from "#src/core/risks/listed-risks.ts";

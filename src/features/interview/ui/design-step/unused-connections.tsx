@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
-import { findOffRoute, joinRoute } from "#src/core/planning/journeys/whole-route.ts";
+import { findOffRoute, joinRoute } from "#src/core/editing/journeys/whole-route.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Banner } from "#src/editor/widgets/banner.tsx";

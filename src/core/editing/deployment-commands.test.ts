@@ -3,6 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import type { Command, Design, DesignNode, Settings } from "#src/core/design/document.ts";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
+import { tryMachines } from "#src/core/planning/try-machines.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { reportOf } from "#tests/support/io/sample-designs.ts";
 import {
@@ -13,7 +14,6 @@ import {
   clearMachineOverrides,
 } from "./deployment-commands.ts";
 import { finishEdit } from "./journeys/finish-edit.ts";
-import { tryMachines } from "./try-machines.ts";
 
 const id = "a";
 const database = (settings: Settings): DesignNode => ({ id, kind: "relational-database", settings });
