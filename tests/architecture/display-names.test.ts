@@ -9,9 +9,18 @@ import { dottedName, lineAt, literalText, nodeAt, nodesAt, parse, type SyntaxNod
 const judge = "src/features/interview/model/evaluation/";
 const checkedFolders = [
   "component-library/",
-  ...["advice", "analysis", "compile", "component-api/rules", "editing", "planning", "risks", "sizing", "what-if"].map(
-    (folder) => `src/core/${folder}/`,
-  ),
+  ...[
+    "advice",
+    "analysis",
+    "compile",
+    "component-api/rules",
+    "editing",
+    "planning",
+    "risks",
+    "sizing",
+    "transient",
+    "what-if",
+  ].map((folder) => `src/core/${folder}/`),
   "src/features/guide/model/experiments/",
   "src/features/interview/model/follow-ups/",
   judge,

@@ -26,7 +26,7 @@ export const coreModules: readonly (readonly string[])[] = [
   ["compile"],
   ["inference", "metrics", "sizing"],
   ["what-if"],
-  ["assumptions", "calibration", "risks"],
+  ["assumptions", "calibration", "risks", "transient"],
   ["analysis", "appearance", "uncertainty"],
   ["editing"],
   ["planning", "comparison"],
@@ -83,7 +83,7 @@ export const layers: readonly Layer[] = [
   {
     name: "derived",
     files:
-      /^src\/core\/(?:metrics|sizing|what-if|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
+      /^src\/core\/(?:metrics|sizing|what-if|transient|calibration|assumptions|risks|analysis|appearance|uncertainty|editing|planning|comparison|advice)\//,
     mayImport: [...foundation, "catalog", "compile", "inference"],
     isPure: true,
   },

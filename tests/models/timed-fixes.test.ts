@@ -7,10 +7,10 @@ import type { Design, ScenarioEffect, Settings } from "#src/core/design/document
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { timedImpact } from "#src/core/transient/timed-impact.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
 import { assessOutage } from "#src/core/what-if/assess-outage.ts";
 import { computeBaseline } from "#src/core/what-if/baseline.ts";
-import { timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { realisticDesigns } from "../support/realistic/realistic-designs.ts";
 import { sketchFrom } from "../support/sketches.ts";
 import { solve } from "../support/solved-state.ts";

@@ -1,7 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { timedImpact } from "#src/core/transient/timed-impact.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import type { DesignText } from "../design-reports.ts";
 
 export function timed(design: Design, effects: readonly ScenarioEffect[]) {

@@ -5,6 +5,8 @@ import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.
 import { journeyName, nodeName, nodeNames } from "#src/core/design/names.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerList, WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
+import { effectDurationMs } from "#src/core/transient/stages.ts";
+import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";
@@ -19,8 +21,6 @@ import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { describeDataLoss, describeFallbacks, formatShortList } from "#src/core/what-if/format-what-if.ts";
 import { listOutages } from "#src/core/what-if/outage.ts";
 import { withWarmUp } from "#src/core/what-if/saved-questions.ts";
-import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
-import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { timedCauses } from "./timed-causes.ts";
 import { timedFixes } from "./timed-fixes.ts";
 import { manuallyPromoted, overloadedBy, timedMarks, usualLimitsOf } from "./timed-marks.ts";

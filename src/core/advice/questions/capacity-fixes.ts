@@ -21,10 +21,10 @@ import {
   machineSizes,
 } from "#src/core/sizing/machine-size.ts";
 import { maxPlannedInstances } from "#src/core/sizing/scalable-nodes.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { edgeName } from "#src/core/what-if/format-effect.ts";
-import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 
 /** A fix that isn't verified yet. */

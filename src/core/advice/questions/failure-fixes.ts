@@ -11,11 +11,11 @@ import { minErrorRate } from "#src/core/results/outage-report.ts";
 import { insufficientRedundancyRuleId, zoneOutageRuleId } from "#src/core/risks/classify-risk.ts";
 import { createDesignFacts } from "#src/core/risks/evaluation/design-facts.ts";
 import { failureOf } from "#src/core/risks/risk-failure.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { definedFields, sumBy } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatRateOf } from "#src/core/util/format.ts";
 import { roundDown } from "#src/core/util/format-limit.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
-import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { type CandidateFix, settingsFix } from "./capacity-fixes.ts";
 

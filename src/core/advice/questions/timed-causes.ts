@@ -1,6 +1,8 @@
 import { zonesDownIn } from "#src/core/compile/resolve/zone-losses.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { nodeNames } from "#src/core/design/names.ts";
+import { effectDurationMs } from "#src/core/transient/stages.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { descending, sum, sumBy, unique } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
@@ -10,8 +12,6 @@ import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";
 import { formatShortList, isListedAsDown } from "#src/core/what-if/format-what-if.ts";
 import { failedPerSecondOf, soleFailureRates } from "#src/core/what-if/sole-failure-rates.ts";
-import { effectDurationMs } from "#src/core/what-if/timeline/stages.ts";
-import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 import { deployedBase, evaluateVariant } from "#src/core/what-if/variant.ts";
 import { waitsFor } from "#src/core/what-if/waits-for.ts";
 import { isReached, lateFleets, overloadedBy } from "./timed-marks.ts";

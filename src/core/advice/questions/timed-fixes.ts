@@ -10,13 +10,13 @@ import { explainLimit } from "#src/core/planning/scaling/moves/explain-limit.ts"
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { minErrorRate } from "#src/core/results/outage-report.ts";
 import type { AnswerFix } from "#src/core/results/what-if-answer.ts";
+import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { descending, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMoney, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { hourMs, hoursPerYear } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import type { Variant } from "#src/core/what-if/variant.ts";
 import { type CandidateFix, capacityFixes, scaleAheadFix } from "./capacity-fixes.ts";
 import { failureFixes } from "./failure-fixes.ts";

@@ -2,12 +2,12 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { isVendorLimit } from "#src/core/planning/scaling/moves/explain-limit.ts";
 import { isOverloaded, isThrottled, type NodeLoad, withReplicaLoads } from "#src/core/results/loads-report.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
+import { RequestLog } from "#src/core/transient/request-log.ts";
+import { isMoreLoad } from "#src/core/transient/stages.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { indexById, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { estimateDigits as digits } from "#src/core/util/precision.ts";
-import { RequestLog } from "#src/core/what-if/timeline/request-log.ts";
-import { isMoreLoad } from "#src/core/what-if/timeline/stages.ts";
-import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 import { nodeWaitsFor } from "#src/core/what-if/waits-for.ts";
 
 const isLimiting = (load: NodeLoad): boolean =>

@@ -1,11 +1,11 @@
 import { journeyName } from "#src/core/design/names.ts";
 import type { AnswerCell, AnswerRow, TimedImpact, TimedJourney } from "#src/core/results/what-if-answer.ts";
+import type { TimedResult } from "#src/core/transient/timed-impact.ts";
 import { maxBy } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs, formatMoney, formatPercent, NO_VALUE } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { estimateDigits as digits, formatLatency } from "#src/core/util/precision.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
-import type { TimedResult } from "#src/core/what-if/timeline/timed-impact.ts";
 
 export interface FixedResult extends TimedResult {
   /** The cost of temporary fixes during a spike, plus the monthly cost of those that stay. */

@@ -1,4 +1,5 @@
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
+import { type TimedResult, timedImpact } from "#src/core/transient/timed-impact.ts";
 import { getOrCreate } from "#src/core/util/collections.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
@@ -6,7 +7,6 @@ import { estimateDigits as digits, formatLatency } from "#src/core/util/precisio
 import type { Progress } from "#src/core/util/work-budget.ts";
 import type { SolvedState } from "#src/core/what-if/affected-subgraph.ts";
 import { reportedQuestions, savedQuestionTitle, withWarmUp } from "#src/core/what-if/saved-questions.ts";
-import { type TimedResult, timedImpact } from "#src/core/what-if/timeline/timed-impact.ts";
 import { evaluateVariant } from "#src/core/what-if/variant.ts";
 import { formatErrorRate, totalErrorRate } from "./timed-rows.ts";
 

@@ -9,7 +9,7 @@ import { writeAutoscaler } from "#src/core/engine/simulation/write-kernel-settin
 import { instancesFor } from "#src/core/engine/sizing/autoscaling.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import type { Variant } from "../variant.ts";
+import type { Variant } from "#src/core/what-if/variant.ts";
 
 /** An autoscaler remembers 5 minutes, so a long step needs only its last decisions. */
 const maxDecisionsPerStep = 40;

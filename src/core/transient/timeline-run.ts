@@ -1,7 +1,7 @@
 import type { TimedImpact } from "#src/core/results/what-if-answer.ts";
 import { addTo, appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import type { Variant } from "../variant.ts";
+import type { Variant } from "#src/core/what-if/variant.ts";
 import { nodesNearCollapse } from "./collapse-risk.ts";
 import { FluidNetwork } from "./fluid-network.ts";
 import type { Growth } from "./fluid-queue.ts";

@@ -7,7 +7,13 @@ import { itemById } from "#src/core/util/item-by-id.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { dayMs } from "#src/core/util/time-units.ts";
 import type { Progress } from "#src/core/util/work-budget.ts";
-import { deployedBase, evaluateVariant, type Variant, type VariantBase, variantOrProblems } from "../variant.ts";
+import {
+  deployedBase,
+  evaluateVariant,
+  type Variant,
+  type VariantBase,
+  variantOrProblems,
+} from "#src/core/what-if/variant.ts";
 import type { FluidNetwork } from "./fluid-network.ts";
 import { scalingFleets, steadyCountOf } from "./scaling-fleet.ts";
 import { scalingFor, stagesOf } from "./stages.ts";

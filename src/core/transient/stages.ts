@@ -10,9 +10,9 @@ import type { Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { sumBy, unique } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { hourMs, minuteMs } from "#src/core/util/time-units.ts";
-import { detectionTimes, failoverTimes, stateAfter } from "../assess-outage.ts";
-import { settleCascade, withFailures } from "../settle-cascade.ts";
-import { type Variant, type VariantBase, variantOrProblems } from "../variant.ts";
+import { detectionTimes, failoverTimes, stateAfter } from "#src/core/what-if/assess-outage.ts";
+import { settleCascade, withFailures } from "#src/core/what-if/settle-cascade.ts";
+import { type Variant, type VariantBase, variantOrProblems } from "#src/core/what-if/variant.ts";
 import { type ScalingFleet, steadyCountOf } from "./scaling-fleet.ts";
 
 /** A period in which traffic and failures don't change. Times are from the start of the first effect. */

@@ -12,7 +12,7 @@ import { quotaDemandOf, unthrottledMs } from "#src/core/engine/solve/throttled-s
 import { appendTo, getOrCreate, sumBy } from "#src/core/util/collections.ts";
 import { clamp } from "#src/core/util/numbers.ts";
 import { once } from "#src/core/util/once.ts";
-import type { Variant } from "../variant.ts";
+import type { Variant } from "#src/core/what-if/variant.ts";
 import type { FluidQueue } from "./fluid-queue.ts";
 import { OwedCalls } from "./owed-calls.ts";
 import {
