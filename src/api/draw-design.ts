@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { type Focus, focusViewOf } from "#src/core/appearance/focus-view.ts";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { allLogos } from "#src/io/logos/logo-of.ts";
 import { imageBackgrounds, imageThemes } from "#src/io/svg/image-options.ts";

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatCostChange } from "#src/core/metrics/cost-text.ts";
-import { formatSlo } from "#src/core/metrics/format-verdict.ts";
+import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
 import {
   describeChangeReason,
   describePlan,

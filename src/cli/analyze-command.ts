@@ -17,8 +17,12 @@ import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-metrics.ts";
-import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
-import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
+import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
+import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
+import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
+import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
+import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
+import { describeUnsolved } from "#src/core/metrics/text/describe-unsolved.ts";
 import {
   describeLimitWithoutScaling,
   describePartialCoverage,
@@ -26,13 +30,9 @@ import {
   formatJourneyAvailability,
   formatSlo,
   missedSlos,
-} from "#src/core/metrics/format-verdict.ts";
-import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
-import { journeySloVerdict } from "#src/core/metrics/journey-slo-verdict.ts";
-import { describeReplicatedArrivals } from "#src/core/metrics/replicated-arrivals.ts";
-import { isVendorScaled } from "#src/core/metrics/resource-text.ts";
-import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
-import { formatNodeUtilization } from "#src/core/metrics/utilization-text.ts";
+} from "#src/core/metrics/text/format-verdict.ts";
+import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
+import { formatNodeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";

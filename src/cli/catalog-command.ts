@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { serializeKind, serializeSetting } from "#src/api/serialize-kind.ts";
 import { edgeSettingFields } from "#src/core/design/edge-settings.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 
 /**
  * Prints the component types and connection settings. The JSON output includes every setting with its unit, default,

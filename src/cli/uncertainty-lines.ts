@@ -1,5 +1,5 @@
-import { formatSlo } from "#src/core/metrics/format-verdict.ts";
-import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metrics/likely-text.ts";
+import { formatSlo } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLikelyLines, formatOutlook, formatSloRange } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import { capitalize } from "#src/core/util/format.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
-import { describeCutSet } from "#src/core/metrics/availability-text.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
+import { describeCutSet } from "#src/core/metrics/text/availability-text.ts";
 import { client, type DesignText, designOf, type NodeText, reportOf } from "./design-reports.ts";
 import { expectNear } from "./simulation-helpers.ts";
 

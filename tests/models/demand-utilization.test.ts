@@ -6,7 +6,7 @@ import { designFactsOf } from "#src/core/appearance/card-facts.ts";
 import { countBadge } from "#src/core/appearance/node-appearance.ts";
 import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { sketchFrom } from "../support/sketches.ts";
 
 type Settings = Readonly<Record<string, Readonly<Record<string, number>>>>;

@@ -4,10 +4,10 @@ import { loadsAt, prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
-import { headlineNotice } from "#src/core/metrics/headline-notice.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { shortVerdict } from "#src/core/metrics/short-verdict.ts";
-import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { headlineNotice } from "#src/core/metrics/text/headline-notice.ts";
+import { shortVerdict } from "#src/core/metrics/text/short-verdict.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { verdictBanner } from "#src/io/report/sections/verdict.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 import { client, type DesignText, designOf, reportOf, serves } from "./design-reports.ts";

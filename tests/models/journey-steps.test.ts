@@ -15,7 +15,7 @@ import {
   type JourneySteps,
   journeySteps,
   journeyToFeature,
-} from "#src/core/metrics/journey-steps.ts";
+} from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import type { Result } from "#src/core/util/result.ts";

@@ -6,7 +6,7 @@ import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
-import { describeLoadInRange } from "#src/core/metrics/likely-text.ts";
+import { describeLoadInRange } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { LikelyRange } from "#src/core/results/likely-ranges.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";

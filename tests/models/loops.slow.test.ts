@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
-import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
+import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
 import { topFindings } from "#src/core/risks/rank-findings.ts";
 import { pickIncident } from "#src/features/interview/model/on-call/pick-incident.ts";
 import {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { findMachine } from "#src/core/component-api/deployment/machines.ts";
 import { withMachine } from "#src/core/component-api/deployment/with-machine.ts";
-import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
+import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
 import { client, type DesignText, designOf, reportOf } from "./design-reports.ts";
 import { expectNear, simulated } from "./simulation-helpers.ts";
 

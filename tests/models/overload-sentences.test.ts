@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { readDesign, whatIf } from "#src/api/api.ts";
 import { solveWithoutRisks } from "#src/api/solved-state.ts";
-import { formatOutcome } from "#src/core/metrics/format-verdict.ts";
+import { formatOutcome } from "#src/core/metrics/text/format-verdict.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
 
 const text = `design (3 zones)

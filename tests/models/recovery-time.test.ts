@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { dataHeadline } from "#src/core/metrics/data-headline.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
 import { describeRecovery } from "#src/core/what-if/drill/describe-recovery.ts";
 import { outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
 import { describeConsequence } from "#src/core/what-if/format-what-if.ts";

@@ -3,7 +3,7 @@ import { catalog } from "#library/catalog.ts";
 import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { prepareAnalysis } from "#src/core/compile/analyze.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
+import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
 import {
   client,
   type DesignText,

@@ -7,8 +7,8 @@ import {
   shardColumns,
   shardShares,
   simulatedLoad,
-} from "#src/core/metrics/shard-diagram.ts";
-import { layoutShardDiagram, topologyOf } from "#src/core/metrics/shard-diagram-layout.ts";
+} from "#src/core/metrics/diagrams/shard-diagram.ts";
+import { layoutShardDiagram, topologyOf } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
 import { client, type DesignText, designOf, present, reportOf, serves } from "./design-reports.ts";
 

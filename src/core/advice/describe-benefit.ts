@@ -1,6 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { formatDowntime } from "#src/core/metrics/availability-text.ts";
+import { formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import {
   formatSlo,
   formatSloValues,
@@ -8,8 +9,7 @@ import {
   isMissedByErrors,
   missedSlos,
   sloMetric,
-} from "#src/core/metrics/format-verdict.ts";
-import { formatThroughput, maxThroughputOf } from "#src/core/metrics/headline-metrics.ts";
+} from "#src/core/metrics/text/format-verdict.ts";
 import { headlineJourneys } from "#src/core/metrics/worst-journey.ts";
 import type { Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";

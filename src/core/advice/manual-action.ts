@@ -10,7 +10,7 @@ import {
   isMissedByErrors,
   missedSlos,
   sloMetric,
-} from "#src/core/metrics/format-verdict.ts";
+} from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, NodeReport, Risk } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";

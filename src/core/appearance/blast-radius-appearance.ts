@@ -1,4 +1,4 @@
-import { utilizationState } from "#src/core/metrics/utilization-text.ts";
+import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnswerMark } from "#src/core/results/what-if-answer.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type CardAppearance, downAppearance, noMetrics, withUtilization } from "./card-appearance.ts";

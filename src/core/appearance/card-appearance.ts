@@ -3,7 +3,7 @@ import { formatHitRate, formatUnits, joinClauses } from "#src/core/component-api
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
-import { type LoadState, loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { type LoadState, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
 import { formatPercent, formatRate, formatUtilization } from "#src/core/util/format.ts";
 import { secondsPerDay } from "#src/core/util/time-units.ts";

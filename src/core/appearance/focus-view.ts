@@ -3,7 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { ancestorsOf } from "#src/core/design/queries.ts";
-import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";

@@ -3,7 +3,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignEdge, DesignNode } from "#src/core/design/document.ts";
 import type { CollapsedView } from "#src/core/design/geometry/collapsed-view.ts";
-import type { JourneyStep, JourneySteps } from "#src/core/metrics/journey-steps.ts";
+import type { JourneyStep, JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { addTo, ascending, maxBy, sumBy } from "#src/core/util/collections.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { type CardAppearance, type CardMetric, noMetrics, shortMetric, throughputMetric } from "./card-appearance.ts";

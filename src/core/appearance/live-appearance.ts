@@ -1,5 +1,5 @@
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
-import { utilizationState } from "#src/core/metrics/utilization-text.ts";
+import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import {

@@ -1,5 +1,5 @@
 import { type LiveNode, shardsDownOf } from "#src/core/metrics/simulation/live-state.ts";
-import { type LoadState, utilizationState } from "#src/core/metrics/utilization-text.ts";
+import { type LoadState, utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { ShardReport } from "#src/core/results/data-store-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 

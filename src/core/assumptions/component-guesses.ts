@@ -6,7 +6,7 @@ import type { Design, DesignNode, JsonValue, Settings } from "#src/core/design/d
 import { nodeName } from "#src/core/design/names.ts";
 import { namedKind } from "#src/core/inference/rules/node-types.ts";
 import { isBackingKind } from "#src/core/inference/sketch.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { getOrCreate, unique } from "#src/core/util/collections.ts";
 import { formatCount, formatPercent, inSentence } from "#src/core/util/format.ts";
 import { callsAt } from "./component-connections.ts";

@@ -12,7 +12,7 @@ import {
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { updateGuesses } from "#src/core/inference/update-guesses.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { definedFields, maxBy, unique } from "#src/core/util/collections.ts";
 import { fail, type Result, succeed } from "#src/core/util/result.ts";
 import { compareMeasurements, type MeasurementComparison } from "./compare-measurements.ts";

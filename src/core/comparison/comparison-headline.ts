@@ -1,7 +1,7 @@
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
 import { maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import { groupBy, maxBy } from "#src/core/util/collections.ts";
 import { UNIT_SPACE } from "#src/core/util/format.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";

@@ -3,7 +3,7 @@ import type { Annotation, Decision, Requirements, Scenario, Table } from "#src/c
 import { endpointName, entityName } from "#src/core/design/names.ts";
 import { requirementFields } from "#src/core/design/requirements.ts";
 import { describePrices } from "#src/core/metrics/cost-text.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";

@@ -1,5 +1,5 @@
 import type { Unit } from "#src/core/design/setting-builders.ts";
-import { formatDistribution, formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatDistribution, formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { inSentence } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 

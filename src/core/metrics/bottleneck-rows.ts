@@ -5,9 +5,9 @@ import type { SaturationPointReport } from "#src/core/results/analysis-report.ts
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import type { NodeLoad } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";
-import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./format-verdict.ts";
 import { limitsOf, peakRateOf, unlimitedUpTo } from "./headline-metrics.ts";
-import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./utilization-text.ts";
+import { describeLimitWithoutScaling, formatLimitCause, formatLoadLimit } from "./text/format-verdict.ts";
+import { formatLimitingResource, type LoadState, loadStateOf, utilizationState } from "./text/utilization-text.ts";
 
 export interface BottleneckRow {
   /** The ID in the report, which can belong to a database's replicas. */

@@ -7,12 +7,12 @@ import { bottleneckRows, busiestRows, describeBottlenecks } from "./bottleneck-r
 import { formatMetric } from "./definitions/metric-definition.ts";
 import { nodeMetrics } from "./definitions/node-metrics.ts";
 import { bottleneckOf, maxThroughputOf } from "./headline-metrics.ts";
-import { headlineNotice } from "./headline-notice.ts";
 import { headlineTiles } from "./headline-tiles.ts";
-import { withLikelyRanges } from "./likely-text.ts";
 import { liveTiles } from "./live-tiles.ts";
 import type { MetricTile, TileId } from "./metric-tile.ts";
 import { type LiveJourney, trafficAt } from "./simulation/live-traffic.ts";
+import { headlineNotice } from "./text/headline-notice.ts";
+import { withLikelyRanges } from "./text/likely-text.ts";
 
 type File = Readonly<Record<string, unknown>>;
 

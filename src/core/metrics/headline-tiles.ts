@@ -16,22 +16,7 @@ import {
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { estimateDigits, formatLatency } from "#src/core/util/precision.ts";
 import { formatAssumedMachines } from "./assumed-machines.ts";
-import { formatDowntime } from "./availability-text.ts";
 import { costHeadline, costQualifier, costsByElement, excludedComponents, formatBudgetStatus } from "./cost-text.ts";
-import { describeEstimate, describeSimulated, formatInterval, isEstimate } from "./describe-refinement.ts";
-import {
-  describeLimitWithoutScaling,
-  formatCoverage,
-  formatJourneyAvailability,
-  formatLimitCause,
-  formatLoadLimit,
-  formatSlo,
-  formatSloValues,
-  isOverloadAssumed,
-  isUnscaled,
-  passingStatus,
-  sortWorstFirst,
-} from "./format-verdict.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -44,6 +29,21 @@ import {
   unlimitedUpTo,
 } from "./headline-metrics.ts";
 import { emptyTile, type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
+import { formatDowntime } from "./text/availability-text.ts";
+import { describeEstimate, describeSimulated, formatInterval, isEstimate } from "./text/describe-refinement.ts";
+import {
+  describeLimitWithoutScaling,
+  formatCoverage,
+  formatJourneyAvailability,
+  formatLimitCause,
+  formatLoadLimit,
+  formatSlo,
+  formatSloValues,
+  isOverloadAssumed,
+  isUnscaled,
+  passingStatus,
+  sortWorstFirst,
+} from "./text/format-verdict.ts";
 import { selectedOrWorstJourney } from "./worst-journey.ts";
 
 const labels = {

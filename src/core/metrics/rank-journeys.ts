@@ -2,8 +2,8 @@ import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { appendTo, descending } from "#src/core/util/collections.ts";
-import { sloUsage, sortWorstFirst } from "./format-verdict.ts";
 import { limitsOf } from "./headline-metrics.ts";
+import { sloUsage, sortWorstFirst } from "./text/format-verdict.ts";
 import { selectedOrWorstJourney } from "./worst-journey.ts";
 
 export interface RankedJourney {

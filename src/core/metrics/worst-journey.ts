@@ -1,7 +1,7 @@
 import { isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import type { HeadlineReport, JourneyHeadline } from "#src/core/results/headline-report.ts";
 import { indexById, maxBy } from "#src/core/util/collections.ts";
-import { missedSlos, sortWorstFirst } from "./format-verdict.ts";
+import { missedSlos, sortWorstFirst } from "./text/format-verdict.ts";
 
 type JourneyResults<Journey> = Pick<HeadlineReport, "verdict"> & { readonly journeys: readonly Journey[] };
 type Metric = "latency" | "availability";

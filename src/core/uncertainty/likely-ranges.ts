@@ -1,6 +1,6 @@
 import { reportAt } from "#src/core/compile/analyze.ts";
-import { sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
 import { limitsOf, maxThroughputOf, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
+import { sortWorstFirst } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport, JourneyReport, Limits } from "#src/core/results/analysis-report.ts";
 import type { JourneyRanges, LikelyRange, LikelyRanges } from "#src/core/results/likely-ranges.ts";

@@ -5,7 +5,7 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { explainMetric } from "#src/core/metrics/definitions/explain-metric.ts";
 import type { Explanation } from "#src/core/metrics/definitions/explanation.ts";
-import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/describe-refinement.ts";
+import { describeEstimate, describeSimulated, isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import { formatPercent } from "#src/core/util/format.ts";
 import { usePaths } from "#src/editor/shared/journeys/use-paths.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -10,7 +10,7 @@ import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import type { Box } from "#src/core/design/geometry/edge-routing.ts";
 import { isObstacle, sceneOf } from "#src/core/design/geometry/scene.ts";
 import { needsLayout } from "#src/core/design/queries.ts";
-import { layoutShardDiagram } from "#src/core/metrics/shard-diagram-layout.ts";
+import { layoutShardDiagram } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { indexById, sameMembers } from "#src/core/util/collections.ts";
 import { describeItems } from "#src/editor/session/describe-items.ts";
 import type { Session } from "#src/editor/session/session.ts";

@@ -2,7 +2,7 @@ import { Ellipsis, TriangleAlert } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { limits } from "#src/core/design/limits.ts";
-import { type ShortVerdict, shortVerdict } from "#src/core/metrics/short-verdict.ts";
+import { type ShortVerdict, shortVerdict } from "#src/core/metrics/text/short-verdict.ts";
 import type { DesignSummary } from "#src/editor/session/ports.ts";
 import { useTextEditing } from "#src/editor/widgets/fields/use-text-editing.ts";
 import { IconButton } from "#src/editor/widgets/icon-button.tsx";

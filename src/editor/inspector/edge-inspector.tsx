@@ -12,7 +12,7 @@ import { callsFrom } from "#src/core/design/queries.ts";
 import { edgeNumberOf } from "#src/core/design/ranges.ts";
 import { routableUsesOf } from "#src/core/editing/journeys/toggle-connection.ts";
 import { routedSettings } from "#src/core/metrics/edge-uses.ts";
-import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
+import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
 import type { EdgeReport } from "#src/core/results/analysis-report.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, formatRateOf, inSentence } from "#src/core/util/format.ts";

@@ -5,7 +5,7 @@ import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { DesignNode } from "#src/core/design/document.ts";
 import { chooseMachine } from "#src/core/editing/deployment-commands.ts";
-import { utilizationState } from "#src/core/metrics/utilization-text.ts";
+import { utilizationState } from "#src/core/metrics/text/utilization-text.ts";
 import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
 import { formatMoney, formatNumber, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { clamp } from "#src/core/util/numbers.ts";

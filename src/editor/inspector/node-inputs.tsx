@@ -8,7 +8,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, descendantsOf } from "#src/core/design/queries.ts";
-import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/shard-diagram.ts";
+import { countDrawnReplicas, failoverPlanOf } from "#src/core/metrics/diagrams/shard-diagram.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";
 import { useInstances } from "#src/editor/shared/components/use-instances.ts";
 import { unsavedGroupsSlice } from "#src/editor/shared/displayed-groups.ts";

@@ -8,7 +8,7 @@ import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { factRule } from "#src/core/design/guesses.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { formatCount, formatRateOf } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { ComponentTile } from "#src/editor/shared/components/component-tile.tsx";

@@ -6,7 +6,7 @@ import { availableCacheMetrics } from "#src/core/metrics/definitions/cache-metri
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
 import type { LiveNode } from "#src/core/metrics/simulation/live-state.ts";
-import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
+import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { capitalize, formatRateOf, formatUtilization } from "#src/core/util/format.ts";
 import type { SessionState } from "#src/editor/session/session.ts";

@@ -8,7 +8,7 @@ import { peakBacklogMetrics } from "#src/core/metrics/definitions/peak-backlog-m
 import { priorityMetrics, quotaMetrics } from "#src/core/metrics/definitions/priority-and-quota-metrics.ts";
 import { rateLimitMetrics } from "#src/core/metrics/definitions/rate-limit-metrics.ts";
 import { retryMetrics } from "#src/core/metrics/definitions/retry-metrics.ts";
-import { isVendorScaled } from "#src/core/metrics/resource-text.ts";
+import { isVendorScaled } from "#src/core/metrics/text/resource-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import type { PriorityReport, QuotaReport } from "#src/core/results/traffic-control-reports.ts";
 import { capitalize, formatMultiple } from "#src/core/util/format.ts";

@@ -1,7 +1,7 @@
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Settings } from "#src/core/design/document.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { appendTo, unique } from "#src/core/util/collections.ts";
 import { capitalize, inSentence } from "#src/core/util/format.ts";
 

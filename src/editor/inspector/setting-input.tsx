@@ -3,7 +3,7 @@ import { type JSX, type ReactNode, type RefObject, useEffect, useRef } from "rea
 import type { JsonValue } from "#src/core/design/document.ts";
 import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField } from "#src/core/design/setting-builders.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import { definedFields } from "#src/core/util/collections.ts";
 import { capitalize, formatNumber, inSentence } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -6,7 +6,7 @@ import { type Guess, type GuessKey, guessTableOf, isTraitGuess } from "#src/core
 import { findGuess } from "#src/core/assumptions/list-guesses.ts";
 import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, DesignEdge, Settings } from "#src/core/design/document.ts";
-import { formatDowntime } from "#src/core/metrics/availability-text.ts";
+import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { capitalize, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { isEstimate } from "#src/core/metrics/describe-refinement.ts";
+import { isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { runToEnd } from "#src/core/util/collections.ts";

@@ -5,7 +5,7 @@ import { resolveZones } from "#src/core/compile/resolve/zone-losses.ts";
 import { runsInZones } from "#src/core/compile/resolve/zone-placement.ts";
 import { joinClauses } from "#src/core/component-api/captions.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
+import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { descending, groupBy, indexById, unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";

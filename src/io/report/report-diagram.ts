@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatLimitCause, formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import { formatOutageName } from "#src/core/what-if/format-what-if.ts";
 import { embedInSvg } from "../embedded-design.ts";
 import { writeMermaid } from "../formats/mermaid/write.ts";

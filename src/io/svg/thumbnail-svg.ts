@@ -9,7 +9,7 @@ import type { Box } from "#src/core/design/geometry/box.ts";
 import { collapsedViewOf } from "#src/core/design/geometry/collapsed-view.ts";
 import { roundedPath, routeEdges } from "#src/core/design/geometry/edge-routing.ts";
 import { boundingBoxOf, sceneOf } from "#src/core/design/geometry/scene.ts";
-import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { withReplicaLoads } from "#src/core/results/loads-report.ts";
 import { indexById } from "#src/core/util/collections.ts";

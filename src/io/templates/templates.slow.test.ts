@@ -7,7 +7,7 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { annotationTextHeight } from "#src/core/design/geometry/annotation-text.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
-import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
+import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { findLayoutErrors, smallLaptopZoom } from "#tests/support/io/layout-errors.ts";
 import { reportOf, templateDesign } from "#tests/support/io/sample-designs.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { refinedReport } from "#src/core/analysis/refined-report.ts";
-import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
-import { formatLoadLimit } from "#src/core/metrics/format-verdict.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
+import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
+import { formatLoadLimit } from "#src/core/metrics/text/format-verdict.ts";
 import { designOf, named, reportOf } from "../design-reports.ts";
 import { ejectingProxyDesign, poolerDesign } from "./proxy-designs.ts";
 

@@ -9,7 +9,7 @@ import { applyRefinement, computeRefinement } from "#src/core/compile/refinement
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { meanWaitMMc } from "#src/core/engine/queueing/erlang-formulas.ts";
-import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
+import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
 import { sequenceCalls } from "#src/core/results/journey-sequence.ts";
 import { once } from "#src/core/util/once.ts";
 import { templates } from "#src/io/templates/templates.ts";

@@ -6,7 +6,7 @@ import { insertPooler } from "#src/core/component-api/insert-pooler.ts";
 import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import { acceptFinding } from "#src/core/design/commands/decision-commands.ts";
 import type { Design } from "#src/core/design/document.ts";
-import { describeHeldBackDemand } from "#src/core/metrics/utilization-text.ts";
+import { describeHeldBackDemand } from "#src/core/metrics/text/utilization-text.ts";
 import { isSinglePoint, listedRisks, membersOf } from "#src/core/risks/listed-risks.ts";
 import { realisticDesigns } from "#tests/support/realistic/realistic-designs.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { formatEdgeCondition } from "#src/core/metrics/format-condition.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { formatEdgeCondition } from "#src/core/metrics/text/format-condition.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
 import {
   client,

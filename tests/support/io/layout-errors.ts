@@ -13,8 +13,8 @@ import { labelScaleAt, labelShapes } from "#src/core/design/geometry/label-shape
 import { placeLabels } from "#src/core/design/geometry/place-labels.ts";
 import { sceneOf } from "#src/core/design/geometry/scene.ts";
 import { textWidth } from "#src/core/design/geometry/text-width.ts";
+import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
-import { journeySteps } from "#src/core/metrics/journey-steps.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { JourneyFlowReport } from "#src/core/results/journey-flow-report.ts";
 import { sizeAt } from "#src/editor/canvas/detail-levels.ts";

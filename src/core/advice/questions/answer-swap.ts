@@ -11,7 +11,7 @@ import type { Problem } from "#src/core/design/document.ts";
 import { userSettings } from "#src/core/design/guesses.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
 import { costsByElement } from "#src/core/metrics/cost-text.ts";
-import { formatFailure, missedSlos } from "#src/core/metrics/format-verdict.ts";
+import { formatFailure, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import { resolveSwap } from "#src/core/planning/swap/swap-choices.ts";
 import { swapProduct } from "#src/core/planning/swap/swap-product.ts";
 import type { StoreGrowthReport } from "#src/core/results/data-store-report.ts";

@@ -1,9 +1,9 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { excludedComponents, formatTotalCost } from "#src/core/metrics/cost-text.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import { formatMaxThroughput, maxThroughputOf, unlimitedUpTo } from "#src/core/metrics/headline-metrics.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import type { AnswerCell, AnswerMark, AnswerRow } from "#src/core/results/what-if-answer.ts";

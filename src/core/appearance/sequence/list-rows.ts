@@ -3,7 +3,6 @@ import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { kindOfNode } from "#src/core/design/queries.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { callLabel, routeLabel } from "#src/core/metrics/call-label.ts";
 import {
   allSteps,
   isAsyncStep,
@@ -13,7 +12,8 @@ import {
   sequenceSteps,
   syncItems,
   targetsOf,
-} from "#src/core/metrics/sequence-steps.ts";
+} from "#src/core/metrics/diagrams/sequence-steps.ts";
+import { callLabel, routeLabel } from "#src/core/metrics/text/call-label.ts";
 import type { JourneySequence } from "#src/core/results/journey-sequence.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatPercent, toSingleLine } from "#src/core/util/format.ts";

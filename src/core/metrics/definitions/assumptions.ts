@@ -10,7 +10,7 @@ import { isFromPercentiles } from "#src/core/design/service-percentiles.ts";
 import type { SettingField, SettingSource } from "#src/core/design/setting-builders.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatSetting } from "../format-setting.ts";
+import { formatSetting } from "../text/format-setting.ts";
 import type { Explanation } from "./explanation.ts";
 
 export const setInDesign = "set in this design";

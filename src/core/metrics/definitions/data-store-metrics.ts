@@ -1,6 +1,6 @@
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs, formatRate } from "#src/core/util/format.ts";
-import { describePartitionBehavior } from "../data-text.ts";
+import { describePartitionBehavior } from "../text/data-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";

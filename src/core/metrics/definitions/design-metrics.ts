@@ -4,7 +4,6 @@ import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMultiple, formatNumber, formatPercent, formatRate } from "#src/core/util/format.ts";
 import { formatLimit, roundDown } from "#src/core/util/format-limit.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import { formatLimitCause, formatLoadLimit } from "../format-verdict.ts";
 import {
   formatLoadMultiple,
   isLimitPending,
@@ -14,7 +13,8 @@ import {
   peakRateOf,
   throughputDigits,
 } from "../headline-metrics.ts";
-import { formatLimitingResource, formatNodeUtilization } from "../utilization-text.ts";
+import { formatLimitCause, formatLoadLimit } from "../text/format-verdict.ts";
+import { formatLimitingResource, formatNodeUtilization } from "../text/utilization-text.ts";
 import { findReportedNode, nodeAssumptions } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, formatMetric, type MetricDefinition, utilizationLaw } from "./metric-definition.ts";

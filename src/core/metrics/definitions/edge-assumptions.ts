@@ -9,7 +9,7 @@ import {
 import { isGuessed } from "#src/core/design/guesses.ts";
 import { fieldsOf } from "#src/core/design/setting-builders.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { formatSetting } from "../format-setting.ts";
+import { formatSetting } from "../text/format-setting.ts";
 import { formatDefaultSource, guessedFromDiagram, setInDesign } from "./assumptions.ts";
 import type { Explanation } from "./explanation.ts";
 

@@ -12,7 +12,7 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatEdgeCondition } from "../format-condition.ts";
+import { formatEdgeCondition } from "../text/format-condition.ts";
 import { explainCache } from "./cache-metrics.ts";
 import { findReportedEdge, type ReportedEdge } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";

@@ -1,7 +1,7 @@
 import type { Requirements } from "#src/core/design/document.ts";
 import { defaultRequirements, type RequirementField, requirementFields } from "#src/core/design/requirements.ts";
 import { inSentence } from "#src/core/util/format.ts";
-import { formatSetting } from "../format-setting.ts";
+import { formatSetting } from "../text/format-setting.ts";
 import { formatAmount, type MetricUnit } from "./metric-definition.ts";
 
 /** A formula term: its label, and the text that replaces the label when values are substituted. */

@@ -8,7 +8,7 @@ import {
   formatPercent,
   formatRate,
 } from "#src/core/util/format.ts";
-import { growthLimitTitles } from "../data-text.ts";
+import { growthLimitTitles } from "../text/data-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, exact, formatAmount, type MetricDefinition, type MetricUnit } from "./metric-definition.ts";

@@ -1,7 +1,7 @@
 import type { ImportanceMeasures } from "#src/core/engine/reliability/importance-measures.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatMoney, formatMultiple, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import { formatImprovementUnits } from "../availability-text.ts";
+import { formatImprovementUnits } from "../text/availability-text.ts";
 import { findReportedNode } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";

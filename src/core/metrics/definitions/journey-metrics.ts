@@ -2,7 +2,6 @@ import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import { journeyPeakRate } from "#src/core/compile/peak-rates.ts";
 import type { Journey } from "#src/core/design/document.ts";
 import { nodeName, nodeNames } from "#src/core/design/names.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import { formatLoadMultiple } from "#src/core/metrics/headline-metrics.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { definedFields } from "#src/core/util/collections.ts";
@@ -16,6 +15,7 @@ import {
 } from "#src/core/util/format.ts";
 import { digitsOfLimit } from "#src/core/util/format-limit.ts";
 import { formatLatency, latencyDigits } from "#src/core/util/precision.ts";
+import { formatJourneyAvailability } from "../text/format-verdict.ts";
 import { closedJourneySymbols, closedRateFormulas, usersAssumption } from "./closed-journey-metrics.ts";
 import { findReportedJourney } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";

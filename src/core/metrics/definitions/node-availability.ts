@@ -2,7 +2,7 @@ import { nodeFailures } from "#src/core/compile/results/availability/failure-com
 import type { ReliabilitySpec } from "#src/core/component-api/kind.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
-import { availabilityCaveat } from "../availability-text.ts";
+import { availabilityCaveat } from "../text/availability-text.ts";
 import type { ReportedNode } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, type DisplayMetric, exact } from "./metric-definition.ts";

@@ -12,8 +12,8 @@ import {
   formatRateOf,
 } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { formatEdgeCondition } from "../format-condition.ts";
 import { describeReplicatedArrivals } from "../replicated-arrivals.ts";
+import { formatEdgeCondition } from "../text/format-condition.ts";
 import { explainAutoscaling } from "./autoscaling-metrics.ts";
 import { elementCostMetric } from "./cost-metrics.ts";
 import { demandMetric, headroomMetric, substituteUtilization, utilizationMetric } from "./demand-metrics.ts";

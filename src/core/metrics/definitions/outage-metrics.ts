@@ -4,7 +4,7 @@ import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { CutSetReport, OutageReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
-import { describeCommonCause } from "../availability-text.ts";
+import { describeCommonCause } from "../text/availability-text.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";
 

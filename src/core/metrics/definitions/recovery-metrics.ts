@@ -2,7 +2,7 @@ import { nodeName } from "#src/core/design/names.ts";
 import type { Accuracy } from "#src/core/engine/model/accuracy.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
 import { formatCount, formatDurationMs } from "#src/core/util/format.ts";
-import { recoveryStrategyTitles } from "../data-text.ts";
+import { recoveryStrategyTitles } from "../text/data-text.ts";
 import { nodeAssumptions } from "./element-lookup.ts";
 import type { Explanation, ExplanationContext } from "./explanation.ts";
 import { approximate, buildExplanation, exact, type MetricDefinition } from "./metric-definition.ts";

@@ -6,7 +6,7 @@ import type { Requirements } from "#src/core/design/document.ts";
 import type { PricedResource, Prices } from "#src/core/design/prices.ts";
 import { allowedDowntimeMinutes, periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { buildFormula, derivedTerm, formulaNote, requirementTerm } from "#src/core/metrics/definitions/formula.ts";
-import { formatSloValues, sortWorstFirst } from "#src/core/metrics/format-verdict.ts";
+import { formatSloValues, sortWorstFirst } from "#src/core/metrics/text/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatDurationMs, formatMoney } from "#src/core/util/format.ts";
 import { minuteMs } from "#src/core/util/time-units.ts";

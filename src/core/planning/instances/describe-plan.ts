@@ -1,7 +1,7 @@
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { missedSlos } from "#src/core/metrics/format-verdict.ts";
+import { missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import {
   formatCount,

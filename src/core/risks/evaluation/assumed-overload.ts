@@ -1,7 +1,7 @@
 import type { Finding } from "#src/core/component-api/rules/failure-rule.ts";
 import type { CallFacts, NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { scenarioRule } from "#src/core/design/guesses.ts";
-import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
+import { describePeakBacklog } from "#src/core/metrics/text/utilization-text.ts";
 import { isHeldBack } from "#src/core/results/loads-report.ts";
 import { formatCount, formatNumber, formatPercent, formatRoughDuration } from "#src/core/util/format.ts";
 import type { Assumption } from "./severity.ts";

@@ -4,7 +4,7 @@ import { fullReportAt } from "#src/core/analysis/full-report.ts";
 import { diffFindings } from "#src/core/comparison/finding-diff.ts";
 import type { Design, ScenarioEffect } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
-import { formatHeadline } from "#src/core/metrics/format-verdict.ts";
+import { formatHeadline } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, Risk } from "#src/core/results/analysis-report.ts";
 import { analysisWithEffects } from "#src/core/what-if/scenario-analysis.ts";
 import { topFindings } from "../rank-findings.ts";

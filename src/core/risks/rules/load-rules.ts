@@ -5,7 +5,7 @@ import { isCappedByTimeouts, upstreamNodes } from "#src/core/component-api/rules
 import type { DesignFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
-import { describePeakBacklog } from "#src/core/metrics/utilization-text.ts";
+import { describePeakBacklog } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { isHeldBack, isOverloaded } from "#src/core/results/loads-report.ts";
 import { appendTo, sumBy } from "#src/core/util/collections.ts";

@@ -2,7 +2,7 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import { redundancyFix } from "#src/core/component-api/rules/fixes.ts";
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
-import { suggestRecoveryStrategy } from "#src/core/metrics/data-text.ts";
+import { suggestRecoveryStrategy } from "#src/core/metrics/text/data-text.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import type { StructuralRule, StructureContext } from "../evaluation/structural-rule.ts";

@@ -3,7 +3,7 @@ import { minutesPerAverageYear } from "#src/core/component-api/rules/failure-imp
 import type { NodeFacts } from "#src/core/component-api/rules/rule-facts.ts";
 import { hasServicePercentiles } from "#src/core/design/service-percentiles.ts";
 import { assumedLimitOf } from "#src/core/metrics/assumed-limits.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { Evidence } from "#src/core/results/finding.ts";
 import { maxBy, sumBy } from "#src/core/util/collections.ts";

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactElement, useLayoutEffect, useRef } from "react";
-import { describeInput } from "#src/core/metrics/likely-text.ts";
+import { describeInput } from "#src/core/metrics/text/likely-text.ts";
 import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { isolateRtl } from "#src/editor/widgets/isolate-rtl.tsx";
 import { matchShortcut } from "#src/editor/widgets/shortcuts.ts";

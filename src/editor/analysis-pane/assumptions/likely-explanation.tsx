@@ -1,7 +1,7 @@
 import type { ReactElement } from "react";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/likely-text.ts";
+import { likelyRangeDefinition, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { capitalize } from "#src/core/util/format.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";

@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { formatCostExclusions, formatPriceLists, overBudget } from "#src/core/metrics/cost-text.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { withLikelyRanges } from "#src/core/metrics/likely-text.ts";
 import { doubledCostTile } from "#src/core/metrics/metric-tile.ts";
+import { withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatMoney, formatMultiple } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";

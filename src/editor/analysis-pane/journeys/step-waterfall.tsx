@@ -7,7 +7,7 @@ import {
   formatStepLatency,
   type JourneyStep,
   journeySteps,
-} from "#src/core/metrics/journey-steps.ts";
+} from "#src/core/metrics/diagrams/journey-steps.ts";
 import { formatNumber, formatPercent } from "#src/core/util/format.ts";
 import { useOutline } from "#src/editor/ui-store/canvas-slices.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useRef } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
-import { headlineNotice } from "#src/core/metrics/headline-notice.ts";
+import { headlineNotice } from "#src/core/metrics/text/headline-notice.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";

@@ -7,7 +7,7 @@ import {
   maxThroughputOf,
   peakRateOf,
 } from "#src/core/metrics/headline-metrics.ts";
-import { formatLikelyRange } from "#src/core/metrics/likely-text.ts";
+import { formatLikelyRange } from "#src/core/metrics/text/likely-text.ts";
 import type { LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatDurationMs, formatNumber, formatRate } from "#src/core/util/format.ts";
 import { MetricLink } from "#src/editor/shared/metric-entry.tsx";

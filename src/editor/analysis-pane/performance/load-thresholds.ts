@@ -1,8 +1,8 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import { formatLimitCause } from "#src/core/metrics/format-verdict.ts";
 import { isRaisedByScaling, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatLimitCause } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 
 /** A load at which the design's behavior changes. */

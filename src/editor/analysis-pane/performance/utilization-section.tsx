@@ -7,7 +7,7 @@ import { applyEdit } from "#src/core/design/commands/apply-edit.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { formatNodeUtilization, loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { formatCountOf } from "#src/core/util/plurals.ts";

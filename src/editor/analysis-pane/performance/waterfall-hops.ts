@@ -1,5 +1,5 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { type Placement, placeComponents } from "#src/core/metrics/place-components.ts";
+import { type Placement, placeComponents } from "#src/core/metrics/diagrams/place-components.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { groupBy, indexById, sumBy } from "#src/core/util/collections.ts";
 

@@ -1,13 +1,13 @@
 import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
+import { designOutageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import {
   availabilityCaveat,
   formatLoadCaveat,
   sortByCostEffectiveness,
   worthwhileImprovements,
-} from "#src/core/metrics/availability-text.ts";
-import { designOutageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+} from "#src/core/metrics/text/availability-text.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";

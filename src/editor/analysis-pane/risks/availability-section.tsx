@@ -1,7 +1,7 @@
 import { journeyName, nodeNames } from "#src/core/design/names.ts";
-import { failsWithoutOutage, formatDowntime } from "#src/core/metrics/availability-text.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
+import { failsWithoutOutage, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { OutageReport } from "#src/core/results/outage-report.ts";
 import { formatAvailability, formatDurationMs } from "#src/core/util/format.ts";

@@ -1,17 +1,17 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
+import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
+import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
+import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import {
   availabilitySourceLabels,
   failsWithoutOutage,
   formatImprovementUnits,
   type NodeCriticality,
   rankByCriticality,
-} from "#src/core/metrics/availability-text.ts";
-import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
-import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
-import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
+} from "#src/core/metrics/text/availability-text.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { formatPercent } from "#src/core/util/format.ts";

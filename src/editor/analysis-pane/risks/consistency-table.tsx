@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { consistencyTitles, describeStaleSource } from "#src/core/metrics/data-text.ts";
 import { readSourceMetrics } from "#src/core/metrics/definitions/read-source-metrics.ts";
+import { consistencyTitles, describeStaleSource } from "#src/core/metrics/text/data-text.ts";
 import type { ReadReport } from "#src/core/results/data-report.ts";
 import { sumBy } from "#src/core/util/collections.ts";
 import { formatRate } from "#src/core/util/format.ts";

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
-import { describeCutSet } from "#src/core/metrics/availability-text.ts";
 import { cutSetMetrics, type Outages, outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
+import { describeCutSet } from "#src/core/metrics/text/availability-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { formatCompactPercent } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";

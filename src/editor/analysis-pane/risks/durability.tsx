@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { dataHeadline } from "#src/core/metrics/data-headline.ts";
 import { cacheMetrics } from "#src/core/metrics/definitions/cache-metrics.ts";
+import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
 import { findUnflushedWrites, type UnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { formatCompactDuration, formatCount, formatMultiple } from "#src/core/util/format.ts";

@@ -1,7 +1,7 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { maxCostClass, recoveryStrategyTitles, suggestRecoveryStrategy } from "#src/core/metrics/data-text.ts";
 import { recoveryMetrics } from "#src/core/metrics/definitions/recovery-metrics.ts";
+import { maxCostClass, recoveryStrategyTitles, suggestRecoveryStrategy } from "#src/core/metrics/text/data-text.ts";
 import type { RecoveryReport } from "#src/core/results/data-store-report.ts";
 import { formatCompactDuration } from "#src/core/util/format.ts";
 import { createMetricCells } from "#src/editor/shared/metric-cells.tsx";

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
+import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
 import {
   describeFullRecovery,
   describePartitionBehavior,
   splitBrainDescriptions,
-} from "#src/core/metrics/data-text.ts";
-import { dataStoreMetrics } from "#src/core/metrics/definitions/data-store-metrics.ts";
+} from "#src/core/metrics/text/data-text.ts";
 import type { StoreReport } from "#src/core/results/data-store-report.ts";
 import { formatCompactDuration, formatCount } from "#src/core/util/format.ts";
 import { groupSimilarRows, type SimilarRowGroup } from "#src/core/util/group-similar-rows.ts";

@@ -1,7 +1,7 @@
 import { ChevronDown, Route, X } from "lucide-react";
 import { journeyName } from "#src/core/design/names.ts";
-import { formatStepDuration, type JourneySteps } from "#src/core/metrics/journey-steps.ts";
-import { allSteps, sequenceSteps } from "#src/core/metrics/sequence-steps.ts";
+import { formatStepDuration, type JourneySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
+import { allSteps, sequenceSteps } from "#src/core/metrics/diagrams/sequence-steps.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { focusSlice } from "#src/editor/shared/active-focus.ts";
 import { selectJourney } from "#src/editor/shared/journeys/journey-actions.ts";

@@ -1,6 +1,6 @@
 import { useShallow } from "zustand/react/shallow";
 import { hasMetricText } from "#src/core/appearance/card-layout.ts";
-import { describeStep, formatStepLatency, type JourneyStep } from "#src/core/metrics/journey-steps.ts";
+import { describeStep, formatStepLatency, type JourneyStep } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { type JourneyHighlight, journeyHighlightSlice } from "#src/editor/shared/journeys/journey-highlight.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useCanvas } from "../canvas-context.ts";

@@ -3,7 +3,7 @@ import { traceRouting } from "#src/core/compile/trace-routing.ts";
 import type { Annotation, Design } from "#src/core/design/document.ts";
 import { type Box, centerOf, containsPoint } from "#src/core/design/geometry/box.ts";
 import { ancestorsOf, callsFrom } from "#src/core/design/queries.ts";
-import { journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { reachableFrom } from "#src/core/util/graph.ts";
 
 export interface Slide {

@@ -1,7 +1,11 @@
 import { Flame } from "lucide-react";
 import type { JSX } from "react";
-import type { ShardColumn, ShardTier } from "#src/core/metrics/shard-diagram.ts";
-import { type ShardDiagramLayout, shardDiagramSizes, type Topology } from "#src/core/metrics/shard-diagram-layout.ts";
+import type { ShardColumn, ShardTier } from "#src/core/metrics/diagrams/shard-diagram.ts";
+import {
+  type ShardDiagramLayout,
+  shardDiagramSizes,
+  type Topology,
+} from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { formatCount, formatPercent, formatUtilization } from "#src/core/util/format.ts";
 import { type GaugeState, gaugeState } from "#src/editor/widgets/charts/gauge.tsx";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";

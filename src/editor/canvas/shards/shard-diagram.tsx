@@ -12,8 +12,8 @@ import {
   shardColumns,
   shardShares,
   simulatedLoad,
-} from "#src/core/metrics/shard-diagram.ts";
-import { layoutShardDiagram, shardDiagramSizes, topologyOf } from "#src/core/metrics/shard-diagram-layout.ts";
+} from "#src/core/metrics/diagrams/shard-diagram.ts";
+import { layoutShardDiagram, shardDiagramSizes, topologyOf } from "#src/core/metrics/diagrams/shard-diagram-layout.ts";
 import { ascending } from "#src/core/util/collections.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";

@@ -4,7 +4,7 @@ import { componentCost } from "#src/core/metrics/definitions/cost-metrics.ts";
 import type { MetricNameOf } from "#src/core/metrics/definitions/explain-metric.ts";
 import { formatMetricCompact } from "#src/core/metrics/definitions/metric-definition.ts";
 import { nodeMetrics } from "#src/core/metrics/definitions/node-metrics.ts";
-import { loadStateOf } from "#src/core/metrics/utilization-text.ts";
+import { loadStateOf } from "#src/core/metrics/text/utilization-text.ts";
 import type { NodeReport } from "#src/core/results/analysis-report.ts";
 import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { MetricLink } from "../metric-entry.tsx";

@@ -1,6 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { traceRouting } from "#src/core/compile/trace-routing.ts";
-import { type JourneySteps, journeySteps } from "#src/core/metrics/journey-steps.ts";
+import { type JourneySteps, journeySteps } from "#src/core/metrics/diagrams/journey-steps.ts";
 import type { RoutingReport } from "#src/core/results/journey-flow-report.ts";
 import { shouldShowMetrics } from "#src/editor/session/metrics-visibility.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { callLabel } from "#src/core/metrics/call-label.ts";
+import { callLabel } from "#src/core/metrics/text/call-label.ts";
 import {
   directCalls,
   type JourneySequence,

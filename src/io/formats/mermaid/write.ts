@@ -3,7 +3,7 @@ import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
 import type { ComponentKind } from "#src/core/component-api/kind.ts";
 import type { Design, DesignNode } from "#src/core/design/document.ts";
 import { childrenOf, kindOfNode } from "#src/core/design/queries.ts";
-import { describeUtilization } from "#src/core/metrics/utilization-text.ts";
+import { describeUtilization } from "#src/core/metrics/text/utilization-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { NodeHeadline } from "#src/core/results/headline-report.ts";
 import { appendTo } from "#src/core/util/collections.ts";

@@ -2,15 +2,15 @@ import { verdictNote } from "#src/core/assumptions/guess.ts";
 import { groupGuesses, reportGuesses } from "#src/core/assumptions/report-guesses.ts";
 import { formatNameList } from "#src/core/component-api/rules/rule-helpers.ts";
 import { nodeNames } from "#src/core/design/names.ts";
-import { availabilityCaveat } from "#src/core/metrics/availability-text.ts";
-import { describeRefinement } from "#src/core/metrics/describe-refinement.ts";
-import { formatSetting } from "#src/core/metrics/format-setting.ts";
+import { availabilityCaveat } from "#src/core/metrics/text/availability-text.ts";
+import { describeRefinement } from "#src/core/metrics/text/describe-refinement.ts";
+import { formatSetting } from "#src/core/metrics/text/format-setting.ts";
 import {
   describeHowToSet,
   formatInputRange,
   likelyMetricNames,
   likelyRangeDefinition,
-} from "#src/core/metrics/likely-text.ts";
+} from "#src/core/metrics/text/likely-text.ts";
 import type { RankedInput } from "#src/core/results/likely-ranges.ts";
 import { formatCount } from "#src/core/util/format.ts";
 import { type Blocks, caption, firstItems, heading, list, sizedTable, strong, text } from "../document.ts";

@@ -1,6 +1,6 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { availabilityCaveat, formatDowntime } from "#src/core/metrics/availability-text.ts";
+import { availabilityCaveat, formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
 import { joinWithAnd } from "#src/core/util/intl-text.ts";

@@ -4,7 +4,7 @@ import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import { type BottleneckRow, bottleneckRows, describeBottlenecks } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatThroughput } from "#src/core/metrics/headline-metrics.ts";
-import { isVendorScaled, saturatingResource } from "#src/core/metrics/resource-text.ts";
+import { isVendorScaled, saturatingResource } from "#src/core/metrics/text/resource-text.ts";
 import { indexById } from "#src/core/util/collections.ts";
 import { formatCompactDuration, formatCount, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { type Blocks, type Cell, caption, heading, sizedTable } from "../document.ts";

@@ -1,6 +1,10 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
-import { dataHeadline } from "#src/core/metrics/data-headline.ts";
+import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
+import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
+import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
+import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
 import {
   consistencyTitles,
   describeFullRecovery,
@@ -10,11 +14,7 @@ import {
   missingSettingTitles,
   recoveryStrategyTitles,
   suggestRecoveryStrategy,
-} from "#src/core/metrics/data-text.ts";
-import { growthLimitMetrics, growthMetrics } from "#src/core/metrics/definitions/growth-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
-import { shardingMetrics } from "#src/core/metrics/definitions/sharding-metrics.ts";
-import { formatShardTable, shardTable } from "#src/core/metrics/shard-table.ts";
+} from "#src/core/metrics/text/data-text.ts";
 import { findUnflushedWrites } from "#src/core/metrics/unflushed-writes.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { RecoveryReport, ShardingReport, StoreReport } from "#src/core/results/data-store-report.ts";

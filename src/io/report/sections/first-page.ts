@@ -4,7 +4,7 @@ import { printDesignFile } from "#src/core/design/file/print-design-file.ts";
 import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { markGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { headlineTiles } from "#src/core/metrics/headline-tiles.ts";
-import { describeLoadInRange, withLikelyRanges } from "#src/core/metrics/likely-text.ts";
+import { describeLoadInRange, withLikelyRanges } from "#src/core/metrics/text/likely-text.ts";
 import { checksum } from "#src/core/util/checksum.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { describeEffect } from "#src/core/what-if/format-effect.ts";

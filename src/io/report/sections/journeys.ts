@@ -1,8 +1,8 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { journeyMetrics } from "#src/core/metrics/definitions/journey-metrics.ts";
 import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
 import { limitsOf } from "#src/core/metrics/headline-metrics.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { formatRate } from "#src/core/util/format.ts";
 import { type Blocks, table, text } from "../document.ts";

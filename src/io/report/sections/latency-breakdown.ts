@@ -1,6 +1,6 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { ownerId } from "#src/core/design/replica-set-id.ts";
-import { journeyToFeature } from "#src/core/metrics/journey-steps.ts";
+import { journeyToFeature } from "#src/core/metrics/diagrams/journey-steps.ts";
 import { latencyJourneys } from "#src/core/metrics/rank-journeys.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { descending, groupBy, minBy, sumBy } from "#src/core/util/collections.ts";

@@ -1,8 +1,8 @@
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { latencyCurves } from "#src/core/metrics/correct-curve.ts";
-import { formatRateAtLoad } from "#src/core/metrics/format-verdict.ts";
 import { isRaisedByScaling, peakRateOf } from "#src/core/metrics/headline-metrics.ts";
 import { chartedJourneys } from "#src/core/metrics/rank-journeys.ts";
+import { formatRateAtLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { JourneyReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import { formatMultiple, formatRateOf } from "#src/core/util/format.ts";
 import { formatLatency } from "#src/core/util/precision.ts";

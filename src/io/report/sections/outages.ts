@@ -1,6 +1,9 @@
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
+import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
+import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
+import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import {
   availabilitySourceLabels,
   describeCutSet,
@@ -8,11 +11,8 @@ import {
   rankByCriticality,
   sortByCostEffectiveness,
   worthwhileImprovements,
-} from "#src/core/metrics/availability-text.ts";
-import { importanceMetrics, improvementMetrics } from "#src/core/metrics/definitions/importance-metrics.ts";
-import { buildMetricTable } from "#src/core/metrics/definitions/metric-definition.ts";
-import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
-import { formatJourneyAvailability } from "#src/core/metrics/format-verdict.ts";
+} from "#src/core/metrics/text/availability-text.ts";
+import { formatJourneyAvailability } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { ImprovementReport } from "#src/core/results/outage-report.ts";
 import { formatCount, formatDurationMs, formatPercent } from "#src/core/util/format.ts";

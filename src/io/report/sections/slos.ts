@@ -1,9 +1,9 @@
 import { isEvaluated, isStalled } from "#src/core/compile/results/slo-verdict.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import { withRouteNote } from "#src/core/editing/journeys/guessed-routes.ts";
-import { formatSloValues, sloMetric } from "#src/core/metrics/format-verdict.ts";
-import { formatLikely, formatResultRange, sloOutlook } from "#src/core/metrics/likely-text.ts";
 import { type RankedJourney, rankJourneys } from "#src/core/metrics/rank-journeys.ts";
+import { formatSloValues, sloMetric } from "#src/core/metrics/text/format-verdict.ts";
+import { formatLikely, formatResultRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
 import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { formatAvailability, formatRateOf, NO_VALUE } from "#src/core/util/format.ts";

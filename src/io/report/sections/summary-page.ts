@@ -2,7 +2,6 @@ import { journeyName, nodeNames } from "#src/core/design/names.ts";
 import { availabilityTargetOf } from "#src/core/design/slo-targets.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
 import { formatAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
-import { formatDowntime, formatLoadCaveat } from "#src/core/metrics/availability-text.ts";
 import { bottleneckRows } from "#src/core/metrics/bottleneck-rows.ts";
 import { formatCostExclusions, formatTotalCost } from "#src/core/metrics/cost-text.ts";
 import { costMetrics } from "#src/core/metrics/definitions/cost-metrics.ts";
@@ -11,18 +10,19 @@ import type { DynamicText, MetricDefinition } from "#src/core/metrics/definition
 import { outageMetrics } from "#src/core/metrics/definitions/outage-metrics.ts";
 import { downtimeCauses } from "#src/core/metrics/downtime-causes.ts";
 import {
-  describeLimitWithoutScaling,
-  formatLimitCause,
-  formatLoadLimit,
-  upperBoundPrefix,
-} from "#src/core/metrics/format-verdict.ts";
-import {
   formatMaxThroughput,
   formatThroughput,
   limitsOf,
   maxThroughputOf,
   unlimitedUpTo,
 } from "#src/core/metrics/headline-metrics.ts";
+import { formatDowntime, formatLoadCaveat } from "#src/core/metrics/text/availability-text.ts";
+import {
+  describeLimitWithoutScaling,
+  formatLimitCause,
+  formatLoadLimit,
+  upperBoundPrefix,
+} from "#src/core/metrics/text/format-verdict.ts";
 import { selectedOrWorstJourney } from "#src/core/metrics/worst-journey.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import { listedRisks } from "#src/core/risks/listed-risks.ts";

@@ -4,7 +4,8 @@ import { truncateToWidth } from "#src/core/design/geometry/wrap-text.ts";
 import { journeyName, nodeName } from "#src/core/design/names.ts";
 import { describeGuessedRoutes } from "#src/core/editing/journeys/guessed-routes.ts";
 import { periodDays } from "#src/core/engine/sizing/availability-estimates.ts";
-import { describeUnsolved } from "#src/core/metrics/describe-unsolved.ts";
+import { formatLoadMultiple, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
+import { describeUnsolved } from "#src/core/metrics/text/describe-unsolved.ts";
 import {
   formatHeadline,
   formatLimitCause,
@@ -14,9 +15,8 @@ import {
   sloUsage,
   upperBoundPrefix,
   verdictStatus,
-} from "#src/core/metrics/format-verdict.ts";
-import { formatLoadMultiple, limitsOf, maxLoadOf } from "#src/core/metrics/headline-metrics.ts";
-import { formatSloRange, sloOutlook } from "#src/core/metrics/likely-text.ts";
+} from "#src/core/metrics/text/format-verdict.ts";
+import { formatSloRange, sloOutlook } from "#src/core/metrics/text/likely-text.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { SloResult } from "#src/core/results/verdict-report.ts";
 import { isSinglePoint } from "#src/core/risks/listed-risks.ts";

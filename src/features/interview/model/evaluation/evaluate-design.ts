@@ -1,7 +1,7 @@
 import { journeyRatePerSecond } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { nodeName } from "#src/core/design/names.ts";
-import { formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
+import { formatHeadline, formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import { formatLimit } from "#src/core/util/format-limit.ts";
 import { type AnalysisRequest, analyzeRequest } from "./analyze-request.ts";
 import { type AnalyzedDesign, readingOf } from "./analyzed-design.ts";

@@ -2,7 +2,7 @@ import { catalog } from "#library/catalog.ts";
 import { isEvaluated } from "#src/core/compile/results/slo-verdict.ts";
 import type { ScenarioEffect } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
-import { formatSlo, missedSlos } from "#src/core/metrics/format-verdict.ts";
+import { formatSlo, missedSlos } from "#src/core/metrics/text/format-verdict.ts";
 import { openHints, openRisks } from "#src/core/risks/open-risks.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import type { Test, TestOfType } from "../questions/question.ts";

@@ -1,6 +1,6 @@
 import { ownerId } from "#src/core/design/replica-set-id.ts";
 import { formatAmount, type MetricUnit } from "#src/core/metrics/definitions/metric-definition.ts";
-import { formatRateAndLoad } from "#src/core/metrics/format-verdict.ts";
+import { formatRateAndLoad } from "#src/core/metrics/text/format-verdict.ts";
 import type { AnalysisReport, JourneyReport, NodeReport } from "#src/core/results/analysis-report.ts";
 import { indexById, sumBy } from "#src/core/util/collections.ts";
 import { formatMoney } from "#src/core/util/format.ts";

@@ -2,6 +2,8 @@ import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import type { Design } from "#src/core/design/document.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { peakRateOf } from "../headline-metrics.ts";
+import { selectedOrWorstJourney } from "../worst-journey.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import {
   describePartialCoverage,
@@ -13,8 +15,6 @@ import {
   isOverloadAssumed,
   missedSlos,
 } from "./format-verdict.ts";
-import { peakRateOf } from "./headline-metrics.ts";
-import { selectedOrWorstJourney } from "./worst-journey.ts";
 
 export interface HeadlineNotice {
   readonly tone: "near" | "over";

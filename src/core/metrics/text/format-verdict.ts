@@ -19,7 +19,7 @@ import {
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { formatQuantity } from "#src/core/util/plurals.ts";
 import { formatLatency } from "#src/core/util/precision.ts";
-import { hasAssumedLimit } from "./assumed-limits.ts";
+import { hasAssumedLimit } from "../assumed-limits.ts";
 import {
   failsBelowLimit,
   formatLoadMultiple,
@@ -30,7 +30,7 @@ import {
   maxLoadOf,
   peakRateOf,
   unlimitedUpTo,
-} from "./headline-metrics.ts";
+} from "../headline-metrics.ts";
 import { saturatingResource } from "./resource-text.ts";
 
 /** Returns the measured quantity: "p99 latency", "availability", or "monthly cost". */

@@ -3,9 +3,9 @@ import type { Design } from "#src/core/design/document.ts";
 import { utilizationTarget } from "#src/core/engine/sizing/sizing-policy.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import { capitalize } from "#src/core/util/format.ts";
+import { formatMaxThroughput, isLimitPending, limitsOf, unlimitedUpTo } from "../headline-metrics.ts";
 import { describeUnsolved } from "./describe-unsolved.ts";
 import { formatCoverage, formatVerdict, upperBoundPrefix } from "./format-verdict.ts";
-import { formatMaxThroughput, isLimitPending, limitsOf, unlimitedUpTo } from "./headline-metrics.ts";
 
 export interface ShortVerdict {
   readonly text: string;

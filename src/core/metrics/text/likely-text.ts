@@ -17,11 +17,11 @@ import { formatMaxRateOf } from "#src/core/util/format-limit.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
 import { estimateDigits } from "#src/core/util/precision.ts";
+import { maxThroughputOf, peakRateOf } from "../headline-metrics.ts";
+import { displayedLatencySlo, headlineTiles } from "../headline-tiles.ts";
+import { type MetricTile, type MetricTiles, splitUnit } from "../metric-tile.ts";
 import { formatSetting } from "./format-setting.ts";
 import { formatSloValues, isMissedByErrors } from "./format-verdict.ts";
-import { maxThroughputOf, peakRateOf } from "./headline-metrics.ts";
-import { displayedLatencySlo, headlineTiles } from "./headline-tiles.ts";
-import { type MetricTile, type MetricTiles, splitUnit } from "./metric-tile.ts";
 
 export const likelyRangeDefinition =
   "A likely range is the 10th to 90th percentile of a result as its uncertain inputs vary.";

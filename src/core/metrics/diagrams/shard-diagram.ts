@@ -7,8 +7,8 @@ import { readDemandOf } from "#src/core/results/loads-report.ts";
 import { sum } from "#src/core/util/collections.ts";
 import { formatDurationMs, formatNumber } from "#src/core/util/format.ts";
 import { itemById } from "#src/core/util/item-by-id.ts";
+import { type LiveNode, shardsDownOf } from "../simulation/live-state.ts";
 import { maxShardColumns, type Topology } from "./shard-diagram-layout.ts";
-import { type LiveNode, shardsDownOf } from "./simulation/live-state.ts";
 
 /** The load on all of a database's primaries, or on all of its replicas. */
 export interface TierLoad {
