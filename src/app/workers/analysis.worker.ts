@@ -1,10 +1,7 @@
 import { catalog } from "#library/catalog.ts";
 import { createAnalysisLoop } from "#src/editor/workers/analysis-loop.ts";
 import { parseAnalysisMessage } from "#src/editor/workers/analysis-protocol.ts";
-import {
-  type BackgroundAnalysisMessage,
-  parseBackgroundAnalysisMessage,
-} from "#src/editor/workers/background-analysis-protocol.ts";
+import type { BackgroundAnalysisMessage } from "#src/editor/workers/background-analysis-engine.ts";
 
 /**
  * Yield by posting a message to this worker. Pending messages run first, and there is no minimum delay as with
@@ -26,46 +23,24 @@ const receive = createAnalysisLoop({
   nowMs: () => performance.now(),
 });
 
-async function loadScaling() {
-  const [{ planScaling }, { sizeStep }] = await Promise.all([
-    import("#src/core/planning/scaling/plan-scaling.ts"),
-    import("#src/core/planning/scaling/size-step.ts"),
-  ]);
-  return { planScaling, sizeStep };
-}
-
-async function loadQuestions() {
-  const [{ answerQuestion }, { answerSaved }] = await Promise.all([
-    import("#src/core/advice/questions/answer-question.ts"),
-    import("#src/core/advice/questions/answer-saved.ts"),
-  ]);
-  return { answerQuestion, answerSaved };
-}
-
 /** Background analyses load on first use, because a new design doesn't need them. */
 async function loadAndRun(request: BackgroundAnalysisMessage): Promise<void> {
-  const { type } = request.question;
-  const [{ runBackgroundAnalysis }, { runExperiments }, scaling, questions] = await Promise.all([
+  const [{ runBackgroundAnalysis }, { runExperiments }] = await Promise.all([
     import("#src/editor/workers/run-background-analysis.ts"),
     import("#src/features/guide/model/experiments/run-experiments.ts"),
-    type === "scaling" || type === "sized-step" ? loadScaling() : undefined,
-    type === "answer" || type === "answers" ? loadQuestions() : undefined,
   ]);
-  runBackgroundAnalysis(request, {
+  await runBackgroundAnalysis(request, {
     catalog,
     runTrials: runExperiments,
-    scaling,
-    questions,
     post: (response) => self.postMessage(response),
     nowMs: () => performance.now(),
   });
 }
 
 self.onmessage = (event: MessageEvent) => {
-  const backgroundRequest = parseBackgroundAnalysisMessage(event.data);
-  if (backgroundRequest !== null) {
+  if (event.data?.type === "study") {
     // An unhandled rejection wouldn't reach the page's error handler.
-    loadAndRun(backgroundRequest).catch(reportError);
+    loadAndRun(event.data).catch(reportError);
     return;
   }
   const message = parseAnalysisMessage(event.data);

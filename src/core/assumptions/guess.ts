@@ -3,22 +3,19 @@ import type { TraitTable } from "#src/core/design/traits.ts";
 
 export const traitGuessTypes = { nodes: "traits", edges: "connection-traits", journeys: "journey-traits" } as const;
 
-export const guessTypes = [
-  "connection",
-  "rate",
-  "type",
-  "product",
-  "tokens",
-  "worker",
-  "replica",
-  "failover",
-  "targets",
-  ...Object.values(traitGuessTypes),
-] as const;
-
 /** Identifies a guess. `record` is an ID in the table that `guessTableOf` returns. */
 export interface GuessKey {
-  readonly type: (typeof guessTypes)[number];
+  readonly type:
+    | "connection"
+    | "rate"
+    | "type"
+    | "product"
+    | "tokens"
+    | "worker"
+    | "replica"
+    | "failover"
+    | "targets"
+    | (typeof traitGuessTypes)[keyof typeof traitGuessTypes];
   readonly record: string;
 }
 

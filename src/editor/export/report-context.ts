@@ -1,11 +1,10 @@
-import { shallow } from "zustand/vanilla/shallow";
 import { catalog } from "#library/catalog.ts";
 import { withOfferedFixes } from "#src/core/advice/offered-fixes.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
 import { sizedFor } from "#src/core/compile/sizing-load.ts";
 import { defaultHeadroom, defaultScalingLoad, type ScalingPlan } from "#src/core/planning/scaling/scaling-plan.ts";
 import { reportedQuestions } from "#src/core/what-if/saved-questions.ts";
-import { currentSupportingAnalysis } from "#src/editor/session/background-analyses.ts";
+import { currentResult, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { showLogos } from "#src/editor/shared/components/use-logo.ts";
 import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
@@ -22,14 +21,9 @@ export const shownLogos = (): Logos | undefined => (showLogos.isOn() ? allLogos 
  * Returns null if the design isn't analyzed yet.
  */
 export function reportContextOf(state: SessionState): ReportContext | null {
-  const { design, report, modelRevision: revision, load, whatIfEffects } = state;
+  const { design, report, load, whatIfEffects } = state;
   if (report === null) return null;
-  const { result: failureAnalysis } = state.whatIf;
-  const { question } = failureAnalysis ?? {};
-  const matchesCurrentState =
-    question?.type === "what-if" && question.load === load && question.whatIfEffects === whatIfEffects;
-  const whatIf = failureAnalysis?.revision === revision && matchesCurrentState ? failureAnalysis.value : null;
-  const backing = currentSupportingAnalysis(state);
+  const backing = currentResult(state, queryFor("backing", state));
   return {
     design: sizedFor(design, load),
     catalog,
@@ -40,7 +34,7 @@ export function reportContextOf(state: SessionState): ReportContext | null {
     answers: currentAnswers(state),
     likely: backing?.likely,
     verdictChanges: backing?.verdictChanges ?? {},
-    whatIf,
+    whatIf: currentResult(state, queryFor("whatIf", state)) ?? null,
     whatIfEffects,
     logos: shownLogos(),
     writtenOn: new Date().toISOString().slice(0, 10),
@@ -54,21 +48,18 @@ const needsScalingPlan = ({ design, whatIfEffects }: SessionState): boolean =>
 
 /** Ignores a plan that the user computed with other settings, so that every report on a design is the same. */
 function currentScalingPlan(state: SessionState): ScalingPlan | undefined {
-  const { result } = state.scaling;
-  const isCurrent = result?.revision === state.modelRevision && shallow(result.question, scalingQuery);
-  return isCurrent && needsScalingPlan(state) ? result.value : undefined;
+  return needsScalingPlan(state) ? currentResult(state, scalingQuery) : undefined;
 }
 
-function currentAnswers({ answers: { result }, modelRevision, load }: SessionState): SavedAnswers | undefined {
-  const isCurrent = result?.revision === modelRevision && shallow(result.question, { type: "answers", load });
-  return isCurrent ? result.value : undefined;
+function currentAnswers(state: SessionState): SavedAnswers | undefined {
+  return currentResult(state, { type: "answers", load: state.load });
 }
 
 /** Starts the only slow analysis that page one needs, unless its result is current. */
 export function startTopActions(session: Session): void {
   const state = session.store.getState();
-  if (currentSupportingAnalysis(state) !== null) return;
-  session.startBackgroundAnalysis({ type: "backing", load: state.load, whatIfEffects: state.whatIfEffects });
+  const query = queryFor("backing", state);
+  if (currentResult(state, query) === undefined) session.startBackgroundAnalysis(query);
 }
 
 /** Starts the analyses that the report still needs. Call the returned function when the report is no longer needed. */
@@ -82,7 +73,7 @@ export function startReportAnalyses(session: Session, isFull: boolean): () => vo
   if (reportedQuestions(state).length > 0 && currentAnswers(state) === undefined)
     session.startBackgroundAnalysis({ type: "answers", load });
   if (isFull && (context?.whatIf == null || state.whatIf.result?.isComplete !== true))
-    session.startBackgroundAnalysis({ type: "what-if", load, whatIfEffects });
+    session.startBackgroundAnalysis({ type: "whatIf", load, whatIfEffects });
   return session.subscribeToCurve();
 }
 

@@ -20,6 +20,7 @@ export function useMachineOutcomes(
   const load = useSession((state) => state.load);
   const whatIfEffects = useSession((state) => state.whatIfEffects);
   const isRedacted = useSession((state) => state.redaction !== null);
+  const isEditing = useSession((state) => state.isEditing);
   const trial = useMemo(
     () => ({
       revision,
@@ -36,7 +37,7 @@ export function useMachineOutcomes(
   const outcomeOf = (choice: MachineChoice) => (isRedacted ? null : trial.outcomes.get(JSON.stringify(choice)));
   useEffect(() => {
     const choices = wanted.filter((choice) => outcomeOf(choice) === undefined).slice(0, batchSize);
-    if (progress !== null || choices.length === 0) return;
+    if (progress !== null || isEditing || choices.length === 0) return;
     trial.sent = choices;
     session.startBackgroundAnalysis({ type: "machines", ...trial.query, choices });
   });

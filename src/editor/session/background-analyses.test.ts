@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { renameDesign } from "#src/core/design/commands/design-commands.ts";
 import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
@@ -14,10 +14,10 @@ test("a background analysis runs on the current design, and its result records t
   session.startBackgroundAnalysis(plan);
   expect(backgroundAnalysisEngine.requests).toEqual([{ design: state().design, question: plan }]);
   expect(state().plan).toEqual({ progress: { done: 0, total: null }, result: null, failure: null });
-  backgroundAnalysisEngine.listener({ type: "progress", done: 4, total: 10 });
+  backgroundAnalysisEngine.listener({ type: "progress", progress: { done: 4, total: 10 } });
   expect(state().plan.progress).toEqual({ done: 4, total: 10 });
   const value = { headroom: 0.3 } as never;
-  backgroundAnalysisEngine.listener({ type: "plan", plan: value });
+  backgroundAnalysisEngine.listener({ type: "result", value });
   expect(state().plan).toEqual({
     progress: null,
     result: { value, question: plan, revision: state().modelRevision, isComplete: true },
@@ -28,7 +28,7 @@ test("a background analysis runs on the current design, and its result records t
 test("an edit stops a background analysis, and the previous result keeps its revision", () => {
   const { session, backgroundAnalysisEngine, state } = openSession(designWith("a"));
   session.startBackgroundAnalysis(plan);
-  backgroundAnalysisEngine.listener({ type: "plan", plan: {} as never });
+  backgroundAnalysisEngine.listener({ type: "result", value: {} as never });
   const before = state().modelRevision;
   session.startBackgroundAnalysis(plan);
   session.run("Grow", setSetting, twoInstances);
@@ -62,9 +62,9 @@ test("an identical running query isn't restarted unless the design changed", () 
 
 test("partial results are shown until a complete result exists, and never replace one", () => {
   const { session, backgroundAnalysisEngine, state } = openSession(designWith("a"));
-  const question: BackgroundAnalysisQuery = { type: "what-if", load: 1, whatIfEffects: [] };
+  const question: BackgroundAnalysisQuery = { type: "whatIf", load: 1, whatIfEffects: [] };
   const emitResult = (load: number, isComplete: boolean) =>
-    backgroundAnalysisEngine.listener({ type: "what-if", whatIf: { load } as never, isComplete });
+    backgroundAnalysisEngine.listener({ type: isComplete ? "result" : "partial", value: { load } as never });
   session.startBackgroundAnalysis(question);
   emitResult(1, false);
   expect(state().whatIf).toMatchObject({ progress: { done: 0 }, result: { value: { load: 1 }, isComplete: false } });
@@ -78,15 +78,35 @@ test("partial results are shown until a complete result exists, and never replac
   expect(state().whatIf).toMatchObject({ progress: null, result: { value: { load: 4 }, revision: state().revision } });
 });
 
-test("a failure message stays until the next query", () => {
+test("a failure message stays until the next query or edit", () => {
   const { session, backgroundAnalysisEngine, state } = openSession(designWith("a"));
   session.startBackgroundAnalysis(plan);
   backgroundAnalysisEngine.listener({ type: "failure", message: "It stopped." });
   expect(state().plan.failure).toBe("It stopped.");
   session.startBackgroundAnalysis(plan);
   expect(state().plan.failure).toBeNull();
-  backgroundAnalysisEngine.listener({ type: "problem", problems: [] });
-  expect(state().plan.failure).toMatch(/can't be analyzed/);
+  backgroundAnalysisEngine.listener({ type: "failure", message: "It stopped." });
+  session.run("Grow", setSetting, twoInstances);
+  expect(state().plan.failure).toBeNull();
+});
+
+test("the user is editing until edits and slider steps stop for most of a second", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { session, state } = openSession(designWith("a"));
+  expect(state().isEditing).toBe(false);
+  const changes = [
+    () => session.setLoad(2),
+    () => session.run("Grow", setSetting, twoInstances),
+    () => session.setLoad(3),
+  ];
+  for (const change of changes) {
+    change();
+    vi.advanceTimersByTime(600);
+    expect(state().isEditing).toBe(true);
+  }
+  vi.advanceTimersByTime(200);
+  expect(state().isEditing).toBe(false);
 });
 
 test("closing the session stops running analyses", async () => {

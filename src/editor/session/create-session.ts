@@ -51,6 +51,7 @@ export function createSession(options: SessionOptions): Session {
     analysisFailure: null,
     lastChange: null,
     ...idleAnalyses,
+    isEditing: false,
     whatIfEffects: [],
     simulation: initialSimulationState,
     saveState: initialSaveState(options),
@@ -105,11 +106,7 @@ export function createSession(options: SessionOptions): Session {
   }
 
   const analysis = createAnalysisController(store, engine);
-  const backgroundAnalyses = createBackgroundAnalyses({
-    engine: options.backgroundAnalysisEngine,
-    current: getState,
-    onChange: setState,
-  });
+  const backgroundAnalyses = createBackgroundAnalyses(store, options.backgroundAnalysisEngine);
   const simulations = createSimulationController({
     engine: options.simulator,
     current: getState,

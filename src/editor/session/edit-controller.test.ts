@@ -114,7 +114,7 @@ describe("analysis requests", () => {
   test("moving a node, adding a note, or renaming the design doesn't start or stop an analysis", () => {
     const { session, engine, backgroundAnalysisEngine, state } = open();
     const { modelRevision, revision } = state();
-    session.startBackgroundAnalysis({ type: "what-if", load: 1, whatIfEffects: [] });
+    session.startBackgroundAnalysis({ type: "whatIf", load: 1, whatIfEffects: [] });
     session.run("Move", moveNodes, { positions: new Map([["a", { x: 7, y: 7 }]]) });
     session.run("Note", addAnnotation, { annotation: { id: "n", type: "note" }, kinds: testKinds });
     session.run("Rename", renameDesign, { name: "Shop" });
@@ -136,7 +136,7 @@ describe("analysis requests", () => {
       comparison: [] as never,
       traces: [],
     });
-    session.startBackgroundAnalysis({ type: "what-if", load: 1, whatIfEffects: [] });
+    session.startBackgroundAnalysis({ type: "whatIf", load: 1, whatIfEffects: [] });
     session.enterField("name");
     write("A longer name");
     expect(engine.requests).toHaveLength(1);
@@ -145,7 +145,7 @@ describe("analysis requests", () => {
     expect(engine.requests.at(-1)?.design.nodes.get("a")?.name).toBe("A longer name");
     expect(state().simulation.current?.revision).toBe(state().modelRevision);
     expect(backgroundAnalysisEngine.stopped).toBe(0);
-    backgroundAnalysisEngine.listener({ type: "what-if", whatIf: {} as never, isComplete: true });
+    backgroundAnalysisEngine.listener({ type: "result", value: {} as never });
     expect(state().whatIf.result?.revision).toBe(state().modelRevision);
     session.enterField("name");
     session.leaveField("name");

@@ -1,6 +1,6 @@
 import type { FixEffect, FixOptions } from "#src/core/advice/fix-effect.ts";
 import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import type { SupportingAnalysis, SupportingAnalysisOptions } from "#src/core/advice/supporting-analysis.ts";
+import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
 import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
 import type { GuessOutcome, GuessTrialOptions } from "#src/core/assumptions/try-guesses.ts";
 import type { Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
@@ -221,6 +221,11 @@ export type AnalysisStage =
 
 export type AnalysisResponse = AnalysisStage & { readonly revision: number; readonly load: number };
 
+interface Conditions {
+  readonly load: number;
+  readonly whatIfEffects: readonly ScenarioEffect[];
+}
+
 /** The parameters of a background analysis, which evaluates many variants of one design. */
 export type BackgroundAnalysisQuery =
   | {
@@ -231,35 +236,45 @@ export type BackgroundAnalysisQuery =
       readonly mayReduce: boolean;
     }
   | { readonly type: "scaling"; readonly load: number; readonly headroom: number }
-  | { readonly type: "sized-step"; readonly load: number; readonly plan: ScalingPlan }
-  | {
+  | { readonly type: "sizedStep"; readonly load: number; readonly plan: ScalingPlan }
+  /** `shown` is the report on screen, which may be refined. */
+  | (Conditions & {
       readonly type: "likely";
-      readonly load: number;
-      readonly whatIfEffects: readonly ScenarioEffect[];
-      /** The report on screen, which may be refined. */
       readonly shown: AnalysisReport | null;
       readonly journeys: readonly string[];
-    }
-  | {
-      readonly type: "answer";
-      readonly question: WhatIfQuestion;
-      readonly load: number;
-      readonly whatIfEffects: readonly ScenarioEffect[];
-    }
-  /** Answers the saved questions for a report. */
+    })
+  | (Conditions & { readonly type: "answer"; readonly question: WhatIfQuestion })
   | { readonly type: "answers"; readonly load: number }
-  /** Fails each component in turn, in addition to the active what-if effects. */
-  | { readonly type: "what-if"; readonly load: number; readonly whatIfEffects: readonly ScenarioEffect[] }
-  /** Computes the likely ranges, fixes, and top actions of a report. */
-  | ({ readonly type: "backing" } & SupportingAnalysisOptions)
-  /** Finds the guesses that can change the verdict at peak load. */
-  | { readonly type: "assumptions"; readonly load: 1; readonly whatIfEffects: readonly ScenarioEffect[] }
+  | (Conditions & { readonly type: "whatIf" | "backing" | "assumptions" })
   | ({ readonly type: "fix" } & FixOptions)
-  /** Computes the traffic and utilization for each alternative to an inferred value. */
   | ({ readonly type: "guess" } & GuessTrialOptions)
   | ({ readonly type: "machines" } & MachineTrialOptions)
-  /** Computes the effect of each scaling optimization in the guide. */
   | ({ readonly type: "trials" } & ExperimentOptions);
+
+/** The result of each type of query. */
+export interface BackgroundResults {
+  readonly plan: InstancePlan;
+  readonly scaling: ScalingPlan;
+  readonly sizedStep: SizedStep;
+  readonly likely: LikelyRanges;
+  readonly answer: WhatIfAnswer;
+  /** The answers to the saved questions, for a report. */
+  readonly answers: SavedAnswers;
+  /** The impact of each outage, in addition to the active what-if effects. */
+  readonly whatIf: WhatIf;
+  /** The likely ranges, fixes, and top actions of a report. */
+  readonly backing: SupportingAnalysis;
+  /** The guesses that can change the verdict. */
+  readonly assumptions: VerdictChanges;
+  readonly fix: FixEffect;
+  /** The traffic and utilization for each alternative to an inferred value. */
+  readonly guess: readonly (GuessOutcome | null)[];
+  readonly machines: readonly (MachineOutcome | null)[];
+  /** The effect of each scaling optimization in the guide. */
+  readonly trials: readonly OptimizationExperiment[];
+}
+
+export type BackgroundAnalysisType = keyof BackgroundResults;
 
 export interface BackgroundAnalysisRequest {
   readonly design: Design;
@@ -270,22 +285,9 @@ export interface BackgroundAnalysisRequest {
 export type BackgroundProgress = Progress & { readonly steps?: readonly ScalingStep[] };
 
 export type BackgroundAnalysisResponse =
-  | ({ readonly type: "progress" } & BackgroundProgress)
-  | { readonly type: "plan"; readonly plan: InstancePlan }
-  | { readonly type: "scaling"; readonly plan: ScalingPlan }
-  | { readonly type: "sized-step"; readonly step: SizedStep }
-  | { readonly type: "likely"; readonly likely: LikelyRanges }
-  | { readonly type: "answer"; readonly answer: WhatIfAnswer }
-  | { readonly type: "answers"; readonly answers: SavedAnswers }
-  /** Partial results arrive first, followed by the complete result. */
-  | { readonly type: "what-if"; readonly whatIf: WhatIf; readonly isComplete: boolean }
-  | { readonly type: "backing"; readonly backing: SupportingAnalysis }
-  | { readonly type: "assumptions"; readonly verdictChanges: VerdictChanges }
-  | { readonly type: "fix"; readonly effect: FixEffect }
-  | { readonly type: "guess"; readonly outcomes: readonly (GuessOutcome | null)[] }
-  | { readonly type: "machines"; readonly outcomes: readonly (MachineOutcome | null)[] }
-  | { readonly type: "trials"; readonly trials: readonly OptimizationExperiment[] }
-  | { readonly type: "problem"; readonly problems: readonly Problem[] }
+  | { readonly type: "progress"; readonly progress: BackgroundProgress }
+  /** A "partial" result precedes the complete one. */
+  | { readonly type: "result" | "partial"; readonly value: BackgroundResults[BackgroundAnalysisType] }
   | { readonly type: "failure"; readonly message: string };
 
 /** Runs background analyses in separate workers, so that live metrics keep updating. */

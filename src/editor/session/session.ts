@@ -1,33 +1,27 @@
 import type { StoreApi } from "zustand/vanilla";
-import type { FixEffect } from "#src/core/advice/fix-effect.ts";
-import type { SavedAnswers } from "#src/core/advice/questions/answer-saved.ts";
-import type { SupportingAnalysis } from "#src/core/advice/supporting-analysis.ts";
-import type { VerdictChanges } from "#src/core/assumptions/list-guesses.ts";
-import type { GuessOutcome } from "#src/core/assumptions/try-guesses.ts";
 import type { EvaluatedState } from "#src/core/comparison/finding-diff.ts";
 import type { Change } from "#src/core/design/change.ts";
 import type { Command, Design, Position, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import type { PlacementArea } from "#src/core/design/place-new-nodes.ts";
 import type { MetricReference } from "#src/core/metrics/definitions/explain-metric.ts";
-import type { InstancePlan } from "#src/core/planning/instances/instance-plan.ts";
-import type { ScalingPlan, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
-import type { MachineOutcome } from "#src/core/planning/try-machines.ts";
 import type { AnalysisReport, LoadCurvePoint } from "#src/core/results/analysis-report.ts";
 import type { HeadlineReport } from "#src/core/results/headline-report.ts";
-import type { LikelyRanges } from "#src/core/results/likely-ranges.ts";
 import type { NodeCanvasMetrics } from "#src/core/results/loads-report.ts";
-import type { WhatIfAnswer } from "#src/core/results/what-if-answer.ts";
 import type { FieldDraft } from "#src/core/util/field-draft.ts";
-import type { OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
-import type { WhatIf } from "#src/core/what-if/what-if.ts";
 import type { ParsedText } from "#src/io/text-syntax/parsed-text.ts";
 import type { MetricsVisibility } from "./metrics-visibility.ts";
 import type { PanePage } from "./pane-pages.ts";
-import type { BackgroundAnalysisQuery, BackgroundProgress, LayoutView } from "./ports.ts";
+import type {
+  BackgroundAnalysisQuery,
+  BackgroundAnalysisType,
+  BackgroundProgress,
+  BackgroundResults,
+  LayoutView,
+} from "./ports.ts";
 import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
 import type { InjectedFailure, SimulationSpeed } from "./simulation-ports.ts";
 
-export interface BackgroundAnalysisState<Value> {
+interface BackgroundAnalysisState<Value> {
   /** The progress of the current run, or null if nothing is running. */
   readonly progress: BackgroundProgress | null;
   /** The latest result and its inputs. A partial result never replaces a complete result. */
@@ -38,9 +32,13 @@ export interface BackgroundAnalysisState<Value> {
     readonly revision: number;
     readonly isComplete: boolean;
   } | null;
-  /** The error message of the last run, if it failed. */
+  /** The error message of the last run, until an edit or another run. */
   readonly failure: string | null;
 }
+
+export type BackgroundAnalysisStates = {
+  readonly [Type in BackgroundAnalysisType]: BackgroundAnalysisState<BackgroundResults[Type]>;
+};
 
 export type SaveState =
   | { readonly state: "saved"; readonly atMs: number }
@@ -105,7 +103,7 @@ export interface CollaborativeUndo {
 }
 
 /** The editor's state. React components read it with selectors by ID. Unchanged records keep their object identity. */
-export interface SessionState {
+export interface SessionState extends BackgroundAnalysisStates {
   readonly designId: string;
   readonly design: Design;
   /** Increments on every change to saved data. */
@@ -145,19 +143,8 @@ export interface SessionState {
   readonly analysisProblems: readonly Problem[];
   /** Set if the analysis engine crashed. The UI keeps showing the last valid metrics. */
   readonly analysisFailure: string | null;
-  readonly plan: BackgroundAnalysisState<InstancePlan>;
-  readonly scaling: BackgroundAnalysisState<ScalingPlan>;
-  readonly sizedStep: BackgroundAnalysisState<SizedStep>;
-  readonly likely: BackgroundAnalysisState<LikelyRanges>;
-  readonly answer: BackgroundAnalysisState<WhatIfAnswer>;
-  readonly answers: BackgroundAnalysisState<SavedAnswers>;
-  readonly whatIf: BackgroundAnalysisState<WhatIf>;
-  readonly backing: BackgroundAnalysisState<SupportingAnalysis>;
-  readonly assumptions: BackgroundAnalysisState<VerdictChanges>;
-  readonly fix: BackgroundAnalysisState<FixEffect>;
-  readonly guess: BackgroundAnalysisState<readonly (GuessOutcome | null)[]>;
-  readonly machines: BackgroundAnalysisState<readonly (MachineOutcome | null)[]>;
-  readonly trials: BackgroundAnalysisState<readonly OptimizationExperiment[]>;
+  /** True until the design, load, and what-if effects have stopped changing. Background analyses wait for that. */
+  readonly isEditing: boolean;
   /** The active what-if effects, such as an outage. They apply to all metrics but aren't part of the design. */
   readonly whatIfEffects: readonly ScenarioEffect[];
   readonly simulation: SimulationState;
@@ -233,7 +220,7 @@ export interface Session {
   setWhatIfEffects(effects: readonly ScenarioEffect[]): void;
   /** Starts a background analysis, replacing any running analysis of the same type. Changing the design cancels it. */
   startBackgroundAnalysis(query: BackgroundAnalysisQuery): void;
-  stopBackgroundAnalysis(type: BackgroundAnalysisQuery["type"]): void;
+  stopBackgroundAnalysis(type: BackgroundAnalysisType): void;
   /**
    * Starts a simulation of the current design, replacing any running simulation. Changing the design doesn't stop it.
    */

@@ -10,7 +10,6 @@ import { formatDowntime } from "#src/core/metrics/text/availability-text.ts";
 import { parseAmount } from "#src/core/util/amounts/parse-amount.ts";
 import { capitalize, formatRateOf, formatUtilization, NO_VALUE } from "#src/core/util/format.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
-import { sameJson } from "#src/core/util/same-json.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { Gauge } from "#src/editor/widgets/charts/gauge.tsx";
 import { Field } from "#src/editor/widgets/fields/field.tsx";
@@ -19,6 +18,7 @@ import { useIsReadOnly, useSession, useSessionCommands } from "../ui-store/use-s
 import { GuessMark } from "./guess-mark.tsx";
 import styles from "./guess-menu.module.css";
 import { showSettings } from "./show-settings.ts";
+import { useBackgroundAnalysis } from "./use-background-analysis.ts";
 
 interface GuessMenuProps extends GuessKey {
   readonly onClose: (isDecided: boolean) => void;
@@ -113,31 +113,20 @@ function Choices({ design, guess, onClose }: ChoicesProps) {
 
 /** Returns the result of each alternative to an inferred value, or null while the worker computes them. */
 function useOutcomes({ type, record, alternatives }: Guess): readonly (GuessOutcome | null)[] | null {
-  const session = useSessionCommands();
-  const { result, failure } = useSession((state) => state.guess);
-  const revision = useSession((state) => state.modelRevision);
+  const hasFailed = useSession((state) => state.guess.failure !== null);
   const load = useSession((state) => state.load);
-  const effects = useSession((state) => state.whatIfEffects);
-  // Memoize by content, because every report creates new objects for the same alternatives.
-  const json = JSON.stringify(alternatives.map(({ values }) => values));
-  const question = useMemo(
-    () => ({
-      type: "guess" as const,
+  const whatIfEffects = useSession((state) => state.whatIfEffects);
+  const outcomes = useBackgroundAnalysis(
+    {
+      type: "guess",
       load,
-      whatIfEffects: effects,
+      whatIfEffects,
       guess: { type, record },
-      alternatives: JSON.parse(json),
-    }),
-    [load, effects, type, record, json],
+      alternatives: alternatives.map(({ values }) => values),
+    },
+    !isTraitGuess(type),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each edit requires a new background analysis.
-  useEffect(() => {
-    if (isTraitGuess(question.guess.type)) return;
-    session.startBackgroundAnalysis(question);
-    return () => session.stopBackgroundAnalysis("guess");
-  }, [session, question, revision]);
-  if (result?.revision === revision && sameJson(result.question, question)) return result.value;
-  return failure === null && !isTraitGuess(type) ? null : [];
+  return outcomes ?? (hasFailed || isTraitGuess(type) ? [] : null);
 }
 
 /** `outcome` is undefined while it's pending, and null if the alternative can't be analyzed. */

@@ -1,9 +1,15 @@
 import { withoutImages } from "#src/core/design/images.ts";
-import type { BackgroundAnalysisEngine, BackgroundAnalysisResponse } from "#src/editor/session/ports.ts";
-import { type BackgroundAnalysisMessage, parseBackgroundAnalysisResponse } from "./background-analysis-protocol.ts";
+import type {
+  BackgroundAnalysisEngine,
+  BackgroundAnalysisRequest,
+  BackgroundAnalysisResponse,
+} from "#src/editor/session/ports.ts";
 import { createWorkerClient, type WorkerClient, type WorkerLike } from "./client/worker-client.ts";
 
-type AnalysisWorkerClient = WorkerClient<BackgroundAnalysisMessage>;
+/** A request to a background analysis worker, which handles one at a time. */
+export type BackgroundAnalysisMessage = { readonly type: "study" } & BackgroundAnalysisRequest;
+
+type Client = WorkerClient<BackgroundAnalysisMessage>;
 
 /**
  * Runs each background analysis in its own worker. Canceling an analysis terminates its worker. One idle worker is reused.
@@ -11,31 +17,26 @@ type AnalysisWorkerClient = WorkerClient<BackgroundAnalysisMessage>;
 export function createBackgroundAnalysisEngine(
   startWorker: () => WorkerLike<BackgroundAnalysisMessage>,
 ): BackgroundAnalysisEngine {
-  const running = new Map<
-    AnalysisWorkerClient,
-    { readonly listener: (response: BackgroundAnalysisResponse) => void }
-  >();
-  let idle: AnalysisWorkerClient | null = null;
+  const running = new Map<Client, { readonly listener: (response: BackgroundAnalysisResponse) => void }>();
+  let idle: Client | null = null;
 
-  function createClient(): AnalysisWorkerClient {
-    const client: AnalysisWorkerClient = createWorkerClient({
+  function createClient(): Client {
+    function receive(response: BackgroundAnalysisResponse): void {
+      const job = running.get(client);
+      if (job === undefined) return;
+      if (response.type === "result" || response.type === "failure") {
+        running.delete(client);
+        if (idle?.isRunning()) client.stop();
+        else idle = client;
+      }
+      job.listener(response);
+    }
+    const client: Client = createWorkerClient({
       startWorker,
-      onMessage: (data) => receive(client, parseBackgroundAnalysisResponse(data)),
-      onFailure: (reason) => receive(client, { type: "failure", message: `The background analysis failed: ${reason}` }),
+      onMessage: receive,
+      onFailure: (reason) => receive({ type: "failure", message: `The background analysis failed: ${reason}` }),
     });
     return client;
-  }
-
-  function receive(client: AnalysisWorkerClient, response: BackgroundAnalysisResponse | null): void {
-    const job = running.get(client);
-    if (job === undefined || response === null) return;
-    const isPartial = response.type === "progress" || (response.type === "what-if" && !response.isComplete);
-    if (!isPartial) {
-      running.delete(client);
-      if (idle?.isRunning()) client.stop();
-      else idle = client;
-    }
-    job.listener(response);
   }
 
   return {

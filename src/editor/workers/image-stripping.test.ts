@@ -12,7 +12,7 @@ test("images are never sent to the analysis or simulation workers", () => {
   const analysis = createAnalysisEngine(startWorker, clock);
   analysis.analyze({ revision: 1, design, load: 1, withCurve: true });
   const backgroundEngine = createBackgroundAnalysisEngine(startWorker);
-  backgroundEngine.start({ design, question: { type: "what-if", load: 1, whatIfEffects: [] } }, () => {});
+  backgroundEngine.start({ design, question: { type: "whatIf", load: 1, whatIfEffects: [] } }, () => {});
   const simulator = createSimulationEngine({ startWorker, maxWorkers: 1, clock });
   const options = { load: 1, seed: 1, seconds: 1, warmUpSeconds: 0, replications: 1, scenario: null };
   const run = simulator.start({ design, options, mode: { type: "measure" } }, () => {});

@@ -5,7 +5,7 @@ import { isEstimate } from "#src/core/metrics/text/describe-refinement.ts";
 import type { AnalysisReport, JourneyReport } from "#src/core/results/analysis-report.ts";
 import { likelyRanges } from "#src/core/uncertainty/likely-ranges.ts";
 import { runToEnd } from "#src/core/util/collections.ts";
-import { currentLikelyRanges, likelyQuery } from "#src/editor/session/background-analyses.ts";
+import { currentLikelyRanges, queryFor } from "#src/editor/session/background-analyses.ts";
 import { startAnalysisLoop } from "#tests/support/editor/analysis-loop.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { designOf, reportOf } from "../../../tests/models/design-reports.ts";
@@ -53,10 +53,10 @@ test("likely ranges match the refined report, and appear beside no other", async
   const [analytic = null, refined = null] = [reports()[0], reports().at(-1)];
   const { session, state, backgroundAnalysisEngine } = openSession(design);
   session.store.setState({ report: refined, headline: refined });
-  const question = likelyQuery(state(), []);
+  const question = { ...queryFor("likely", state()), shown: refined, journeys: [] };
   session.startBackgroundAnalysis(question);
   const options = { catalog, runTrials: vi.fn(), nowMs: () => 0, post: backgroundAnalysisEngine.listener };
-  runBackgroundAnalysis(structuredClone({ type: "study", design, question }), options);
+  await runBackgroundAnalysis(structuredClone({ design, question }), options);
 
   const solved = { ...reportOf(boundedQueueDesign()), design, catalog, whatIfEffects: [] };
   expect(currentLikelyRanges(state())).toMatchObject(runToEnd(likelyRanges(solved, { shown: refinedReport(solved) })));

@@ -1,44 +1,20 @@
 import { useEffect } from "react";
+import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 
-/** Debounces the analysis while the user types or drags the load slider. */
-const debounceMs = 400;
-
-const watched = [
-  "report",
-  "reportRevision",
-  "modelRevision",
-  "load",
-  "whatIfEffects",
-  "pendingRiskChecks",
-  "isRefining",
-] as const;
-
-function isMainAnalysisDone(state: Pick<SessionState, (typeof watched)[number]>): boolean {
-  const { report, reportRevision, modelRevision, load, pendingRiskChecks, isRefining } = state;
-  return report?.load === load && reportRevision === modelRevision && pendingRiskChecks === 0 && !isRefining;
+/** Returns the report once the user has paused and the main analysis has ended. */
+function settledReport(state: SessionState): AnalysisReport | null {
+  const { report, reportRevision, modelRevision, load, pendingRiskChecks, isRefining, isEditing } = state;
+  const isCurrent = report?.load === load && reportRevision === modelRevision;
+  return isCurrent && pendingRiskChecks === 0 && !isRefining && !isEditing ? report : null;
 }
 
-/**
- * Starts a background analysis if it's needed, after the main analysis ends, so that the two don't compete for CPU.
- * `start` must be a stable function. The hook causes no renders.
- */
+/** Starts a background analysis if it's needed, when it doesn't compete for CPU. `start` must be a stable function. */
 export function useAnalysisAfterEdits(isNeeded: boolean, start: (session: Session) => void): void {
   const session = useSessionCommands();
+  const report = useSession((state) => (isNeeded ? settledReport(state) : null));
   useEffect(() => {
-    if (!isNeeded) return;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    function schedule(state: SessionState, before?: SessionState): void {
-      if (watched.every((key) => state[key] === before?.[key])) return;
-      clearTimeout(timer);
-      if (isMainAnalysisDone(state)) timer = setTimeout(start, debounceMs, session);
-    }
-    schedule(session.store.getState());
-    const unsubscribe = session.store.subscribe(schedule);
-    return () => {
-      unsubscribe();
-      clearTimeout(timer);
-    };
-  }, [session, isNeeded, start]);
+    if (report !== null) start(session);
+  }, [session, report, start]);
 }

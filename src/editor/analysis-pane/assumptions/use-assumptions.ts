@@ -5,6 +5,7 @@ import { listGuesses, type VerdictChanges } from "#src/core/assumptions/list-gue
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { type AssumedMachine, listAssumedMachines } from "#src/core/metrics/assumed-machines.ts";
+import { currentResult } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { useAnalysisAfterEdits } from "./use-analysis-after-edits.ts";
@@ -23,21 +24,10 @@ export interface Assumptions extends RankedInputs {
 
 const noChanges: VerdictChanges = {};
 
-function startAnalysis(session: Session): void {
-  session.startBackgroundAnalysis({
-    type: "assumptions",
-    load: 1,
-    whatIfEffects: session.store.getState().whatIfEffects,
-  });
-}
+/** Guesses are tested at peak load. */
+const queryOf = ({ whatIfEffects }: SessionState) => ({ type: "assumptions", load: 1, whatIfEffects }) as const;
 
-function areGuessesTested({ assumptions: { result }, modelRevision, whatIfEffects }: SessionState): boolean {
-  return (
-    result?.question.type === "assumptions" &&
-    result.revision === modelRevision &&
-    result.question.whatIfEffects === whatIfEffects
-  );
-}
+const startAnalysis = (session: Session): void => session.startBackgroundAnalysis(queryOf(session.store.getState()));
 
 /**
  * Lists the values that the results depend on but the user didn't set. Positions cause no render.
@@ -49,7 +39,7 @@ export function useAssumptions(mayTestGuesses: boolean): Assumptions {
   const reportRevision = useSession((state) => (state.report === null ? null : state.reportRevision));
   const ranked = useRankedInputs();
   const { status, inputs } = ranked;
-  const isTested = useSession(areGuessesTested);
+  const isTested = useSession((state) => currentResult(state, queryOf(state)) !== undefined);
   const verdictChanges = useSession(({ report, assumptions }) => (report && assumptions.result?.value) ?? noChanges);
   // The ranges go first, so that one worker does both.
   useAnalysisAfterEdits(mayTestGuesses && !isTested && (status === "current" || status === "failed"), startAnalysis);

@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import type { LikelyRanges, RankedInput } from "#src/core/results/likely-ranges.ts";
-import { currentLikelyRanges, likelyQuery } from "#src/editor/session/background-analyses.ts";
+import { currentLikelyRanges, queryFor } from "#src/editor/session/background-analyses.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -28,7 +28,8 @@ export function useLikelyRanges(): LikelyRanges | null {
     (session: Session): void => {
       const state = session.store.getState();
       const journeys = [selected, explained].filter((id) => id !== null);
-      if (state.likely.progress === null) session.startBackgroundAnalysis(likelyQuery(state, journeys));
+      if (state.likely.progress === null)
+        session.startBackgroundAnalysis({ ...queryFor("likely", state), shown: state.report, journeys });
     },
     [selected, explained, question],
   );

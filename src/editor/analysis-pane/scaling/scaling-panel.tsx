@@ -1,11 +1,11 @@
-import { type ReactNode, useEffect, useState } from "react";
-import { shallow } from "zustand/shallow";
+import { type ReactNode, useState } from "react";
 import { kindDirectory } from "#library/catalog.ts";
 import { formatUnits } from "#src/core/component-api/captions.ts";
 import { applyInstancePlan } from "#src/core/design/commands/apply-edit.ts";
 import { describePlan } from "#src/core/planning/instances/describe-plan.ts";
 import { changesToApply } from "#src/core/planning/instances/instance-plan.ts";
 import { roundToDigits } from "#src/core/util/numbers.ts";
+import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { focusQuestion } from "#src/editor/ui-store/open-question.ts";
 import { changePlanSettings, planSettingsSlice, scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
@@ -58,21 +58,12 @@ export function ScalingPanel({ children }: { readonly children: ReactNode }) {
 function CapacityPlan() {
   const session = useSessionCommands();
   const settings = useUi(planSettingsSlice);
-  const { result, failure } = useSession((state) => state.plan);
-  const revision = useSession((state) => state.modelRevision);
-  const effects = useSession((state) => state.whatIfEffects);
+  const failure = useSession((state) => state.plan.failure);
   const isReadOnly = useIsReadOnly();
   const [canceledSettings, setCanceledSettings] = useState<typeof settings | null>(null);
   const isCanceled = canceledSettings === settings;
   const { instancesLoad: load, headroom, mayReduce } = settings;
-  const question = { type: "plan", load, headroom, mayReduce } as const;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an edit or a what-if stops the search, so start it again.
-  useEffect(() => {
-    if (isCanceled) return;
-    session.startBackgroundAnalysis(question);
-    return () => session.stopBackgroundAnalysis("plan");
-  }, [session, settings, revision, effects, isCanceled]);
-  const plan = result?.revision === revision && shallow(result.question, question) ? result.value : null;
+  const plan = useBackgroundAnalysis({ type: "plan", load, headroom, mayReduce }, !isCanceled) ?? null;
   const changes = plan === null ? [] : changesToApply(plan);
 
   function apply(): void {

@@ -54,9 +54,9 @@ async function openPlan() {
     follower,
     ui,
     view: () => ui.get(scalingPlanSlice),
-    finish: () => worker.listener({ type: "scaling", plan }),
+    finish: () => worker.listener({ type: "result", value: plan }),
     size: (load: number, design: Design) =>
-      worker.listener({ type: "sized-step", step: { load, design, monthlyCost: null, p99Ms: null } }),
+      worker.listener({ type: "result", value: { load, design, monthlyCost: null, p99Ms: null } }),
     edit: () => session.run("Add", () => succeed(designWith("api", "other")), null),
     close() {
       for (const close of closers) close();
@@ -66,8 +66,8 @@ async function openPlan() {
 
 test("steps appear as they're found, and a canceled search stays canceled until it's restarted", async () => {
   const { session, worker, view, edit } = await openPlan();
-  worker.listener({ type: "progress", done: 1, total: 2, steps: steps.slice(0, 1) });
-  worker.listener({ type: "progress", done: 1.5, total: 2 });
+  worker.listener({ type: "progress", progress: { done: 1, total: 2, steps: steps.slice(0, 1) } });
+  worker.listener({ type: "progress", progress: { done: 1.5, total: 2 } });
   expect(view()).toMatchObject({ status: "running", steps: [steps[0]], isStale: false });
   cancelScalingPlan(session);
   edit();

@@ -94,7 +94,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
       show(view, stepIndex, load, { ...step, load: step.toLoad });
       return;
     }
-    session.startBackgroundAnalysis({ type: "sized-step", plan: view.plan, load });
+    session.startBackgroundAnalysis({ type: "sizedStep", plan: view.plan, load });
     sizing = { view, load, stepIndex };
   }
 
@@ -133,7 +133,7 @@ export function syncScalingPreview({ session, actions }: OpenEditor, openFollowe
   ];
   return () => {
     for (const unsubscribe of subscriptions) unsubscribe();
-    session.stopBackgroundAnalysis("sized-step");
+    session.stopBackgroundAnalysis("sizedStep");
     previewLoad(session, null);
     hide();
     follower.close();

@@ -91,7 +91,7 @@ function AnalysisProgress() {
       <ProgressBar label="Analyzing outages" value={total === null ? null : done / total} />
       <span>
         {total === null ? "Starting" : `${formatCount(done)} of ${formatCount(total)} outages`}
-        <Button size="small" onClick={() => session.stopBackgroundAnalysis("what-if")}>
+        <Button size="small" onClick={() => session.stopBackgroundAnalysis("whatIf")}>
           Stop
         </Button>
       </span>

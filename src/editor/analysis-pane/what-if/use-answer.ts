@@ -1,12 +1,10 @@
-import { useEffect, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import type { WhatIfAnswer, WhatIfQuestion } from "#src/core/results/what-if-answer.ts";
 import { sameJson } from "#src/core/util/same-json.ts";
+import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
 import { answerRevisionSlice } from "#src/editor/ui-store/open-question.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
-
-/** Restarting a run replaces its worker, so wait for a pause in typing. */
-const restartDelayMs = 250;
 
 interface AnswerRun {
   /** Unless `status` is "ready", this answers the previous inputs. */
@@ -24,30 +22,19 @@ export function useAnswer(question: WhatIfQuestion): AnswerRun {
   const load = useSession((state) => state.load);
   const whatIfEffects = useSession((state) => state.whatIfEffects);
   const query = { type: "answer", question, load, whatIfEffects } as const;
-  const [restarts, setRestarts] = useState(0);
-  const key = JSON.stringify([query, revision, restarts]);
+  const key = JSON.stringify([query, revision]);
   const [canceledKey, setCanceledKey] = useState<string | null>(null);
-  const [startedKey, setStartedKey] = useState<string | null>(null);
   const earlierResult = useRef(result);
   const minRevision = useUi(answerRevisionSlice);
   const isReady = result !== null && result.revision >= minRevision && sameJson(result.question, query);
   const isCanceled = canceledKey === key;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the query.
-  useEffect(() => {
-    if (isReady || isCanceled) return;
-    function start(): void {
-      session.startBackgroundAnalysis(query);
-      setStartedKey(key);
-    }
-    const timer = setTimeout(start, startedKey === null ? 0 : restartDelayMs);
-    return () => {
-      clearTimeout(timer);
-      session.stopBackgroundAnalysis("answer");
-    };
-  }, [session, key, whatIfEffects, isReady, isCanceled]);
+  useBackgroundAnalysis(query, !isReady && !isCanceled);
   return {
     answer: isReady || result !== earlierResult.current ? (result?.value ?? null) : null,
-    status: isReady ? "ready" : isCanceled ? "canceled" : hasFailed && startedKey === key ? "failed" : "running",
-    setCanceled: (cancels) => (cancels ? setCanceledKey(key) : setRestarts(restarts + 1)),
+    status: isReady ? "ready" : isCanceled ? "canceled" : hasFailed ? "failed" : "running",
+    setCanceled(cancels) {
+      setCanceledKey(cancels ? key : null);
+      if (!cancels) session.startBackgroundAnalysis(query);
+    },
   };
 }

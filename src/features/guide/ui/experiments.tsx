@@ -1,8 +1,9 @@
-import { type ReactNode, useEffect } from "react";
+import type { ReactNode } from "react";
 import { nodeName } from "#src/core/design/names.ts";
 import { formatUtilization } from "#src/core/util/format.ts";
 import type { ExperimentOptions, OptimizationExperiment } from "#src/core/what-if/optimization-experiment.ts";
-import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
+import { useBackgroundAnalysis } from "#src/editor/shared/use-background-analysis.ts";
+import { useSession } from "#src/editor/ui-store/use-session.ts";
 import { Skeleton } from "#src/editor/widgets/skeleton.tsx";
 import {
   describeExperimentEffects,
@@ -15,31 +16,16 @@ import { ApplyExperimentButton } from "./apply-buttons.tsx";
 import { ExperimentChart } from "./experiment-chart.tsx";
 import styles from "./guide.module.css";
 
-/** Debounces page changes during a search and load changes from the load slider. */
-const debounceMs = 150;
-
 /** Tests an optimization on the design in the background. Returns the previous results until the new ones arrive. */
 function useExperiments(optimization: ExperimentOptions["remedy"]) {
-  const session = useSessionCommands();
   const { result, failure } = useSession((state) => state.trials);
-  const revision = useSession((state) => state.modelRevision);
   const load = useSession((state) => state.load);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new revision must rerun the experiments.
-  useEffect(() => {
-    const timer = setTimeout(
-      () => session.startBackgroundAnalysis({ type: "trials", remedy: optimization, load }),
-      debounceMs,
-    );
-    return () => {
-      clearTimeout(timer);
-      session.stopBackgroundAnalysis("trials");
-    };
-  }, [session, optimization, revision, load]);
+  const isCurrent = useBackgroundAnalysis({ type: "trials", remedy: optimization, load }) !== undefined;
   const matching = result?.question.type === "trials" && result.question.remedy === optimization ? result : null;
   return {
     trials: matching?.value ?? null,
     failure,
-    isCurrent: matching?.revision === revision && matching.question.load === load,
+    isCurrent,
   };
 }
 
