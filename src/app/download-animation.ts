@@ -20,11 +20,7 @@ const maxPixels = 1_000_000;
 
 /** Downloads the latest simulation run as a GIF of up to 10 seconds. */
 export async function downloadAnimation(session: Session): Promise<void> {
-  const {
-    design: stored,
-    report,
-    simulation: { current: run },
-  } = session.store.getState();
+  const { design: stored, report, simulation: run } = session.store.getState();
   if (run === null) return;
   const design = withAllExpanded(stored, kindDirectory.isContainer);
   const { theme } = preferences.getState().image;

@@ -224,7 +224,7 @@ function exportAnimationAction(session: Session): Action {
     shortcuts: [],
     keywords: ["export", "video", "animation"],
     disabledReason: (state) => {
-      const { current } = state.simulation;
+      const current = state.simulation;
       const isCurrent = current?.revision === state.modelRevision && matchesWhatIf(current, state);
       return isCurrent && current.points.length > 1 ? null : "Run a simulation of the current design first.";
     },

@@ -4,8 +4,8 @@ import { alwaysEnabled, createActionRegistry, sessionActions } from "#src/editor
 import { withEscapeFallback } from "#src/editor/session/escape-fallback.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { simulationActions } from "#src/editor/simulation-pane/simulation-actions.ts";
+import { simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
 import { scalingBlockerSlice } from "#src/editor/ui-store/scaling-slices.ts";
-import { simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 import { createAnalysisEngine } from "#src/editor/workers/analysis-engine.ts";

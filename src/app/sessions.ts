@@ -17,12 +17,7 @@ import { clock, lock, type OpenDesign, openAsNew, openDesigns, storage } from ".
 
 const backgroundAnalysis = createBackgroundAnalysisEngine(startAnalysisWorker);
 
-/** Reserves one CPU core for the UI. */
-const simulator = createSimulationEngine({
-  startWorker: startSimulationWorker,
-  maxWorkers: Math.max(1, navigator.hardwareConcurrency - 1),
-  clock,
-});
+const simulator = createSimulationEngine(startSimulationWorker);
 
 const layout = createLayoutEngine(startLayoutWorker);
 

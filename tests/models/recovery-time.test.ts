@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { dataHeadline } from "#src/core/metrics/text/data-headline.ts";
 import { describeRecovery } from "#src/core/what-if/drill/describe-recovery.ts";
 import { outageFacts } from "#src/core/what-if/drill/outage-facts.ts";
@@ -39,7 +40,7 @@ function simulatedMs(text: DesignText, outageMs: number, seconds: number): numbe
   if (!run.ok) throw new Error(JSON.stringify(run.problem));
   const simulation = new SimulationRun(run.value.plan, 1);
   while (!simulation.advance(1e6));
-  const { series } = reportDesignRun(run.value, simulation.result, null, true).report;
+  const { series } = simulationReport(run.value, simulation.result, null);
   const recovered = series.find(
     ({ second, nodes }) =>
       second > (OUTAGE_START_MS + outageMs) / 1000 &&

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { simulatedTrace } from "#src/core/compile/simulation/simulation-series.ts";
 import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
 import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
@@ -13,7 +14,12 @@ function simulated(text: DesignText, load: number) {
   const run = new SimulationRun(planned.value.plan, 2);
   while (!run.advance(100_000));
   // Throws if requests aren't conserved or Little's law is violated.
-  return reportDesignRun(planned.value, run.result, null);
+  const { result } = run;
+  const traces = result.records.flatMap((record) => record.traces);
+  return {
+    ...reportDesignRun(planned.value, result, null),
+    traces: traces.map((trace) => simulatedTrace(planned.value.compiled, trace)),
+  };
 }
 
 /** Simulates every model feature, both below and far above capacity. */

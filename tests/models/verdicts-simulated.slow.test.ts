@@ -2,10 +2,11 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { InteractiveRun } from "#src/core/engine/simulation/results/interactive-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import type { JourneyReport } from "#src/core/results/analysis-report.ts";
 import type { SimulatedJourney } from "#src/core/results/simulation-report.ts";
 import { overloadedDesign } from "./overloaded-designs.ts";
@@ -35,7 +36,7 @@ function simulated(design: Design): ReadonlyMap<string, SimulatedJourney> | null
     if (run.progress.events > MAX_EVENTS) return null;
     run.advance(Number.POSITIVE_INFINITY, MAX_EVENTS / 10);
   }
-  const { report } = reportDesignRun(planned.value, run.result, null, true);
+  const report = simulationReport(planned.value, run.result, null);
   return new Map(report.journeys.map((journey) => [journey.id, journey]));
 }
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { catalog } from "#library/catalog.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { describeConsequence } from "#src/core/what-if/format-what-if.ts";
 import type { Consequence } from "#src/core/what-if/outage-impact-types.ts";
 import { whatIf } from "#src/core/what-if/what-if.ts";
@@ -42,7 +43,7 @@ function simulatedMs(text: DesignText, outageMs: number, seconds: number): numbe
   if (!run.ok) throw new Error(JSON.stringify(run.problem));
   const simulation = new SimulationRun(run.value.plan, 1);
   while (!simulation.advance(1e6));
-  const { series } = reportDesignRun(run.value, simulation.result, null, true).report;
+  const { series } = simulationReport(run.value, simulation.result, null);
   const recovered = series.find(({ second, nodes }) => {
     const waiting = nodes.find(({ id }) => id === "stock")?.queueLength ?? 0;
     return second > (OUTAGE_START_MS + outageMs) / 1000 && waiting < 20;

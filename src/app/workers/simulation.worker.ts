@@ -1,7 +1,6 @@
 import { catalog } from "#library/catalog.ts";
 import { serveRequests } from "#src/editor/workers/client/serve-requests.ts";
 import { createSimulationLoop } from "#src/editor/workers/simulation-loop.ts";
-import { parseSimulationMessage } from "#src/editor/workers/simulation-protocol.ts";
 import { createOnCallHandlers } from "#src/features/interview/model/on-call/on-call-exercise.ts";
 
 // The on-call exercise shares this script, because a separate script would bundle the engine twice.
@@ -15,7 +14,7 @@ function serveSimulations(): void {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = () => pendingYields.shift()?.();
 
-  const loop = createSimulationLoop({
+  const receive = createSimulationLoop({
     catalog,
     post: (update) => self.postMessage(update),
     yieldToEventLoop: (afterMs) =>
@@ -30,9 +29,5 @@ function serveSimulations(): void {
     nowMs: () => performance.now(),
   });
 
-  self.onmessage = (event: MessageEvent) => {
-    const message = parseSimulationMessage(event.data);
-    if (message === null) throw new Error("The simulation worker received an unknown message");
-    void loop.receive(message);
-  };
+  self.onmessage = ({ data }) => void receive(data);
 }

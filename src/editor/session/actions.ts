@@ -252,6 +252,7 @@ const paneCommands: readonly (readonly [id: string, page: PanePage, title?: stri
   ["percentiles", "percentiles"],
   ["paths", "paths"],
   ["traces", "traces"],
+  ["simulation", "traces", "Simulation details"],
   ["findings", "risks"],
   ["failures", "spofs"],
   ["availability", "availability"],

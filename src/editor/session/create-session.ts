@@ -19,7 +19,7 @@ import { metricsHiddenMessage, redactMetrics } from "./metrics-visibility.ts";
 import { followerSaveState, readOnlySaver } from "./read-only-saver.ts";
 import type { ChangeListener, NoticeAction, Session, SessionState } from "./session.ts";
 import { initialSaveState, type SessionOptions } from "./session-options.ts";
-import { createSimulationController, initialSimulationState } from "./simulation-controller.ts";
+import { createSimulationController } from "./simulation-controller.ts";
 
 const minLoad = 0.1;
 
@@ -53,7 +53,7 @@ export function createSession(options: SessionOptions): Session {
     ...idleAnalyses,
     isEditing: false,
     whatIfEffects: [],
-    simulation: initialSimulationState,
+    simulation: null,
     saveState: initialSaveState(options),
     requestedPage: null,
     metricsVisibility: options.metricsVisibility ?? "auto",
@@ -259,14 +259,8 @@ export function createSession(options: SessionOptions): Session {
     startBackgroundAnalysis: backgroundAnalyses.start,
     stopBackgroundAnalysis: backgroundAnalyses.stop,
     simulate: unlessRedacted(simulations.start),
-    pauseSimulation: simulations.pause,
-    resumeSimulation: simulations.resume,
-    setSimulationSpeed: simulations.setSpeed,
-    injectFailure: simulations.injectFailure,
-    recoverSimulation: simulations.recover,
-    finishSimulation: simulations.finish,
+    controlSimulation: simulations.send,
     stopSimulation: simulations.stop,
-    compareSimulation: simulations.compareWith,
     autoLayout,
     setLayoutView,
     flush: saver.flush,

@@ -126,14 +126,10 @@ describe("analysis requests", () => {
 
   test("renaming a node triggers one analysis on blur and keeps a finished simulation valid", () => {
     const { session, engine, simulator, backgroundAnalysisEngine, write, state } = open();
-    session.simulate({
-      options: { load: 1, seed: 1, seconds: 1, warmUpSeconds: 0, replications: 1, scenario: null },
-      mode: { type: "measure" },
-    });
+    session.simulate({ load: 1, seconds: 60, intervalMs: 1000, effects: [], speed: 1 });
     simulator.listener({
       type: "report",
       report: { series: [], happenings: [] } as never,
-      comparison: [] as never,
       traces: [],
     });
     session.startBackgroundAnalysis({ type: "whatIf", load: 1, whatIfEffects: [] });
@@ -143,7 +139,7 @@ describe("analysis requests", () => {
     session.leaveField("name");
     expect(engine.requests).toHaveLength(2);
     expect(engine.requests.at(-1)?.design.nodes.get("a")?.name).toBe("A longer name");
-    expect(state().simulation.current?.revision).toBe(state().modelRevision);
+    expect(state().simulation?.revision).toBe(state().modelRevision);
     expect(backgroundAnalysisEngine.stopped).toBe(0);
     backgroundAnalysisEngine.listener({ type: "result", value: {} as never });
     expect(state().whatIf.result?.revision).toBe(state().modelRevision);

@@ -18,8 +18,8 @@ import type {
   BackgroundResults,
   LayoutView,
 } from "./ports.ts";
-import type { SimulationConfig, SimulationState } from "./simulation-controller.ts";
-import type { InjectedFailure, SimulationSpeed } from "./simulation-ports.ts";
+import type { SimulationConfig, SimulationRun } from "./simulation-controller.ts";
+import type { SimulationCommand } from "./simulation-ports.ts";
 
 interface BackgroundAnalysisState<Value> {
   /** The progress of the current run, or null if nothing is running. */
@@ -147,7 +147,8 @@ export interface SessionState extends BackgroundAnalysisStates {
   readonly isEditing: boolean;
   /** The active what-if effects, such as an outage. They apply to all metrics but aren't part of the design. */
   readonly whatIfEffects: readonly ScenarioEffect[];
-  readonly simulation: SimulationState;
+  /** The latest run. */
+  readonly simulation: SimulationRun | null;
   readonly saveState: SaveState;
   /** The page last requested for the Analysis pane, as a new object per request. If null, the pane picks a default. */
   readonly requestedPage: { readonly page: PanePage } | null;
@@ -225,18 +226,10 @@ export interface Session {
    * Starts a simulation of the current design, replacing any running simulation. Changing the design doesn't stop it.
    */
   simulate(query: SimulationConfig): void;
-  pauseSimulation(): void;
-  resumeSimulation(): void;
-  setSimulationSpeed(speed: SimulationSpeed): void;
-  injectFailure(failure: InjectedFailure): void;
-  /** Clears the failures of a node or edge in the live simulation, or all failures if the target is null. */
-  recoverSimulation(target: string | null): void;
-  /** Ends the live simulation early and reports the measurements so far. */
-  finishSimulation(): void;
+  /** Does nothing unless a simulation is running or paused. */
+  controlSimulation(command: SimulationCommand): void;
   /** Cancels the simulation immediately and keeps the results shown so far. */
   stopSimulation(): void;
-  /** Selects an earlier run to compare with the current run. */
-  compareSimulation(run: number | null): void;
   /** Returns the selection as JSON for the clipboard, or null if nothing is selected. */
   copySelection(): string | null;
   /**

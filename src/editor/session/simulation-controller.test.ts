@@ -3,47 +3,32 @@ import { setSetting } from "#src/core/design/commands/setting-commands.ts";
 import { testKinds } from "#tests/support/design/sample-designs.ts";
 import { designWith, openSession } from "#tests/support/editor/session.ts";
 import { matchesWhatIf, type SimulationConfig } from "./simulation-controller.ts";
-import type { SimulationProgress, SimulationResponse } from "./simulation-ports.ts";
+import type { SimulationResponse } from "./simulation-ports.ts";
 
-const config: SimulationConfig = {
-  options: { load: 1, seed: 1, seconds: 60, warmUpSeconds: "found", replications: 8, scenario: null },
-  mode: { type: "measure" },
-};
-const watch: SimulationConfig = { ...config, mode: { type: "watch", speed: 2 } };
-
-const baseProgress: SimulationProgress = {
-  phase: "measuring",
-  seconds: 3,
-  done: 0.1,
-  events: 500,
-  eventsPerSecond: 1000,
-  inFlight: 4,
-  points: [],
-  eventLog: [],
-  traces: [],
-};
+const config: SimulationConfig = { load: 1, seconds: 60, intervalMs: 1000, effects: [], speed: 2 };
+const progress = { type: "progress", seconds: 3, points: [], eventLog: [], traces: [] } as const;
 
 function reportResponse(seconds: number): SimulationResponse {
   const report = { seconds, series: [], happenings: [] } as never;
-  return { type: "report", report, comparison: { rows: [], withoutTheory: null }, traces: [] };
+  return { type: "report", report, traces: [] };
 }
 
 test("a run simulates the current design, reports progress, and ends with a report", () => {
   const { session, simulator, state } = openSession(designWith("a"));
   session.simulate(config);
-  expect(simulator.requests).toEqual([{ design: state().design, ...config }]);
-  expect(state().simulation.current).toMatchObject({
+  expect(simulator.requests).toEqual([{ design: state().design, whatIf: [], ...config }]);
+  expect(state().simulation).toMatchObject({
     number: 1,
     state: "running",
     revision: state().revision,
     report: null,
   });
-  simulator.listener({ type: "progress", progress: baseProgress });
-  expect(state().simulation.current?.progress).toMatchObject({ done: 0.1, phase: "measuring" });
+  simulator.listener(progress);
+  expect(state().simulation?.seconds).toBe(3);
   simulator.listener(reportResponse(60));
-  expect(state().simulation.current).toMatchObject({ state: "done", report: { seconds: 60 } });
-  simulator.listener({ type: "progress", progress: baseProgress });
-  expect(state().simulation.current?.state).toBe("done");
+  expect(state().simulation).toMatchObject({ state: "done", report: { seconds: 60 } });
+  simulator.listener(progress);
+  expect(state().simulation?.state).toBe("done");
 });
 
 test("a run includes the active what-if, and matches only that what-if", () => {
@@ -51,8 +36,8 @@ test("a run includes the active what-if, and matches only that what-if", () => {
   const outage = [{ type: "down", target: "a" }] as const;
   session.setWhatIfEffects(outage);
   session.simulate(config);
-  expect(simulator.requests[0]?.options.whatIf).toEqual(outage);
-  const run = state().simulation.current;
+  expect(simulator.requests[0]?.whatIf).toEqual(outage);
+  const run = state().simulation;
   if (run === null) throw new Error("The run did not start");
   expect(matchesWhatIf(run, state())).toBe(true);
   session.setWhatIfEffects([]);
@@ -63,37 +48,35 @@ test("a run includes the active what-if, and matches only that what-if", () => {
 
 test("a live run accumulates points and keeps the latest 500 traces", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.simulate(watch);
-  expect(state().simulation.current?.speed).toBe(2);
+  session.simulate(config);
+  expect(state().simulation?.speed).toBe(2);
   const trace = { journey: "j", arrivedMs: 1, endedMs: 2, outcome: "completed", spans: [] } as const;
   const point = { second: 0, isWarmUp: false, journeys: [], nodes: [], edges: [] };
-  simulator.listener({ type: "progress", progress: { ...baseProgress, points: [point], traces: [trace] } });
-  simulator.listener({ type: "progress", progress: { ...baseProgress, points: [{ ...point, second: 1 }] } });
+  simulator.listener({ ...progress, points: [point], traces: [trace] });
+  simulator.listener({ ...progress, points: [{ ...point, second: 1 }] });
   const traces = Array.from({ length: 500 }, (_, index) => ({ ...trace, arrivedMs: index + 10 }));
-  simulator.listener({ type: "progress", progress: { ...baseProgress, traces } });
-  const run = state().simulation.current;
+  simulator.listener({ ...progress, traces });
+  const run = state().simulation;
   expect(run?.points.map(({ second }) => second)).toEqual([0, 1]);
   expect([run?.traces.length, run?.traces[0]?.arrivedMs]).toEqual([500, 10]);
 });
 
-test("a live run forwards pause, resume, speed, failure, recovery, and finish commands", () => {
+test("a run forwards commands only while it's in progress, and tracks their effects", () => {
   const { session, simulator, state } = openSession(designWith("a"));
-  session.pauseSimulation();
-  session.simulate(watch);
-  session.resumeSimulation();
-  session.pauseSimulation();
-  session.pauseSimulation();
-  expect(state().simulation.current?.state).toBe("paused");
-  session.resumeSimulation();
-  session.setSimulationSpeed("max");
-  session.injectFailure({ type: "down", target: "a" });
-  session.recoverSimulation("a");
-  session.finishSimulation();
-  expect(simulator.commands).toEqual(["pause", "resume", "speed max", "down a", "recover a", "finish"]);
-  expect(state().simulation.current).toMatchObject({ state: "running", speed: "max" });
-  simulator.listener({ type: "problem", problems: [{ message: "Unknown component." } as never], endsRun: false });
+  session.controlSimulation({ type: "finish" });
+  session.simulate(config);
+  session.controlSimulation({ type: "pause" });
+  expect(state().simulation?.state).toBe("paused");
+  session.controlSimulation({ type: "resume" });
+  session.controlSimulation({ type: "speed", speed: "max" });
+  session.controlSimulation({ type: "inject", failure: { type: "down", target: "a" } });
+  simulator.listener(progress);
+  session.controlSimulation({ type: "recover", target: "a" });
+  expect(simulator.commands).toMatchObject(["pause", "resume", "speed", "inject", "recover"].map((type) => ({ type })));
+  expect(state().simulation).toMatchObject({ speed: "max", effects: [{ type: "down", atMs: 0, forMs: 3000 }] });
+  simulator.listener({ type: "rejection", message: "Unknown component." });
   expect(state().notice?.text).toBe("Unknown component.");
-  expect(state().simulation.current?.state).toBe("running");
+  expect(state().simulation?.state).toBe("running");
 });
 
 test("a run continues if the design changes, and keeps its original revision", () => {
@@ -102,27 +85,7 @@ test("a run continues if the design changes, and keeps its original revision", (
   session.run("Grow", setSetting, { id: "a", key: "instances", value: 2, kinds: testKinds });
   expect(simulator.commands).toEqual([]);
   simulator.listener(reportResponse(60));
-  expect(state().simulation.current?.revision).toBe(state().modelRevision - 1);
-});
-
-test("completed runs are kept for comparison, newest first", () => {
-  const { session, simulator, state } = openSession(designWith("a"));
-  for (let seconds = 1; seconds <= 6; seconds++) {
-    session.simulate(config);
-    simulator.listener(reportResponse(seconds));
-    if (seconds === 4) session.compareSimulation(2);
-  }
-  expect(state().simulation.earlier.map(({ number }) => number)).toEqual([5, 4, 3, 2]);
-  expect(state().simulation.comparedWith).toBe(2);
-  session.compareSimulation(99);
-  expect(state().simulation.comparedWith).toBe(2);
-  // A stopped run has no report, so it isn't kept for comparison.
-  session.simulate(config);
-  expect(state().simulation.comparedWith).toBeNull();
-  session.stopSimulation();
-  expect(state().simulation.current).toMatchObject({ state: "stopped", report: null });
-  session.simulate(config);
-  expect(state().simulation.earlier.map(({ number }) => number)).toEqual([6, 5, 4, 3]);
+  expect(state().simulation?.revision).toBe(state().modelRevision - 1);
 });
 
 test("a new run stops the previous one and ignores its responses", () => {
@@ -132,17 +95,14 @@ test("a new run stops the previous one and ignores its responses", () => {
   session.simulate(config);
   expect(simulator.commands).toEqual(["stop"]);
   listener(reportResponse(1));
-  expect(state().simulation.current).toMatchObject({ number: 2, state: "running", report: null });
+  expect(state().simulation).toMatchObject({ number: 2, state: "running", report: null });
 });
 
 test("a failed run records the error message", () => {
   const { session, simulator, state } = openSession(designWith("a"));
   session.simulate(config);
   simulator.listener({ type: "failure", message: "It stopped." });
-  expect(state().simulation.current).toMatchObject({ state: "failed", failure: "It stopped." });
-  session.simulate(config);
-  simulator.listener({ type: "problem", problems: [{ message: "No rate." } as never], endsRun: true });
-  expect(state().simulation.current).toMatchObject({ state: "failed", failure: "No rate." });
+  expect(state().simulation).toMatchObject({ state: "failed", failure: "It stopped." });
 });
 
 test("closing the session stops the run", async () => {

@@ -3,8 +3,7 @@ import { withLayout } from "#src/io/with-layout.ts";
 import { followSession } from "#tests/support/editor/session.ts";
 import { seriesPoint } from "#tests/support/series-points.ts";
 import { sketchFrom } from "#tests/support/sketches.ts";
-import { playbackCommands } from "../ui-store/playback.ts";
-import { simulationBlockerSlice } from "../ui-store/simulation-setup.ts";
+import { playbackCommands, simulationBlockerSlice } from "../ui-store/playback.ts";
 import { uiStore } from "../ui-store/ui-store.ts";
 import { recover, shownRun, simulate, simulateOutage } from "./simulate.ts";
 
@@ -16,14 +15,10 @@ function open() {
   const playback = playbackCommands(session);
   function playUntil(seconds: number): void {
     const points = Array.from({ length: seconds }, (_, second) => seriesPoint(second));
-    const counts = { phase: "measuring", done: 0, events: 0, eventsPerSecond: 0, inFlight: 0 } as const;
-    simulator.listener({ type: "progress", progress: { ...counts, seconds, points, eventLog: [], traces: [] } });
+    simulator.listener({ type: "progress", seconds, points, eventLog: [], traces: [] });
     playback.advance(seconds * 1000);
   }
-  function requestedEffects() {
-    const request = simulator.requests.at(-1);
-    return request?.design.scenarios.get(request.options.scenario ?? "")?.effects;
-  }
+  const requestedEffects = () => simulator.requests.at(-1)?.effects;
   return { session, simulator, state, playback, playUntil, requestedEffects };
 }
 
@@ -41,21 +36,21 @@ describe("simulate", () => {
     const fixedDesign = sketchFrom("users 100/s -> api x3 -> postgres");
     simulate(session, [{ type: "down", target: db }], { fixedDesign, recoveryMs: 120_000 });
     expect(simulator.requests[0]?.design.nodes).toBe(fixedDesign.nodes);
-    expect(simulator.requests[0]?.options.seconds).toBe(150);
+    expect(simulator.requests[0]?.seconds).toBe(150);
     expect(state().design).toBe(design);
   });
 
   test("shows a long recovery after an even longer spike", () => {
     const { session, simulator } = open();
     simulate(session, [{ type: "traffic", amount: 5, forMs: 600_000 }], { recoveryMs: 400_000 });
-    expect(simulator.requests[0]?.options.seconds).toBe(10 + 600 + 400 + 20);
+    expect(simulator.requests[0]?.seconds).toBe(10 + 600 + 400 + 20);
   });
 
   test("lasts long enough to show a standby's failover", () => {
     const { session, simulator } = open();
     const nodes = new Map(design.nodes).set(db, { id: db, kind: "relational-database", settings: { standbys: 1 } });
     simulate(session, [{ type: "down", target: db }], { fixedDesign: { ...design, nodes } });
-    expect(simulator.requests[0]?.options.seconds).toBeGreaterThan(60);
+    expect(simulator.requests[0]?.seconds).toBeGreaterThan(60);
   });
 
   test("injects an outage into the simulation that's playing", () => {
@@ -63,7 +58,10 @@ describe("simulate", () => {
     simulate(session);
     playUntil(20);
     simulateOutage(session, api);
-    expect(simulator.commands).toEqual([`down ${api}`]);
+    expect(simulator.commands).toEqual([
+      { type: "inject", failure: { type: "down", target: api } },
+      { type: "resume" },
+    ]);
     expect(shownRun(session)?.effects).toEqual([{ type: "down", target: api, atMs: 20_000 }]);
   });
 
@@ -74,7 +72,7 @@ describe("simulate", () => {
     playback.seek(40_000);
     recover(session, null);
     expect(requestedEffects()).toEqual([{ type: "down", target: db, atMs: 10_000, forMs: 30_000 }]);
-    expect(simulator.requests[1]).toMatchObject({ options: { seconds: 70 }, mode: { skipSeconds: 40 } });
+    expect(simulator.requests[1]).toMatchObject({ seconds: 70, skipSeconds: 40 });
   });
 
   test("explains why a view can't simulate", () => {

@@ -5,12 +5,10 @@ import { longestFailoverMs } from "#src/core/metrics/simulation/longest-failover
 import { endEffectsAt, schedulePlayback } from "#src/core/metrics/simulation/playback-schedule.ts";
 import { totalArrivalRate } from "#src/core/metrics/simulation/total-arrival-rate.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
-import { hasLiveSimulation } from "../session/has-live-simulation.ts";
 import type { Session } from "../session/session.ts";
-import type { SimulationConfig, SimulationRun } from "../session/simulation-controller.ts";
-import type { InjectedFailure } from "../session/simulation-ports.ts";
-import { findRun, playbackCommands, playbackSlice } from "../ui-store/playback.ts";
-import { simulationBlockerSlice, simulationSetupSlice } from "../ui-store/simulation-setup.ts";
+import { isInProgress, type SimulationConfig, type SimulationRun } from "../session/simulation-controller.ts";
+import type { InjectedFailure, SimulationCommand, SimulationSpeed } from "../session/simulation-ports.ts";
+import { findRun, playbackCommands, playbackSlice, simulationBlockerSlice } from "../ui-store/playback.ts";
 import { uiStore, useUi } from "../ui-store/ui-store.ts";
 import { useSession } from "../ui-store/use-session.ts";
 import { requestTraffic } from "./journeys/journey-actions.ts";
@@ -23,6 +21,7 @@ export interface SimulateOptions {
   readonly scenarioId?: string;
   /** The expected time to recover, which the run is extended to show. Defaults to the failover time. */
   readonly recoveryMs?: number;
+  readonly speed?: SimulationSpeed;
 }
 
 /**
@@ -31,7 +30,7 @@ export interface SimulateOptions {
 export function simulate(
   session: Session,
   effects: readonly ScenarioEffect[] = [],
-  { recoveryMs = 0, ...labels }: SimulateOptions = {},
+  { recoveryMs = 0, speed = 1, ...labels }: SimulateOptions = {},
 ): void {
   const { design, report, load } = session.store.getState();
   const blocker = uiStore(session).get(simulationBlockerSlice);
@@ -45,15 +44,7 @@ export function simulate(
   }
   const failoverMs = longestFailoverMs(labels.fixedDesign ?? design, catalog, effects);
   const schedule = schedulePlayback(effects, totalArrivalRate(design, report), recoveryMs || failoverMs);
-  const { seed } = uiStore(session).get(simulationSetupSlice);
-  const { seconds, intervalMs } = schedule;
-  play(session, {
-    ...labels,
-    recoveryMs,
-    effects: schedule.effects,
-    options: { load, seed, seconds, intervalMs, warmUpSeconds: 0, replications: 1, scenario: null },
-    mode: { type: "watch", speed: 1 },
-  });
+  play(session, { ...labels, ...schedule, recoveryMs, load, speed });
 }
 
 /** Fails a whole component: now if a simulation is running, or else after 10 healthy seconds of a new one. */
@@ -63,7 +54,7 @@ export function simulateOutage(session: Session, nodeId: string): void {
 
 /** Injects the failure into the running simulation, or starts a simulation of it. */
 export function simulateFailure(session: Session, failure: InjectedFailure): void {
-  if (shownRun(session) !== null && hasLiveSimulation(session.store.getState())) injectFailure(session, failure);
+  if (isInProgress(shownRun(session))) injectFailure(session, failure);
   else simulate(session, [failure]);
 }
 
@@ -78,20 +69,12 @@ export function simulateScenario(session: Session, id: string, recoveryMs = 0): 
 
 /** Adds a failure at the playhead. */
 export function injectFailure(session: Session, failure: InjectedFailure): void {
-  changeAtPlayhead(
-    session,
-    () => session.injectFailure(failure),
-    (effects, atMs) => [...effects, { ...failure, atMs }],
-  );
+  changeAtPlayhead(session, { type: "inject", failure }, (effects, atMs) => [...effects, { ...failure, atMs }]);
 }
 
 /** Ends the failures of a component or connection at the playhead, or all failures if the target is null. */
 export function recover(session: Session, target: string | null): void {
-  changeAtPlayhead(
-    session,
-    () => session.recoverSimulation(target),
-    (effects, atMs) => endEffectsAt(effects, target, atMs),
-  );
+  changeAtPlayhead(session, { type: "recover", target }, (effects, atMs) => endEffectsAt(effects, target, atMs));
 }
 
 /** The time series points that must follow a change to show its effect, and the points that a longer run adds. */
@@ -104,33 +87,33 @@ const addedPoints = 30;
  */
 function changeAtPlayhead(
   session: Session,
-  changeLive: () => void,
+  command: SimulationCommand,
   changeEffects: (effects: readonly ScenarioEffect[], atMs: number) => readonly ScenarioEffect[],
 ): void {
   const run = shownRun(session);
   if (run === null) return;
   const { atMs, isLive, selectedSpeed } = uiStore(session).get(playbackSlice);
-  const { options } = run.config;
-  const pointSeconds = (options.intervalMs ?? 1000) / 1000;
+  const { config } = run;
+  const pointSeconds = config.intervalMs / 1000;
   const atSeconds = Math.ceil(atMs / 1000 / pointSeconds) * pointSeconds;
-  if (isLive && options.seconds - atSeconds >= minPointsAfterChange * pointSeconds) {
-    changeLive();
-    session.resumeSimulation();
+  if (isLive && config.seconds - atSeconds >= minPointsAfterChange * pointSeconds) {
+    session.controlSimulation(command);
+    session.controlSimulation({ type: "resume" });
     return;
   }
-  const seconds = Math.max(options.seconds, atSeconds + addedPoints * pointSeconds);
   play(session, {
-    ...run.config,
+    ...config,
     effects: changeEffects(run.effects, atSeconds * 1000),
-    options: { ...options, seconds, warmUpSeconds: 0, replications: 1, scenario: null },
-    mode: { type: "watch", speed: selectedSpeed, skipSeconds: atSeconds },
+    seconds: Math.max(config.seconds, atSeconds + addedPoints * pointSeconds),
+    speed: selectedSpeed,
+    skipSeconds: atSeconds,
   });
 }
 
 function play(session: Session, config: SimulationConfig): void {
-  const before = session.store.getState().simulation.current;
+  const before = session.store.getState().simulation;
   session.simulate(config);
-  const run = session.store.getState().simulation.current;
+  const run = session.store.getState().simulation;
   if (run !== null && run !== before) playbackCommands(session).show(run);
 }
 

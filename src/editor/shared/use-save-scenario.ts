@@ -4,7 +4,6 @@ import { nextId } from "#src/core/design/ids.ts";
 import { formatEffectLabel } from "#src/core/what-if/format-effect.ts";
 import { questionOf } from "#src/core/what-if/saved-questions.ts";
 import { showQuestion } from "#src/editor/ui-store/open-question.ts";
-import { useSimulationSetup } from "../ui-store/simulation-setup.ts";
 import { useSessionCommands } from "../ui-store/use-session.ts";
 
 /** Effects start after this warm-up period, so that a run shows behavior before and after them. */
@@ -13,7 +12,6 @@ const defaultStartSeconds = 10;
 /** Returns a function that saves effects as a scenario in one undo step and opens it as a question. */
 export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void {
   const session = useSessionCommands();
-  const [, change] = useSimulationSetup();
   return (effects) => {
     const { design } = session.store.getState();
     const id = nextId(design, "scenario");
@@ -24,7 +22,6 @@ export function useSaveScenario(): (effects: readonly ScenarioEffect[]) => void 
       session.notify("problem", error);
       return;
     }
-    change({ scenario: id });
     showQuestion(session, questionOf({ effects: timed }), { savedId: id });
     session.notify("info", `Saved scenario "${name}".`);
   };

@@ -10,7 +10,7 @@ import { useMenuActions } from "./diagram-actions.ts";
 
 const designActionIds = ["pane-journeys", "versions", "back-to-editing", "open-file", "save-backup", "home", "-"];
 const toolActionIds = [
-  "simulate",
+  "watch-simulation",
   "practise-failures",
   "set-goal",
   "on-call",

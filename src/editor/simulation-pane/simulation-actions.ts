@@ -5,10 +5,8 @@ import { metricsHiddenMessage } from "#src/editor/session/metrics-visibility.ts"
 import type { Session, SessionState } from "#src/editor/session/session.ts";
 import type { InjectedFailure } from "#src/editor/session/simulation-ports.ts";
 import { injectFailure, recover, shownRun, simulate, simulateFailure } from "#src/editor/shared/simulate.ts";
-import { playbackCommands } from "#src/editor/ui-store/playback.ts";
-import { showSimulationDetails, simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
+import { playbackCommands, simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
-import { startMeasuredRun } from "./details/start-measured-run.ts";
 import { appliesTo, buildEffect, type EffectChoice, spreadZonesOf } from "./scenarios/effect-choices.ts";
 
 const kindOf = (kind: string) => catalog.get(kind);
@@ -113,16 +111,9 @@ export function simulationActions(session: Session): readonly Action[] {
     {
       ...common,
       id: "simulate",
-      name: "Run measured simulation",
-      keywords: ["measure", "load test", "confidence interval"],
-      run: () => startMeasuredRun(session),
-    },
-    {
-      ...common,
-      id: "pane-simulation",
-      name: "Show simulation details",
-      keywords: ["event log", "compare runs", "seed", "results", "charts"],
-      run: () => showSimulationDetails(session, true),
+      name: "Simulate at max speed",
+      keywords: ["load test", "Run measured simulation"],
+      run: () => simulate(session, [], { speed: "max" }),
     },
     ...failureCommands.map((command) => failureAction(session, command, (failure) => toggleFailure(session, failure))),
     {

@@ -1,7 +1,6 @@
 import { type ReactNode, Suspense, useEffect, useMemo, useRef } from "react";
 import { hasTraffic } from "#src/core/compile/journey-rates.ts";
 import { playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
-import { isDetailsOpenSlice, showSimulationDetails } from "#src/editor/ui-store/simulation-setup.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import {
   useIsAnalyzed,
@@ -9,16 +8,12 @@ import {
   useSession,
   useSessionCommands,
 } from "#src/editor/ui-store/use-session.ts";
-import { FailedOverlay, lazyComponent } from "#src/editor/widgets/lazy-component.tsx";
+import { FailedOverlay } from "#src/editor/widgets/lazy-component.tsx";
 import { preloadableComponent, useWhenIdle } from "#src/editor/widgets/preloadable-component.tsx";
 import { injectionActions, simulationActions } from "./simulation-actions.ts";
 
 const player = preloadableComponent<{ readonly onClose: () => void }>(
   async () => (await import("./player/player.tsx")).Player,
-  FailedOverlay,
-);
-const LazyDetailsDialog = lazyComponent<{ readonly onClose: () => void }>(
-  async () => (await import("./details/simulation-details-dialog.tsx")).SimulationDetailsDialog,
   FailedOverlay,
 );
 
@@ -27,27 +22,16 @@ export function SimulationStage({ children }: { readonly children?: ReactNode })
   const session = useSessionCommands();
   const playback = usePlaybackCommands();
   const isPlayerShown = useUi(playbackSlice, (state) => state.run !== null);
-  const isDetailsOpen = useUi(isDetailsOpenSlice);
   const canSimulate = useSession(({ design }) => hasTraffic(design));
   useWhenIdle(useIsAnalyzed() && canSimulate, player.preload);
   useRegisteredActions(useMemo(() => simulationActions(session), [session]));
   useRegisteredActions(useMemo(() => (isPlayerShown ? injectionActions(session) : []), [session, isPlayerShown]));
   useFocusReturn(isPlayerShown);
+  if (!isPlayerShown) return children;
   return (
-    <>
-      {isPlayerShown ? (
-        <Suspense fallback={children}>
-          <player.Component onClose={playback.close} />
-        </Suspense>
-      ) : (
-        children
-      )}
-      {isDetailsOpen ? (
-        <Suspense>
-          <LazyDetailsDialog onClose={() => showSimulationDetails(session, false)} />
-        </Suspense>
-      ) : null}
-    </>
+    <Suspense fallback={children}>
+      <player.Component onClose={playback.close} />
+    </Suspense>
   );
 }
 

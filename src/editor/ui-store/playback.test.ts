@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { emptyDesign } from "#src/core/design/empty-design.ts";
 import type { SeriesPoint } from "#src/core/results/simulation-report.ts";
-import type { SimulationProgress } from "#src/editor/session/simulation-ports.ts";
 import { openSession } from "#tests/support/editor/session.ts";
 import { nodePoint, seriesPoint } from "#tests/support/series-points.ts";
 import { availableUntilMs, playbackCommands } from "./playback.ts";
@@ -9,22 +8,16 @@ import { availableUntilMs, playbackCommands } from "./playback.ts";
 const point = (second: number): SeriesPoint =>
   seriesPoint(second, { nodes: [nodePoint("a", { utilization: second / 10 })] });
 
-function progress(seconds: number, points: readonly SeriesPoint[]): SimulationProgress {
-  const measured = { phase: "measuring", done: 0, events: 0, eventsPerSecond: 0, inFlight: 0 } as const;
-  return { ...measured, seconds, points, eventLog: [], traces: [] };
-}
-
 function startLiveRun(speed: number) {
   const { session, simulator } = openSession(emptyDesign("Design"));
-  const options = { load: 1, seed: 1, seconds: 60, warmUpSeconds: 0, replications: 1, scenario: null };
-  session.simulate({ options, mode: { type: "watch", speed } });
+  session.simulate({ load: 1, seconds: 60, intervalMs: 1000, effects: [], speed });
   const playback = playbackCommands(session);
-  const run = session.store.getState().simulation.current;
+  const run = session.store.getState().simulation;
   if (run === null) throw new Error("The run did not start");
   playback.show(run);
   const emitProgress = (seconds: number, points: readonly SeriesPoint[]) =>
-    simulator.listener({ type: "progress", progress: progress(seconds, points) });
-  return { session, simulator, playback, run, emitProgress };
+    simulator.listener({ type: "progress", seconds, points, eventLog: [], traces: [] });
+  return { session, simulator, playback, emitProgress };
 }
 
 describe("simulation playback", () => {
@@ -56,7 +49,7 @@ describe("simulation playback", () => {
     expect(playback.getState().atMs).toBe(3500);
     playback.advance(5000);
     expect(playback.getState()).toMatchObject({ atMs: 5000, isPlaying: false, isLive: true });
-    expect([simulator.commands[0], simulator.commands.at(-1)]).toEqual(["pause", "resume"]);
+    expect([simulator.commands[0], simulator.commands.at(-1)]).toEqual([{ type: "pause" }, { type: "resume" }]);
     session.stopSimulation();
     playback.advance(16);
     expect(playback.getState()).toMatchObject({ atMs: 5000, isLive: false });
@@ -70,24 +63,23 @@ describe("simulation playback", () => {
     const { playback, simulator, emitProgress } = startLiveRun(1);
     emitProgress(1, [point(0)]);
     playback.close();
-    expect(simulator.commands).toEqual(["finish"]);
+    expect(simulator.commands).toEqual([{ type: "finish" }]);
   });
 
   test("closes and ends the live simulation if the what-if changes", () => {
-    const { playback, simulator, session, run, emitProgress } = startLiveRun(1);
+    const { playback, simulator, session, emitProgress } = startLiveRun(1);
     emitProgress(1, [point(0)]);
     session.setWhatIfEffects([]);
     expect(playback.getState().run).toBe(1);
     session.setWhatIfEffects([{ type: "traffic", amount: 2 }]);
-    expect(simulator.commands).toEqual(["finish"]);
-    playback.show(run);
+    expect(simulator.commands).toEqual([{ type: "finish" }]);
     expect(playback.getState().run).toBeNull();
   });
 
   test("reports how much of a run is available", () => {
     const { session, emitProgress } = startLiveRun(1);
     const run = () => {
-      const { current } = session.store.getState().simulation;
+      const current = session.store.getState().simulation;
       if (current === null) throw new Error("The run did not start");
       return availableUntilMs(current);
     };

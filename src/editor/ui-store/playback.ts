@@ -4,9 +4,8 @@ import { bottleneckOf } from "#src/core/metrics/headline-metrics.ts";
 import { type LiveState, liveStateAt } from "#src/core/metrics/simulation/live-state.ts";
 import { secondsPerPoint } from "#src/core/metrics/simulation/live-traffic.ts";
 import { clamp } from "#src/core/util/numbers.ts";
-import { hasLiveSimulation } from "#src/editor/session/has-live-simulation.ts";
 import type { Session, SessionState } from "#src/editor/session/session.ts";
-import { matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { isInProgress, matchesWhatIf, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import type { SimulationSpeed } from "#src/editor/session/simulation-ports.ts";
 import { defineSlice, uiStore } from "./ui-store.ts";
 import { useSessionCommands } from "./use-session.ts";
@@ -33,7 +32,7 @@ interface PlaybackState {
 interface Playback {
   getState(): PlaybackState;
   subscribe(listener: () => void): () => void;
-  /** Plays a finished run from its start, or follows a run that's in progress. */
+  /** Follows a run that has just started. */
   show(run: SimulationRun): void;
   /** Ends the live simulation, if any, and shows the analysis again. */
   close(): void;
@@ -69,6 +68,9 @@ function speedState(selectedSpeed: SimulationSpeed): Pick<PlaybackState, "select
  */
 const maxLiveLagMs = 600;
 
+/** Explains why this view can't simulate, or is null if it can. */
+export const simulationBlockerSlice = defineSlice<string | null>(() => null);
+
 export const playbackSlice = defineSlice<PlaybackState>((session) => {
   // Close playback if an interview changes the what-if effects or hides the metrics.
   session.store.subscribe((state, before) => {
@@ -82,18 +84,12 @@ export const playbackSlice = defineSlice<PlaybackState>((session) => {
 
 /** Returns the run with this number, or null if the session no longer has it. */
 export function findRun({ simulation }: SessionState, number: number | null): SimulationRun | null {
-  if (number === null) return null;
-  if (simulation.current?.number === number) return simulation.current;
-  return simulation.earlier.find((run) => run.number === number) ?? null;
-}
-
-export function isInProgress({ state }: SimulationRun): boolean {
-  return state === "running" || state === "paused";
+  return simulation?.number === number ? simulation : null;
 }
 
 /** Returns the end of a run's available data, in ms from its start. */
 export function availableUntilMs(run: SimulationRun): number {
-  if (isInProgress(run)) return (run.progress?.seconds ?? 0) * 1000;
+  if (isInProgress(run)) return run.seconds * 1000;
   const last = run.points.at(-1);
   return last === undefined ? 0 : Math.round((last.second + secondsPerPoint(run.points)) * 1000);
 }
@@ -137,32 +133,26 @@ export function playbackCommands(session: Session): Playback {
       return;
     }
     moveTo(untilMs, { isPlaying: false, isLive: isInProgress(run) });
-    if (isInProgress(run)) session.resumeSimulation();
+    session.controlSimulation({ type: "resume" });
   }
 
   return {
     getState,
     subscribe: (listener) => ui.subscribe(playbackSlice, listener),
     show(run) {
-      if (!matchesWhatIf(run, session.store.getState())) return;
-      const isLive = isInProgress(run);
-      const speed = speedState(isLive ? (run.speed ?? 1) : 1);
       const { fixedDesign } = run.config;
-      setState({ ...closedState, ...speed, run: run.number, isLive, isPlaying: !isLive, fixedDesign });
-      moveTo(isLive ? availableUntilMs(run) : 0);
+      setState({ ...closedState, ...speedState(run.speed), run: run.number, isLive: true, fixedDesign });
     },
     close() {
       setState(closedState);
-      const state = session.store.getState();
-      if (!hasLiveSimulation(state)) return;
-      // Finishing keeps the run's measurements and traces, if it has any.
-      if (state.simulation.current?.points.length === 0) session.stopSimulation();
-      else session.finishSimulation();
+      // Finishing keeps the run's traces, if it has any.
+      if (session.store.getState().simulation?.points.length === 0) session.stopSimulation();
+      else session.controlSimulation({ type: "finish" });
     },
     seek(atMs) {
       const run = displayedRun();
       if (run === null) return;
-      if (isInProgress(run)) session.pauseSimulation();
+      session.controlSimulation({ type: "pause" });
       moveTo(clamp(atMs, 0, availableUntilMs(run)), { isLive: false, isPlaying: false });
     },
     setPlaying(isPlaying) {
@@ -171,12 +161,11 @@ export function playbackCommands(session: Session): Playback {
       const { isLive, atMs } = getState();
       const isAtEnd = !isInProgress(run) && atMs >= availableUntilMs(run);
       if (!isLive) moveTo(isPlaying && isAtEnd ? 0 : atMs, { isPlaying });
-      else if (isPlaying) session.resumeSimulation();
-      else session.pauseSimulation();
+      else session.controlSimulation({ type: isPlaying ? "resume" : "pause" });
     },
     setSpeed(speed) {
       setState(speedState(speed));
-      session.setSimulationSpeed(speed);
+      session.controlSimulation({ type: "speed", speed });
     },
     advance(clockMs) {
       const run = displayedRun();

@@ -13,9 +13,9 @@ test("images are never sent to the analysis or simulation workers", () => {
   analysis.analyze({ revision: 1, design, load: 1, withCurve: true });
   const backgroundEngine = createBackgroundAnalysisEngine(startWorker);
   backgroundEngine.start({ design, question: { type: "whatIf", load: 1, whatIfEffects: [] } }, () => {});
-  const simulator = createSimulationEngine({ startWorker, maxWorkers: 1, clock });
-  const options = { load: 1, seed: 1, seconds: 1, warmUpSeconds: 0, replications: 1, scenario: null };
-  const run = simulator.start({ design, options, mode: { type: "measure" } }, () => {});
+  const simulator = createSimulationEngine(startWorker);
+  const options = { load: 1, seconds: 60, intervalMs: 1000, effects: [], speed: 1 };
+  const run = simulator.start({ ...options, design, whatIf: [] }, () => {});
   const messages = workers.flatMap((worker) => worker.messages);
   expect(messages).toHaveLength(3);
   for (const message of messages) {
@@ -24,5 +24,4 @@ test("images are never sent to the analysis or simulation workers", () => {
   run.stop();
   analysis.dispose();
   backgroundEngine.dispose();
-  simulator.dispose();
 });

@@ -1,67 +1,61 @@
 import type { Catalog } from "#src/core/compile/resolve/resolved-design.ts";
-import type { Problem } from "#src/core/design/document.ts";
-import type { Result } from "#src/core/util/result.ts";
+import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { errorMessageOf } from "#src/core/util/result.ts";
-import { BatchSimulationTask } from "./batch-simulation-task.ts";
-import { LiveSimulationTask } from "./live-simulation-task.ts";
-import type { SimulationMessage, SimulationWorkerMessage } from "./simulation-protocol.ts";
-import type { SimulationTask } from "./simulation-task.ts";
+import type { SimulationRequest } from "#src/editor/session/simulation-ports.ts";
+import { LiveSimulation, type SimulationHost } from "./live-simulation.ts";
+import type { SimulationMessage } from "./simulation-engine.ts";
 
-export interface SimulationLoopOptions {
+interface SimulationLoopOptions extends SimulationHost {
   readonly catalog: Catalog;
-  readonly post: (message: SimulationWorkerMessage) => void;
   /** Yields to the event loop for `afterMs`, which can be 0, so that queued messages are handled. */
   readonly yieldToEventLoop: (afterMs: number) => Promise<void>;
-  readonly nowMs: () => number;
 }
 
+/** The number of requests per journey that are traced for playback. */
+const tracedRequests = 300;
+
 /**
- * Runs the simulation in slices of about 20 ms, so that the worker responds to messages promptly. A new run replaces
- * the current run.
+ * Returns the worker's message handler. It runs the simulation in slices, so that the worker responds to messages
+ * promptly. A new run replaces the current run.
  */
-export function createSimulationLoop({ catalog, post, yieldToEventLoop, nowMs }: SimulationLoopOptions) {
-  let task: SimulationTask | null = null;
-  let isRunning = false;
+export function createSimulationLoop({ catalog, yieldToEventLoop, ...host }: SimulationLoopOptions) {
+  let simulation: LiveSimulation | null = null;
+  let isStepping = false;
 
-  function receive(message: SimulationMessage): Promise<void> {
-    runGuarded(() => {
-      if (message.type === "measure") task = taskOrReportError(BatchSimulationTask.plan(message, catalog, post, nowMs));
-      else if (message.type === "watch")
-        task = taskOrReportError(LiveSimulationTask.plan(message, catalog, post, nowMs));
-      else task?.receive(message);
+  function start(request: SimulationRequest): LiveSimulation | null {
+    const { design, effects } = request;
+    const id = "unsaved";
+    const planned = planDesignRun({ ...design, scenarios: new Map([[id, { id, effects }]]) }, catalog, {
+      ...request,
+      scenario: effects.length === 0 ? null : id,
+      seed: 1,
+      warmUpSeconds: 0,
+      tracedRequests,
+      mayEmptyCaches: true,
     });
-    return isRunning ? Promise.resolve() : run();
-  }
-
-  function taskOrReportError(planned: Result<SimulationTask, readonly Problem[]>): SimulationTask | null {
-    if (planned.ok) return planned.value;
-    post({ type: "problem", problems: planned.problem, endsRun: true });
+    if (planned.ok) return new LiveSimulation(planned.value, request, host);
+    host.post({ type: "failure", message: planned.problem[0]?.message ?? "The design can't be simulated." });
     return null;
   }
 
-  async function run(): Promise<void> {
-    isRunning = true;
+  async function stepUntilIdle(): Promise<void> {
+    isStepping = true;
     try {
-      for (;;) {
-        const delayMs = runGuarded(() => task?.step() ?? null);
-        if (delayMs === null) return;
+      for (let delayMs = simulation?.step(); delayMs !== undefined; delayMs = simulation?.step())
         await yieldToEventLoop(delayMs);
-      }
     } finally {
-      isRunning = false;
+      isStepping = false;
     }
   }
 
-  /** Reports an exception as a failure and ends the run. */
-  function runGuarded<Outcome>(action: () => Outcome): Outcome | null {
+  return async (message: SimulationMessage): Promise<void> => {
     try {
-      return action();
+      if (message.type === "start") simulation = start(message);
+      else simulation?.receive(message);
+      if (!isStepping) await stepUntilIdle();
     } catch (error) {
-      task = null;
-      post({ type: "failure", message: errorMessageOf(error) });
-      return null;
+      simulation = null;
+      host.post({ type: "failure", message: `The simulation failed: ${errorMessageOf(error)}` });
     }
-  }
-
-  return { receive };
+  };
 }

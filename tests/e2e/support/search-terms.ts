@@ -55,10 +55,10 @@ export const searchTerms: readonly SearchTerms[] = [
   { label: "Show uncertain inputs", synonyms: "sensitivity analysis, uncertainty, Monte Carlo" },
   { label: "Simulate", synonyms: "simulate, simulating, simulation, chaos, chaos engineering, fault injection" },
   {
-    label: "Run measured simulation",
+    label: "Simulate at max speed",
     synonyms: "load test, load testing, stress test, benchmark, run a load test",
   },
-  { label: "Show simulation details", synonyms: "event log" },
+  { label: "Show simulation details", synonyms: "simulation results" },
   { label: "Import file", synonyms: "import, open, upload, import Mermaid" },
   {
     label: "Export to another tool",

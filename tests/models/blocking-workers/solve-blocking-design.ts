@@ -1,9 +1,10 @@
 import { catalog, kindDirectory } from "#library/catalog.ts";
 import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
+import { simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
 import type { Design } from "#src/core/design/document.ts";
 import { readDesignFile } from "#src/core/design/file/read-design-file.ts";
 import { SimulationRun } from "#src/core/engine/simulation/results/simulation-run.ts";
-import { planDesignRun, reportDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
+import { planDesignRun } from "#src/core/metrics/simulation/simulate-design.ts";
 import { compareSolvers, type SolverMetric } from "../two-solvers/compare-solvers.ts";
 import { blockingDesign } from "./designs.ts";
 import { sharedBackendDesign } from "./shared-backend-designs.ts";
@@ -95,7 +96,7 @@ function simulateNodes(design: Design, load: number, seed: number, seconds: numb
   if (!run.ok) throw new Error(`Design ${seed} can't be simulated`);
   const simulation = new SimulationRun(run.value.plan, REPLICATIONS);
   while (!simulation.advance(1e6));
-  return reportDesignRun(run.value, simulation.result, null, true).report.nodes;
+  return simulationReport(run.value, simulation.result, null).nodes;
 }
 
 function limitOf(theory: number, node: ReturnType<typeof simulateNodes>[number] | undefined): ThroughputLimit {

@@ -17,6 +17,7 @@ import type {
 } from "#src/editor/session/ports.ts";
 import type {
   RunningSimulation,
+  SimulationCommand,
   SimulationEngine,
   SimulationRequest,
   SimulationResponse,
@@ -153,23 +154,13 @@ class RecordingBackgroundEngine implements BackgroundAnalysisEngine {
 
 class RecordingSimulator implements SimulationEngine {
   readonly requests: SimulationRequest[] = [];
-  readonly commands: string[] = [];
+  readonly commands: (SimulationCommand | "stop")[] = [];
   listener: (response: SimulationResponse) => void = () => {};
   start(request: SimulationRequest, listener: (response: SimulationResponse) => void): RunningSimulation {
     this.requests.push(request);
     this.listener = listener;
-    const logCommand = (command: string) => () => void this.commands.push(command);
-    return {
-      pause: logCommand("pause"),
-      resume: logCommand("resume"),
-      setSpeed: (speed) => this.commands.push(`speed ${speed}`),
-      injectFailure: ({ type, target }) => this.commands.push(`${type} ${target}`),
-      recover: (target) => this.commands.push(`recover ${target}`),
-      finish: logCommand("finish"),
-      stop: logCommand("stop"),
-    };
+    return { send: (command) => this.commands.push(command), stop: () => this.commands.push("stop") };
   }
-  dispose(): void {}
 }
 
 export interface TestLock {

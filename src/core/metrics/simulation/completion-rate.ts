@@ -141,13 +141,13 @@ function completionOf({ offeredPerSecond, completedPerSecond, failedPerSecond, b
 }
 
 /** Returns text such as "Falling behind: 27% of requests completed". */
-export function formatCompletion({ fraction, status }: Completion): string {
+function formatCompletion({ fraction, status }: Completion): string {
   if (fraction === null) return "No requests arrived";
   return `${status === "ok" ? "" : `${statusLabels[status]}: `}${formatPercent(fraction)} of requests completed`;
 }
 
 /** Lists the rates that `formatCompletion` summarizes and the affected journeys. */
-export function describeCompletion(design: Design, { total, journeys }: RunCompletion): string {
+function describeCompletion(design: Design, { total, journeys }: RunCompletion): string {
   const { offeredPerSecond, completedPerSecond, failedPerSecond, backlogPerSecond } = total;
   const rates = [
     `Offered ${formatRateOf(offeredPerSecond)}`,

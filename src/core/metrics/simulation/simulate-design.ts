@@ -6,13 +6,12 @@ import { formatOmissions } from "#src/core/compile/results/omissions.ts";
 import { applyScenario, type ScenarioState } from "#src/core/compile/scenario.ts";
 import { planSimulation } from "#src/core/compile/simulation/simulation-plan.ts";
 import { type RunDescription, simulationReport } from "#src/core/compile/simulation/simulation-report.ts";
-import { simulatedTrace } from "#src/core/compile/simulation/simulation-series.ts";
 import { withWhatIf } from "#src/core/compile/simulation/simulation-timeline.ts";
 import type { Design, Problem, ScenarioEffect } from "#src/core/design/document.ts";
 import { isTransient } from "#src/core/engine/simulation/results/run-phases.ts";
 import type { RunResult } from "#src/core/engine/simulation/results/run-result.ts";
 import type { AnalysisReport } from "#src/core/results/analysis-report.ts";
-import type { SimulatedTrace, SimulationReport } from "#src/core/results/simulation-report.ts";
+import type { SimulationReport } from "#src/core/results/simulation-report.ts";
 import { addTo, definedFields } from "#src/core/util/collections.ts";
 import { type Result, succeed } from "#src/core/util/result.ts";
 import { compareWithAnalyticModel } from "./compare-with-analytic-model.ts";
@@ -46,7 +45,6 @@ export interface DesignRun extends RunDescription {
 export interface DesignRunReport {
   readonly report: SimulationReport;
   readonly comparison: SimulationComparison;
-  readonly traces: readonly SimulatedTrace[];
 }
 
 /**
@@ -85,28 +83,13 @@ function intervalMsFor(seconds: number): number {
 }
 
 /**
- * Builds the report, the analytic comparison, and the first run's traces.
+ * Builds the report and the analytic comparison.
  * @param eventsPerSecond the wall-clock event rate, or null if it wasn't measured
- * @param hasInjectedFailure true if the user injected a failure during the run
  */
-export function reportDesignRun(
-  run: DesignRun,
-  result: RunResult,
-  eventsPerSecond: number | null,
-  hasInjectedFailure = false,
-): DesignRunReport {
+export function reportDesignRun(run: DesignRun, result: RunResult, eventsPerSecond: number | null): DesignRunReport {
   const report = simulationReport(run, result, eventsPerSecond);
-  return {
-    report,
-    comparison: hasInjectedFailure ? injectedFailureComparison : comparisonOf(run, report),
-    traces: (result.records[0]?.traces ?? []).map((trace) => simulatedTrace(run.compiled, trace)),
-  };
+  return { report, comparison: comparisonOf(run, report) };
 }
-
-const injectedFailureComparison: SimulationComparison = {
-  rows: [],
-  withoutTheory: "A failure was injected during the run, and the analytic model covers only steady states.",
-};
 
 function comparisonOf(run: DesignRun, report: SimulationReport): SimulationComparison {
   const { design, catalog, plan } = run;

@@ -4,13 +4,13 @@ import type { ScalingPlan, ScalingStep } from "#src/core/planning/scaling/scalin
 import { succeed } from "#src/core/util/result.ts";
 import { createActionRegistry } from "#src/editor/session/actions.ts";
 import { undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
 import {
   changePlanSettings,
   previewLoad,
   scalingPlanSlice,
   scalingPreviewSlice,
 } from "#src/editor/ui-store/scaling-slices.ts";
-import { simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import { designWith, followSession, openSession } from "#tests/support/editor/session.ts";
 import { applyPreview } from "./apply-preview.ts";

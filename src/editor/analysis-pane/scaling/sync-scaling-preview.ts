@@ -5,6 +5,7 @@ import { formatStepTitle } from "#src/core/planning/scaling/describe-step.ts";
 import type { ScalingStep, SizedStep } from "#src/core/planning/scaling/scaling-plan.ts";
 import type { Session } from "#src/editor/session/session.ts";
 import { presentationSlice, previewSlice, undimmedComparisonSlice } from "#src/editor/ui-store/canvas-slices.ts";
+import { simulationBlockerSlice } from "#src/editor/ui-store/playback.ts";
 import {
   maxScalingLoad,
   previewLoad,
@@ -14,7 +15,6 @@ import {
   scalingPreviewSlice,
   scalingRequestSlice,
 } from "#src/editor/ui-store/scaling-slices.ts";
-import { simulationBlockerSlice } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore } from "#src/editor/ui-store/ui-store.ts";
 import type { OpenEditor } from "#src/editor/ui-store/use-session.ts";
 

@@ -5,11 +5,11 @@ import { isDerivedId } from "#src/core/design/replica-set-id.ts";
 import { statusLabels } from "#src/core/metrics/simulation/completion-rate.ts";
 import { formatMultiple } from "#src/core/util/format.ts";
 import { savedQuestionTitle } from "#src/core/what-if/saved-questions.ts";
-import { hasEndedEarly, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { hasEndedEarly, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { actionEntries } from "#src/editor/shared/action-entries.ts";
 import { recover, simulateScenario, useShownRun, useSimulatedEffects } from "#src/editor/shared/simulate.ts";
 import { useSaveScenario } from "#src/editor/shared/use-save-scenario.ts";
-import { availableUntilMs, isInProgress, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
+import { availableUntilMs, playbackSlice, usePlaybackCommands } from "#src/editor/ui-store/playback.ts";
 import { useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useActions, useIsReadOnly, useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
@@ -17,8 +17,8 @@ import { SegmentedControl } from "#src/editor/widgets/fields/segmented-control.t
 import { Menu, MenuEntries, type MenuEntry } from "#src/editor/widgets/menu.tsx";
 import { isComposing } from "#src/editor/widgets/shortcuts.ts";
 import { VisuallyHidden } from "#src/editor/widgets/visually-hidden.tsx";
-import { describeEventGroup, groupEvents, isInjectedEvent } from "../event-text.ts";
 import { formatFailures } from "../format-failures.ts";
+import { describeLatestFailures } from "./describe-latest-failures.ts";
 import { type FailurePeriod, failurePeriods } from "./failure-periods.ts";
 import { InjectFailureButton } from "./inject-failure-button.tsx";
 import { LiveCharts } from "./live-charts.tsx";
@@ -74,7 +74,7 @@ function raiseToasts(player: HTMLElement): () => void {
 }
 
 function totalMsOf(run: SimulationRun): number {
-  return Math.max(1, isInProgress(run) ? run.config.options.seconds * 1000 : availableUntilMs(run));
+  return Math.max(1, isInProgress(run) ? run.config.seconds * 1000 : availableUntilMs(run));
 }
 
 function PlayButton() {
@@ -101,13 +101,11 @@ function PlayButton() {
 function Title() {
   const config = useShownRun((run) => run.config);
   const effects = useShownRun((run) => run.effects) ?? [];
+  const whatIf = useShownRun((run) => run.whatIf) ?? [];
   const failures = useSession(
-    ({ design }) =>
-      config?.title ??
-      design.scenarios.get(config?.options.scenario ?? "")?.name ??
-      formatFailures(config?.fixedDesign ?? design, [...(config?.options.whatIf ?? []), ...effects]),
+    ({ design }) => config?.title ?? formatFailures(config?.fixedDesign ?? design, [...whatIf, ...effects]),
   );
-  const load = config?.options.load ?? 1;
+  const load = config?.load ?? 1;
   const loadText = load === 1 ? "peak load" : `${formatMultiple(load)} load`;
   const subject = failures ?? loadText;
   const conditions = [
@@ -169,10 +167,7 @@ function PlayerAnnouncer() {
   const isDone = useShownRun((run) => run.state === "done") === true;
   const eventCount = useUi(playbackSlice, ({ live }) => live?.eventCount ?? 0);
   const status = useUi(playbackSlice, ({ live }) => live?.total.status ?? "ok");
-  const latest = groupEvents(events.slice(0, eventCount).filter(isInjectedEvent)).at(-1);
-  const description = useSession(({ design }) =>
-    latest === undefined ? "" : `${describeEventGroup(design, latest)}.`,
-  );
+  const description = useSession(({ design }) => describeLatestFailures(design, events.slice(0, eventCount)));
   const statusText = status === "ok" ? "" : `Requests are ${statusLabels[status].toLowerCase()}.`;
   return (
     <VisuallyHidden>
@@ -212,8 +207,7 @@ function PlayerMenuEntries() {
   }
 
   const entries: readonly MenuEntry[] = [
-    ...actionEntries(["pane-simulation"], actions, state),
-    { id: "traces", label: "Show traces", onSelect: () => session.showPage("traces") },
+    ...actionEntries(["pane-traces"], actions, state),
     {
       id: "slow-motion",
       label: "Slow motion",

@@ -16,10 +16,10 @@ export function useRunLifecycle(): void {
   const revision = useSession((state) => state.modelRevision);
   const load = useSession((state) => state.load);
   const changed = useShownRun((run) =>
-    run.revision !== revision ? "design" : run.config.options.load !== load ? "load" : null,
+    run.revision !== revision ? "design" : run.config.load !== load ? "load" : null,
   );
   const failure = useShownRun((run) => run.failure);
-  const isShortened = useShownRun(({ config }) => (config.options.intervalMs ?? 1000) < 1000) === true;
+  const isShortened = useShownRun(({ config }) => config.intervalMs < 1000) === true;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: Each further edit restarts the timer.
   useEffect(() => {
@@ -59,7 +59,7 @@ function restartOrStop(session: Session, changed: "design" | "load"): void {
 
 function restart(session: Session, { config, effects }: SimulationRun): void {
   const { design } = session.store.getState();
-  const { scenarioId = config.options.scenario ?? "", recoveryMs = 0 } = config;
+  const { scenarioId = "", recoveryMs = 0 } = config;
   if (design.scenarios.has(scenarioId)) simulateScenario(session, scenarioId, recoveryMs);
   else simulate(session, pruneWhatIfEffects(design, effects), { recoveryMs });
 }

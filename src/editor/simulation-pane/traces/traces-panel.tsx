@@ -1,27 +1,26 @@
 import { Play } from "lucide-react";
+import { useState } from "react";
 import type { Design } from "#src/core/design/document.ts";
 import { journeyName } from "#src/core/design/names.ts";
 import type { SimulatedTrace } from "#src/core/results/simulation-report.ts";
 import { descending } from "#src/core/util/collections.ts";
 import { formatDurationMs } from "#src/core/util/format.ts";
-import { isCurrentRun, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
+import { isCurrentRun, isInProgress, type SimulationRun } from "#src/editor/session/simulation-controller.ts";
 import { simulate } from "#src/editor/shared/simulate.ts";
 import { selectedJourneySlice } from "#src/editor/ui-store/pane-slices.ts";
-import { isInProgress } from "#src/editor/ui-store/playback.ts";
-import { useSimulationSetup } from "#src/editor/ui-store/simulation-setup.ts";
 import { uiStore, useUi } from "#src/editor/ui-store/ui-store.ts";
 import { useSession, useSessionCommands } from "#src/editor/ui-store/use-session.ts";
 import { Button } from "#src/editor/widgets/button.tsx";
 import { SelectField } from "#src/editor/widgets/fields/select-field.tsx";
 import { type Column, Table } from "#src/editor/widgets/table.tsx";
-import styles from "../results.module.css";
 import { failureCauseLabels } from "../simulation-text.ts";
-import { useThrottledRun } from "../use-throttled-run.ts";
 import { TraceWaterfall } from "./trace-waterfall.tsx";
+import styles from "./traces-panel.module.css";
+import { useThrottledRun } from "./use-throttled-run.ts";
 
 /** Shows sampled requests from the latest simulation. */
 export function TracesPanel() {
-  const run = useSession((state) => state.simulation.current);
+  const run = useSession((state) => state.simulation);
   const isCurrent = useSession((state) => run !== null && isCurrentRun(run, state));
   const hasTraces = run !== null && (run.traces.length > 0 || isInProgress(run));
   return (
@@ -83,9 +82,9 @@ interface RequestTracesProps {
 
 /** Lists sample request traces and shows the selected one as a waterfall. */
 function RequestTraces({ design, traces, journey }: RequestTracesProps) {
-  const [setup, updateSetup] = useSimulationSetup();
+  const [selectedKey, setSelectedKey] = useState<string | null>(null);
   const picked = pickTraces(traces, journey);
-  const shown = picked.find(({ key }) => key === setup.trace) ?? picked[0];
+  const shown = picked.find(({ key }) => key === selectedKey) ?? picked[0];
   if (shown === undefined) return <p className={styles["note"]}>No request of this journey has been traced yet.</p>;
   const columns: readonly Column<PickedTrace>[] = [
     { id: "why", header: "Request", cell: ({ reason }) => reasonLabels[reason] },
@@ -106,7 +105,7 @@ function RequestTraces({ design, traces, journey }: RequestTracesProps) {
         rows={picked}
         rowKey={({ key }) => key}
         selectedKey={shown.key}
-        onSelect={(trace) => updateSetup({ trace })}
+        onSelect={setSelectedKey}
       />
       <TraceWaterfall design={design} trace={shown.trace} outcome={formatOutcome(shown.trace.outcome)} />
     </>

@@ -51,7 +51,6 @@ export interface PlotHandle {
   readonly setWidth: (width: number) => void;
   /** Updates the data. The set of series must be unchanged. */
   readonly update: (spec: LineChartSpec) => void;
-  readonly setPlayhead: (x: number | null) => void;
   readonly destroy: () => void;
 }
 
@@ -209,8 +208,8 @@ interface ChartLayout {
   readonly topPadding: number;
 }
 
-function ticksOf({ ticks, scale }: LineAxis, [min, max]: readonly [number, number], count: number): readonly number[] {
-  return (ticks ?? (scale === "log" ? logTicks : linearTicks))(min, max, count);
+function ticksOf({ scale }: LineAxis, [min, max]: readonly [number, number], count: number): readonly number[] {
+  return (scale === "log" ? logTicks : linearTicks)(min, max, count);
 }
 
 function computeLayout(spec: LineChartSpec): ChartLayout {
@@ -222,8 +221,8 @@ function computeLayout(spec: LineChartSpec): ChartLayout {
   return {
     x: xRange(spec),
     y,
-    yWidth: Math.max(yWidth, spec.minMargins?.left ?? 0),
-    rightPadding: Math.max(labelWidth, markerWidth / 2, spec.minMargins?.right ?? 0),
+    yWidth,
+    rightPadding: Math.max(labelWidth, markerWidth / 2),
     topPadding: (spec.markers ?? []).some(({ label }) => label !== "") ? markerSpace.label + markerSpace.lead : 8,
   };
 }
@@ -280,7 +279,6 @@ export function drawLineChart(
         y: false,
         drag: { x: false, y: false, setScale: false },
         points: { size: 7 },
-        ...(spec.cursorGroup === undefined ? {} : { sync: { key: spec.cursorGroup, setSeries: false } }),
       },
       scales: {
         x: { time: false, distr: spec.xAxis.scale === "log" ? 3 : 1, range: () => [...layout.x] },
@@ -316,7 +314,6 @@ export function drawLineChart(
     dataOf(spec),
     host,
   );
-  const playhead = createPlayhead(plot);
   plot.over.addEventListener("click", () => {
     const { left } = plot.cursor;
     if (typeof left === "number" && left >= 0) events.onPick?.(plot.posToVal(left, "x"));
@@ -325,7 +322,6 @@ export function drawLineChart(
     setWidth(width) {
       currentWidth = width;
       plot.setSize({ width, height: size.height });
-      playhead.reposition();
     },
     update(next) {
       const before = layout;
@@ -340,30 +336,7 @@ export function drawLineChart(
       ) {
         plot.setSize({ width: currentWidth, height: size.height });
       }
-      playhead.reposition();
     },
-    setPlayhead: playhead.moveTo,
     destroy: () => plot.destroy(),
-  };
-}
-
-/** Creates the playhead as a separate element, so that moving it doesn't redraw the chart. */
-function createPlayhead(plot: uPlot): { moveTo(x: number | null): void; reposition(): void } {
-  const element = document.createElement("div");
-  element.className = "u-playhead";
-  element.hidden = true;
-  plot.over.append(element);
-  let at: number | null = null;
-  function reposition(): void {
-    const left = at === null ? Number.NaN : plot.valToPos(at, "x");
-    element.hidden = !(left >= -1 && left <= plot.over.clientWidth + 1);
-    if (!element.hidden) element.style.transform = `translateX(${left}px)`;
-  }
-  return {
-    reposition,
-    moveTo(x) {
-      at = x;
-      reposition();
-    },
   };
 }

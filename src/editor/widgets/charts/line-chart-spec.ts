@@ -6,8 +6,6 @@ export interface LineAxis {
   readonly label: string;
   readonly scale?: SliderScale;
   readonly format: (value: number) => string;
-  /** Replaces the default ticks, which are round decimal numbers. */
-  readonly ticks?: (min: number, max: number, maxSteps: number) => readonly number[];
   /** The axis bounds. By default, they fit the data, the band, and the target. */
   readonly min?: number;
   readonly max?: number;
@@ -38,19 +36,15 @@ export interface LineChartSpec {
   readonly xInterval?: readonly [number, number] | undefined;
   /** Vertical lines that mark x values, such as where a curve turns sharply upward. */
   readonly markers?: readonly { readonly x: number; readonly label: string; readonly tone?: LineTone }[] | undefined;
-  /** The minimum left and right margins in pixels, so that stacked charts align. */
-  readonly minMargins?: { readonly left: number; readonly right: number } | undefined;
-  /** Charts in the same group share one cursor position. */
-  readonly cursorGroup?: string | undefined;
 }
 
 /**
  * Returns a key for the chart's scales and series. While the key is unchanged, new data doesn't require rebuilding the
  * chart.
  */
-export function chartStructureKey({ series, xAxis, yAxis, cursorGroup }: LineChartSpec): string {
+export function chartStructureKey({ series, xAxis, yAxis }: LineChartSpec): string {
   const lines = series.map(({ label, tone, dash }) => [label, tone, dash]);
-  return JSON.stringify([xAxis.scale, yAxis.scale, cursorGroup, lines]);
+  return JSON.stringify([xAxis.scale, yAxis.scale, lines]);
 }
 
 function computeExtent(

@@ -10,21 +10,14 @@ interface LineChartProps extends LineChartSpec {
   readonly label: string;
   /** The height in pixels. */
   readonly height?: number;
-  /** Supplies the playback position, which is marked on the chart unless it's null. */
-  readonly playhead?: Playhead | undefined;
   /** Called with the x value when the user clicks the plot. */
   readonly onPick?: ((x: number) => void) | undefined;
-}
-
-export interface Playhead {
-  /** Calls the listener immediately and whenever the position changes. Returns a function that unsubscribes. */
-  readonly subscribe: (listener: (x: number | null) => void) => () => void;
 }
 
 /**
  * A line chart with an optional target, interval, and markers, and a table view. The chart library loads on first use.
  */
-export function LineChart({ label, height = 200, playhead, onPick, ...specProps }: LineChartProps) {
+export function LineChart({ label, height = 200, onPick, ...specProps }: LineChartProps) {
   const [asTable, setAsTable] = useState(false);
   const [cursor, setCursor] = useState<number | null>(null);
   // Fall back to the table if the chart fails to load or render.
@@ -46,14 +39,7 @@ export function LineChart({ label, height = 200, playhead, onPick, ...specProps 
           <DataTable label={label} spec={spec} />
         </div>
       ) : (
-        <Plot
-          spec={spec}
-          height={height}
-          playhead={playhead}
-          onPick={onPick}
-          onCursor={setCursor}
-          onFailure={showTable}
-        />
+        <Plot spec={spec} height={height} onPick={onPick} onCursor={setCursor} onFailure={showTable} />
       )}
     </figure>
   );
@@ -90,16 +76,14 @@ function formatValue(value: number | null | undefined, spec: LineChartSpec): str
 interface PlotProps {
   readonly spec: LineChartSpec;
   readonly height: number;
-  readonly playhead: Playhead | undefined;
   readonly onPick: ((x: number) => void) | undefined;
   readonly onCursor: (index: number | null) => void;
   readonly onFailure: () => void;
 }
 
-function Plot({ spec, height, playhead, onPick, onCursor, onFailure }: PlotProps) {
+function Plot({ spec, height, onPick, onCursor, onFailure }: PlotProps) {
   const host = useRef<HTMLDivElement>(null);
   const handle = useRef<PlotHandle | null>(null);
-  const [buildCount, setBuildCount] = useState(0);
   const theme = useThemeVersion();
   const latest = useRef({ spec, onPick });
   latest.current = { spec, onPick };
@@ -122,7 +106,6 @@ function Plot({ spec, height, playhead, onPick, onCursor, onFailure }: PlotProps
           onPick: (x) => latest.current.onPick?.(x),
         });
         observer.observe(element);
-        setBuildCount((count) => count + 1);
       })
       .catch(() => {
         if (!isDisposed) onFailure();
@@ -138,8 +121,6 @@ function Plot({ spec, height, playhead, onPick, onCursor, onFailure }: PlotProps
   useEffect(() => {
     handle.current?.update(spec);
   }, [spec]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a rebuilt chart needs its playhead set again.
-  useEffect(() => playhead?.subscribe((x) => handle.current?.setPlayhead(x)), [playhead, buildCount]);
   return <div ref={host} className={styles["plot"]} style={{ height }} aria-hidden="true" />;
 }
 

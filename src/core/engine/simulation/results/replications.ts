@@ -2,7 +2,7 @@ import { sumBy } from "#src/core/util/collections.ts";
 import { createKernelRunFactory } from "../compiled-kernel.ts";
 import type { SimulationPlan } from "../plan.ts";
 import { Replication } from "../replication.ts";
-import type { ReplicationRecord, ReplicationTimeSeries } from "../replication-record.ts";
+import type { ReplicationRecord } from "../replication-record.ts";
 import { findCollapse } from "./find-collapse.ts";
 import { FIRST_CHECK_FRACTION, isTransient, type RunPhase } from "./run-phases.ts";
 import { MAX_VISITS, TooManyVisits } from "./visit-limit.ts";
@@ -23,10 +23,7 @@ interface ReplicationProgress {
   isDone: boolean;
 }
 
-/**
- * Advances several replications in turns through each `RunPhase`, so that combined results are available during the
- * run. A replication's results don't depend on its thread or on the others that it runs with.
- */
+/** Advances replications in turns through each `RunPhase`. A replication's results don't depend on the others. */
 export class Replications {
   private readonly replications: readonly ReplicationProgress[];
   private readonly plan: SimulationPlan;
@@ -34,10 +31,10 @@ export class Replications {
   private phase: RunPhase | null = null;
   private readonly start = createKernelRunFactory();
 
-  constructor(plan: SimulationPlan, replications: readonly number[]) {
+  constructor(plan: SimulationPlan, count: number) {
     this.plan = plan;
     this.mayCollapse = plan.model.calls.some(({ retries }) => retries > 0);
-    this.replications = replications.map((replication) => ({
+    this.replications = Array.from({ length: count }, (_, replication) => ({
       replication,
       engine: null,
       observations: [],
@@ -71,10 +68,6 @@ export class Replications {
       if (record === null) throw new Error(`Replications: replication ${replication} hasn't finished`);
       return record;
     });
-  }
-
-  timeSeries(): readonly ReplicationTimeSeries[] {
-    return this.replications.flatMap(({ engine, record }) => record ?? engine?.timeSeries() ?? []);
   }
 
   begin(phase: RunPhase): void {

@@ -1,8 +1,6 @@
 import { sumBy } from "#src/core/util/collections.ts";
 import type { JourneyRecord, ReplicationRecord, StationRecord } from "../replication-record.ts";
-import type { RunPhases, WarmUpOutcome } from "./run-phases.ts";
-
-// The page imports this file to combine the results of its workers, so it must not import the kernel.
+import type { WarmUpOutcome } from "./run-phases.ts";
 
 export interface RunProgress {
   readonly isMeasuring: boolean;
@@ -19,23 +17,6 @@ export interface RunResult {
   readonly warmUp: WarmUpOutcome;
   /** The measurements of each replication, in replication order. */
   readonly records: readonly ReplicationRecord[];
-}
-
-/** Computes a run's progress from totals over all replications, which can run on different threads. */
-export function computeRunProgress(phases: RunPhases, count: number, events: number, simulatedMs: number): RunProgress {
-  const { current } = phases;
-  return {
-    isMeasuring: phases.warmUp !== null && simulatedMs > count * phases.warmUp.warmUpMs,
-    done: current === null ? 1 : Math.min(1, simulatedMs / (count * phases.maxTotalMs)),
-    timeMs: simulatedMs / count,
-    events,
-    expectedEvents: simulatedMs === 0 ? 0 : (events * count * phases.minTotalMs) / simulatedMs,
-  };
-}
-
-export function buildRunResult(phases: RunPhases, records: readonly ReplicationRecord[]): RunResult {
-  if (phases.current !== null || phases.warmUp === null) throw new Error("The simulation hasn't finished");
-  return buildResultFromRecords(phases.warmUp, records);
 }
 
 /** Throws if any replication fails `assertConserved`. */

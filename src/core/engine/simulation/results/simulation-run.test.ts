@@ -3,8 +3,6 @@ import type { AnalysisModel, TimeDistribution } from "../../model/analysis-model
 import type { SimulationPlan } from "../plan.ts";
 import { InteractiveRun } from "./interactive-run.ts";
 import { PooledRecords } from "./pooled-records.ts";
-import { Replications } from "./replications.ts";
-import { RunPhases } from "./run-phases.ts";
 import { SimulationRun } from "./simulation-run.ts";
 
 /** Builds a plan with random (Poisson) arrivals at one server pool. */
@@ -121,25 +119,10 @@ describe("SimulationRun", () => {
     expect(covered).toBeGreaterThanOrEqual(34);
   });
 
-  it("gives the same records for any slice size and any split across workers", () => {
+  it("gives the same records for any slice size", () => {
     const plan = stationPlan(90, 1, exponential, { durationMs: 20_000 });
     const reference = resultOf(plan, 3);
     expect(resultOf(plan, 3, 137)).toEqual(reference);
-    // Mimic two workers. One runs replications 0 and 2, and the other runs replication 1.
-    const workers = [new Replications(plan, [0, 2]), new Replications(plan, [1])];
-    const phases = new RunPhases(plan);
-    for (let { current } = phases; current !== null; current = phases.current) {
-      for (const worker of workers) {
-        worker.begin(current);
-        while (!worker.advance(5000));
-      }
-      const [first = [], third = []] = workers[0]?.observations ?? [];
-      const [second = []] = workers[1]?.observations ?? [];
-      phases.completePhase([first, second, third]);
-    }
-    const records = workers.flatMap((worker) => worker.records());
-    expect(records.toSorted((left, right) => left.replication - right.replication)).toEqual(reference.records);
-    expect(phases.warmUp).toEqual(reference.warmUp);
   });
 
   it("gives different results for each seed and replication", () => {

@@ -1,7 +1,7 @@
 import type { SimulationPlan } from "../plan.ts";
 import { Replications } from "./replications.ts";
 import { RunPhases } from "./run-phases.ts";
-import { buildRunResult, computeRunProgress, type RunProgress, type RunResult } from "./run-result.ts";
+import { buildResultFromRecords, type RunProgress, type RunResult } from "./run-result.ts";
 
 /** Runs all replications on one thread in slices, so that the caller can show progress or cancel between slices. */
 export class SimulationRun {
@@ -13,10 +13,7 @@ export class SimulationRun {
   constructor(plan: SimulationPlan, count: number) {
     this.count = count;
     this.phases = new RunPhases(plan);
-    this.replications = new Replications(
-      plan,
-      Array.from({ length: count }, (_, replication) => replication),
-    );
+    this.replications = new Replications(plan, count);
     if (this.phases.current !== null) this.replications.begin(this.phases.current);
   }
 
@@ -34,11 +31,21 @@ export class SimulationRun {
 
   get progress(): RunProgress {
     const { events, simulatedMs } = this.replications;
-    return computeRunProgress(this.phases, this.count, events, simulatedMs);
+    const { current, warmUp, minTotalMs, maxTotalMs } = this.phases;
+    const timeMs = simulatedMs / this.count;
+    return {
+      isMeasuring: warmUp !== null && timeMs > warmUp.warmUpMs,
+      done: current === null ? 1 : Math.min(1, timeMs / maxTotalMs),
+      timeMs,
+      events,
+      expectedEvents: timeMs === 0 ? 0 : (events * minTotalMs) / timeMs,
+    };
   }
 
   /** Throws if the run hasn't ended or its results fail `assertConserved`. */
   get result(): RunResult {
-    return buildRunResult(this.phases, this.replications.records());
+    const { current, warmUp } = this.phases;
+    if (current !== null || warmUp === null) throw new Error("The simulation hasn't finished");
+    return buildResultFromRecords(warmUp, this.replications.records());
   }
 }
