@@ -1,16 +1,5 @@
 import { expect, test } from "vitest";
-import { solveMPHc } from "#src/core/engine/queueing/numerical/m-ph-c.ts";
-import { erlangPhases } from "#src/core/engine/queueing/numerical/phase-type.ts";
 import { relativeError, solveUnitStation } from "./station-helpers.ts";
-import mgcTable from "./tables/mgc.json" with { type: "json" };
-
-test.each(mgcTable.rows.filter(({ G, c }) => G === "E4" && c <= 5))(
-  "solves M/E4/c to match the reference table for c = $c at ρ = $rho",
-  (row) => {
-    const service = erlangPhases(4);
-    expect(relativeError(solveMPHc(row.c, row.rho, service).meanWait, row.Wq)).toBeLessThan(1e-9);
-  },
-);
 
 /** The reference rejection rates come from simulating 10⁶ arrivals and are accurate to about 1%. */
 test.each([

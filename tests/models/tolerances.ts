@@ -21,10 +21,6 @@ export const stationTolerances = {
   "M/M/c": { probability: exact, mean: exact, percentile: exactPercentile },
   "Erlang B": { probability: exact },
   "M/G/1": { mean: exact, percentile: within(3.5, "") },
-  "M/D/c, M/PH/c": { mean: toTable(1e-4), percentile: within(4, "") },
-  "M/G/c between exact neighbors": {
-    mean: within(1, "light load, where queueing delay is about 1% of the service time"),
-  },
   "M/G/c beyond 16 servers": {
     mean: within(2.8, "c² above 4 (see the next row)"),
     irregular: within(30, "c² = 9 below ρ = 0.85, where a few slow requests dominate"),

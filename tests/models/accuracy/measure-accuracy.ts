@@ -1,9 +1,8 @@
 import type { AccuracySection } from "#src/core/metrics/accuracy/model-accuracy-row.ts";
 import { measureBlockingWorkerAccuracy } from "./blocking-workers.ts";
+import { measureBurstAccuracy } from "./bursts.ts";
 import { measureCacheAccuracy } from "./caches.ts";
 import { measureCallAccuracy } from "./calls.ts";
-import { measureCorrelatedDelayAccuracy } from "./correlated-delays.ts";
-import { measureForkJoinAccuracy } from "./fork-join.ts";
 import { measureMessagingAccuracy } from "./messaging.ts";
 import { measureNetworkAccuracy } from "./networks.ts";
 import { measureStationAccuracy } from "./stations.ts";
@@ -14,8 +13,7 @@ export function measureAccuracy(): readonly AccuracySection[] {
     { subject: "Stations", rows: measureStationAccuracy() },
     { subject: "Networks", rows: [...measureNetworkAccuracy(), ...measureBlockingWorkerAccuracy()] },
     { subject: "Calls, rate limits, and retries", rows: measureCallAccuracy() },
-    { subject: "Fork-join", rows: measureForkJoinAccuracy() },
-    { subject: "Bursts, repeated calls, and quorums", rows: measureCorrelatedDelayAccuracy() },
+    { subject: "Bursts", rows: measureBurstAccuracy() },
     { subject: "Caches and keys", rows: measureCacheAccuracy() },
     { subject: "Messaging, replication, and scaling", rows: measureMessagingAccuracy() },
   ];

@@ -20,7 +20,7 @@ const levels = [0.5, 0.9, 0.95, 0.99, 0.999];
 const closedForm = "closed-form formula, computed independently";
 const simulated = "discrete-event simulation with 95% confidence intervals";
 
-/** Compares every single-resource model with theory, simulations, and every row of the reference tables. */
+/** Compares every single-resource model with theory, simulations, and the reference tables. */
 export function measureStationAccuracy(): readonly AccuracyRow[] {
   return [
     ...mmcRows(),
@@ -107,9 +107,6 @@ function mgcRows(): readonly AccuracyRow[] {
     return { ...row, name: `${row.G}, c = ${row.c}, ρ = ${row.rho}`, truth: row.Wq, model: meanWaitOf(solution) };
   });
   const against = "embedded Markov chain and quasi-birth-death process, computed independently";
-  const isInterpolated = ({ c, cs2 }: (typeof cases)[number]): boolean => c > 1 && c <= 16 && cs2 === 0.25 && c >= 3;
-  const isSolved = (row: (typeof cases)[number]): boolean =>
-    row.c > 1 && (row.c <= 16 || row.cs2 === 0 || row.cs2 === 1) && !isInterpolated(row);
   const largeStations = cases.filter(({ c, cs2 }) => c > 16 && cs2 !== 0 && cs2 !== 1);
   const significant = largeStations.filter(({ Wq }) => Wq > negligible);
   const { "M/G/c beyond 16 servers": formulas } = stationTolerances;
@@ -119,21 +116,6 @@ function mgcRows(): readonly AccuracyRow[] {
       { model: "M/G/1", exactness: "exact", against, figure: "mean queueing delay" },
       stationTolerances["M/G/1"].mean,
       cases.filter(({ c }) => c === 1),
-    ),
-    accuracyRow(
-      { model: "M/D/c, M/PH/c", exactness: "exact", against, figure: "mean queueing delay" },
-      stationTolerances["M/D/c, M/PH/c"].mean,
-      cases.filter(isSolved),
-    ),
-    accuracyRow(
-      {
-        model: "M/G/c interpolated between exact models",
-        exactness: "approximation",
-        against,
-        figure: "mean queueing delay",
-      },
-      stationTolerances["M/G/c between exact neighbors"].mean,
-      cases.filter(isInterpolated),
     ),
     accuracyRow(
       { ...formula, figure: "mean queueing delay, c² up to 4" },
@@ -186,7 +168,6 @@ function ggcRows(): readonly AccuracyRow[] {
   const isSingle = ({ c, S }: Case): boolean => c === 1 || S === "M";
   const groups = [
     ["M/G/1", "exact", (row: Case) => row.A === "M" && isPhaseType(row) && isSingle(row)],
-    ["M/D/c, M/PH/c", "exact", (row: Case) => row.A === "M" && isPhaseType(row) && !isSingle(row) && row.c <= 16],
     [
       "M/G/c beyond 16 servers",
       "approximation",

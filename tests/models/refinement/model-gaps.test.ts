@@ -4,7 +4,7 @@ import { prepareAnalysis, reportAt } from "#src/core/compile/analyze.ts";
 import { findModelGaps } from "#src/core/compile/refinement/find-model-gaps.ts";
 import { planRefinement } from "#src/core/compile/refinement/plan-refinement.ts";
 import { type EdgeSample, refineEdge } from "#src/core/compile/refinement/refine-nodes.ts";
-import { client, type DesignText, designOf, reportOf } from "../design-reports.ts";
+import { client, type DesignText, designOf, reportOf, serves } from "../design-reports.ts";
 import { boundedQueueDesign, oneServerDesign } from "./designs.ts";
 import { hardCases } from "./hard-cases.ts";
 
@@ -35,6 +35,7 @@ test.each([
     },
     /arrivals of j aren't random/,
   ],
+  ["highly variable service", oneServerDesign(140, {}, serves(10, 2, { variability: 2 })), /db has several servers/],
   ["a quorum", hardCase("1 of 3"), /quorum/],
   ["a bounded queue", boundedQueueDesign(), /worker has a bounded queue/],
   ["constant service", hardCase("variable service, then constant"), /queues before ship/],
@@ -52,6 +53,14 @@ test.each([
   ["one thread pool", hardCase("one pool")],
 ])("finds no gap for %s", (_, design) => {
   expect(reasonsOf(design)).toBe("");
+});
+
+test.each([
+  ["parallel calls", { calls: 4, concurrentCalls: 4 }],
+  ["messages", { calls: 4, mode: "asynchronous" }],
+])("finds a gap for simultaneous %s at any load, unless there's a server for each", (_, edge) => {
+  expect(reasonsOf(oneServerDesign(1, edge))).toMatch(/several requests reach db at the same time/);
+  expect(reasonsOf(oneServerDesign(1, edge, serves(10, 8)))).toBe("");
 });
 
 test("finds a gap for a fixed number of users only near the saturation of a thread pool", () => {

@@ -138,11 +138,14 @@ if (isFullSize) {
   });
 }
 
-test.each(sampleOf(templates, 6))("the $id template needs no simulation at peak load", async (template) => {
-  const design = readDesignFile(await template.load(), kindDirectory);
-  const analysis = design.ok ? prepareAnalysis(design.value, catalog) : null;
-  expect(analysis?.ok && findModelGaps(analysis.value, 1)).toEqual([]);
-});
+test.each(sampleOf(templates, 6))(
+  "the $id template has no journey that needs simulation at peak load",
+  async (template) => {
+    const design = readDesignFile(await template.load(), kindDirectory);
+    const analysis = design.ok ? prepareAnalysis(design.value, catalog) : null;
+    expect(analysis?.ok && findModelGaps(analysis.value, 1).filter((gap) => !gap.isBackgroundDelay)).toEqual([]);
+  },
+);
 
 test("guessed traffic uses the refined rates", () => {
   const state = solvedStateOf(sketchFrom("users 100/s -> api -> redis, postgres"), {});

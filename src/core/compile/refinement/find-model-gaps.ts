@@ -8,10 +8,12 @@ import {
   blockingPoolGaps,
   boundedQueueGaps,
   coarseModelGaps,
+  groupedTrafficGaps,
   parallelCallGaps,
   repeatedCallGaps,
   retryGaps,
   shapedTrafficGaps,
+  variableServiceGaps,
 } from "./queueing-gaps.ts";
 import { serviceShapeGaps } from "./service-shape-gaps.ts";
 
@@ -25,12 +27,14 @@ const checks: readonly GapCheck[] = [
   repeatedCallGaps,
   parallelCallGaps,
   shapedTrafficGaps,
+  groupedTrafficGaps,
   boundedQueueGaps,
   blockingPoolGaps,
   poolGaps,
   nestedPoolGaps,
   quotaGaps,
   serviceShapeGaps,
+  variableServiceGaps,
   coarseModelGaps,
 ];
 

@@ -2,8 +2,14 @@ import { forEachStep } from "#src/core/engine/flow/program-walk.ts";
 import { samplerOf } from "#src/core/engine/latency/tail-sampler.ts";
 import type { CallSite, Program } from "#src/core/engine/model/analysis-model.ts";
 import type { StationResult } from "#src/core/engine/model/solution.ts";
+import {
+  distanceFromExponential,
+  groupedTrafficErrors,
+  rejectedFractionOf,
+  shapedTrafficErrors,
+} from "#src/core/engine/solve/arrival-errors.ts";
 import { exactMeansAccuracy } from "#src/core/engine/solve/closed-network.ts";
-import { sumBy } from "#src/core/util/collections.ts";
+import { required } from "#src/core/util/required.ts";
 import type { GapContext, ModelGap } from "./model-gap.ts";
 import { queueingShares } from "./queueing-shares.ts";
 
@@ -38,11 +44,22 @@ export function busyStations({ compiled, solution }: GapContext, minShare = MIN_
   });
 }
 
+/**
+ * Returns the stations at which correlated delays can move a percentile. The delay counts for more if service times
+ * aren't exponential: with constant ones, it's the whole tail.
+ */
+function tailStations(context: GapContext): readonly BusyStation[] {
+  return busyStations(context, MIN_SHARE_WITH_LARGE_ERROR).map((station) => ({
+    ...station,
+    share: Math.min(1, station.share * (1 + 2 * distanceOf(context, station.index))),
+  }));
+}
+
 /** A request that waits long on its first visit also waits long on the next, which lengthens the tail. */
 export function repeatedCallGaps(context: GapContext): readonly ModelGap[] {
   const { solution, compiled } = context;
   const isTailOnly = hasExactMeans(context);
-  return busyStations(context).flatMap(({ index, node, name, share }) => {
+  return tailStations(context).flatMap(({ index, node, name, share }) => {
     const visits = Math.max(
       ...solution.journeys.map(({ breakdown }) => breakdown.find((row) => row.node === node)?.visits ?? 0),
       ...compiled.model.routines.map(({ program }) => repeatsOf(program, context, node)),
@@ -61,7 +78,7 @@ function hasExactMeans(context: GapContext): boolean {
   let isExact = busyStations(context, MIN_SHARE_WITH_LARGE_ERROR).every(
     ({ index, result: { accuracy, rejectedPerSecond } }) =>
       accuracy === exactMeansAccuracy ||
-      (accuracy.kind === "exact" && rejectedPerSecond === 0 && distanceFromExponential(context, index) === 0),
+      (accuracy.kind === "exact" && rejectedPerSecond === 0 && distanceOf(context, index) === 0),
   );
   for (const { program } of context.compiled.model.routines)
     forEachStep(program, (step) => {
@@ -84,16 +101,21 @@ function repeatsOf(program: Program, { compiled: { model } }: GapContext, node: 
 /** Parallel branches get the same requests at the same moments, so their queues are long together. */
 export function parallelCallGaps(context: GapContext): readonly ModelGap[] {
   const { compiled, solution } = context;
-  const busy = busyStations(context);
+  const busy = tailStations(context);
   const gaps: ModelGap[] = [];
   if (busy.length === 0) return gaps;
   for (const [index, routine] of compiled.model.routines.entries()) {
     if ((solution.routines[index]?.visitsPerSecond ?? 0) === 0) continue;
     forEachStep(routine.program, (step) => {
-      if (step.op !== "parallel" || step.needed === null || step.needed >= step.branches.length) return;
-      const reached = nodesReachedFrom(context, step, routine.node);
-      for (const { node, name, share } of busy.filter((station) => reached.has(station.node)))
-        gaps.push({ node, error: share / 2, reason: `${name} and the rest of its quorum are slow at the same time` });
+      if (step.op !== "parallel") return;
+      const reached = step.branches.map((branch) => nodesReachedFrom(context, branch, routine.node));
+      const busyBranches = reached.filter((nodes) => busy.some(({ node }) => nodes.has(node))).length;
+      const isQuorum = step.needed !== null && step.needed < step.branches.length;
+      // The wait for all of k busy branches is shorter than if they were independent (Nelson and Tantawi 1988).
+      const weight = isQuorum ? 1 / 2 : Math.log(busyBranches) / 4;
+      const peers = isQuorum ? "the rest of its quorum" : "the other parallel calls";
+      for (const { node, name, share } of busy.filter((station) => reached.some((nodes) => nodes.has(station.node))))
+        gaps.push({ node, error: weight * share, reason: `${name} and ${peers} are slow at the same time` });
     });
   }
   return gaps;
@@ -147,35 +169,43 @@ function nodesReachedFrom({ compiled: { model } }: GapContext, start: Program, o
   return nodes;
 }
 
-/**
- * A busy queue with non-exponential service times, or one that rejects its peaks, passes on traffic that isn't
- * Poisson. The formulas summarize that traffic in one number, which misses its correlation.
- */
+/** The formulas assume Poisson arrivals, even behind a queue that reshapes the traffic. */
 export function shapedTrafficGaps(context: GapContext): readonly ModelGap[] {
   const busy = busyStations(context, MIN_SHARE_WITH_LARGE_ERROR);
   if (busy.length === 0) return [];
-  const { model, conditions, unthrottled } = context.prepared;
-  const origins = context.prepared.origins.at(conditions, unthrottled);
-  const arriving = new Float64Array(model.stations.length);
-  const leaving = new Float64Array(model.stations.length);
-  for (const index of origins.order) {
-    const result = context.solution.stations[index];
-    if (result === undefined) continue;
-    arriving[index] = sumBy(
-      origins.into[index] ?? [],
-      ({ origin, fraction, departureFraction }) => fraction * departureFraction * (leaving[origin] ?? 0),
-    );
-    // The weights are those of the departure process in Whitt 1983, equation 38.
-    const busySquared = result.utilization ** 2;
-    leaving[index] =
-      (1 - busySquared) * (arriving[index] ?? 0) +
-      (busySquared * distanceFromExponential(context, index)) / Math.sqrt(result.servers) +
-      2 * rejectedFractionOf(result);
-  }
+  const errors = shapedTrafficErrors(context.prepared, context.solution.stations);
   return busy.flatMap(({ index, node, name, share }) => {
-    const error = Math.min(1, arriving[index] ?? 0);
+    const error = required(errors[index], "station");
     const reason = `the queues before ${name} make its traffic smoother or burstier than random`;
     return error < MIN_WAIT_ERROR || error * share < MIN_WAIT_ERROR * MIN_SHARE ? [] : [{ node, error, reason }];
+  });
+}
+
+/** Requests that arrive together queue behind each other, even at a station that's otherwise idle. */
+export function groupedTrafficGaps({ compiled: { model }, prepared, solution }: GapContext): readonly ModelGap[] {
+  return [...groupedTrafficErrors(prepared, solution.stations)].map(([index, stationError]) => {
+    const { node } = required(model.stations[index], "station");
+    const { meanWaitMs, meanServiceMs } = required(solution.stations[index], "station");
+    const latenciesMs = solution.journeys.flatMap(({ breakdown, distribution }) =>
+      distribution !== null && breakdown.some((row) => row.node === node) ? distribution.meanMs : [],
+    );
+    const isBackgroundDelay = latenciesMs.length === 0;
+    const stationMs = ((meanWaitMs ?? 0) + meanServiceMs) / (1 - stationError);
+    const share = isBackgroundDelay ? 1 : Math.min(1, stationMs / Math.min(...latenciesMs));
+    const reason = `several requests reach ${model.nodeNames?.[node]} at the same time`;
+    return { node, error: share * stationError, reason, isBackgroundDelay };
+  });
+}
+
+/** With several servers, the delay's percentiles are fitted to two moments. That fails if service times vary widely. */
+export function variableServiceGaps(context: GapContext): readonly ModelGap[] {
+  return busyStations(context, MIN_WAIT_ERROR).flatMap(({ index, node, name, share, result }) => {
+    const { accuracy, sojournDistribution: latency, servedWaitDistribution: wait, meanServiceMs } = result;
+    const isFitted = accuracy.model.startsWith("M/G/c") && context.prepared.stations[index]?.hasShape === false;
+    if (!isFitted || latency === null || wait === null) return [];
+    const variability = Math.sqrt(Math.max(0, latency.varianceMs2 - wait.varianceMs2)) / meanServiceMs;
+    const error = share * Math.min(1, (variability - 1) / 6);
+    return [{ node, error, reason: `${name} has several servers and highly variable service times` }];
   });
 }
 
@@ -183,7 +213,7 @@ export function shapedTrafficGaps(context: GapContext): readonly ModelGap[] {
 export function boundedQueueGaps(context: GapContext): readonly ModelGap[] {
   return busyStations(context).flatMap(({ index, node, name, share, result }) => {
     if (rejectedFractionOf(result) < MIN_REJECTED_FRACTION) return [];
-    const error = (share * distanceFromExponential(context, index)) / 3;
+    const error = (share * distanceOf(context, index)) / 3;
     return [{ node, error, reason: `${name} has a bounded queue and service times that aren't exponential` }];
   });
 }
@@ -209,7 +239,7 @@ export function blockingPoolGaps(context: GapContext): readonly ModelGap[] {
     const stations = [root, ...members.map(({ station }) => station)];
     const isNested = members.some(({ parentPool }) => parentPool !== root);
     const isSplit = pool !== undefined && pool.queues > 1 && pool.dispatch !== "shared-queue";
-    const isIrregular = members.some(({ station }) => distanceFromExponential(context, station) > 0);
+    const isIrregular = members.some(({ station }) => distanceOf(context, station) > 0);
     // A pool limits the queues behind it only if it's sometimes exhausted.
     const queueing = busy.filter(({ index }) => stations.includes(index));
     const isLimiting = queueing.some(({ index }) => blocks(index));
@@ -230,20 +260,6 @@ export function coarseModelGaps(context: GapContext): readonly ModelGap[] {
   });
 }
 
-/** Returns |variance / mean² − 1| of a station's service times, at most 1. It's 0 if its servers block on calls. */
-function distanceFromExponential({ prepared, solution }: GapContext, index: number): number {
-  const result = solution.stations[index];
-  if (result === undefined || (prepared.stations[index]?.holds.length ?? 0) > 0) return 0;
-  const { works = [] } = prepared.stations[index] ?? {};
-  // Unequal means add variability too, as with reads and writes of different cost.
-  const distances = works.flatMap(({ demand }) => [
-    Math.abs(demand.variability ** 2 - 1),
-    (demand.meanMs / result.meanServiceMs - 1) ** 2 / works.length,
-  ]);
-  const distance = Math.min(1, Math.max(0, ...distances));
-  return distance < MIN_WAIT_ERROR ? 0 : distance;
-}
-
-function rejectedFractionOf({ rejectedPerSecond, arrivalsPerSecond }: StationResult): number {
-  return arrivalsPerSecond > 0 ? rejectedPerSecond / arrivalsPerSecond : 0;
+function distanceOf({ prepared, solution }: GapContext, index: number): number {
+  return distanceFromExponential(prepared, index, required(solution.stations[index], "station"));
 }

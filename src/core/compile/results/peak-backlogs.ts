@@ -36,7 +36,7 @@ export function peakBacklogReporter(
   const { model, resolved } = compiled;
   const journeys = model.journeyIds.map((id) => resolved.design.journeys.get(id));
   if (!solution.isConverged || journeys.every((journey) => journey?.arrivals === undefined)) return () => null;
-  const shortBursts = once(() => findStationBursts(prepared, prepared.unthrottled, prepared.conditions, solution.load));
+  const shortBursts = once(() => findStationBursts(prepared, prepared.unthrottled, solution.load));
   const saturatedCount = solution.stations.filter(({ saturated }) => saturated).length;
   const peakLoadsAt = (index: number, utilization: number): readonly PeakLoad[] =>
     journeys.flatMap((journey, position) => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { ModelBuilder } from "#tests/support/engine/build-model.ts";
 import { prepareModel } from "../solve/prepare-model.ts";
 import { solveModel } from "../solve/solve-model.ts";
-import { FlowVariability } from "./flow-variability.ts";
-import { roundRobinStreams } from "./round-robin-streams.ts";
+import { roundRobinArrivalScv, roundRobinStreams } from "./round-robin-streams.ts";
+import type { Traffic } from "./traffic-equations.ts";
 
 function buildRoutedModel(policy: "round-robin" | "random", targets: number, utilization: number) {
   const builder = new ModelBuilder();
@@ -39,11 +39,13 @@ describe("arrivals downstream of a router", () => {
   });
 
   it("have an SCV between Erlang and Poisson if merged with other arrivals", () => {
-    const flows = new FlowVariability([], { into: [], order: [], loopOf: [], routerInflows: new Map() });
-    const roundRobinInflows = (arrivalFraction: number) => [{ fraction: 0.25, arrivalFraction, inflows: [] }];
-    expect(flows.arrivalScv(0, 0.7, roundRobinInflows(1))).toBeCloseTo(0.25, 12);
-    expect(flows.arrivalScv(0, 0.7, [])).toBe(1);
-    const mixed = flows.arrivalScv(0, 0.7, roundRobinInflows(0.7));
+    const scvWith = (routedPerSecond: number) => {
+      const traffic = { arrivals: Float64Array.of(10), attempts: Float64Array.of(routedPerSecond) } as Traffic;
+      return roundRobinArrivalScv([{ calls: [0], fraction: 0.25 }], traffic, 0, 0.7);
+    };
+    expect(scvWith(10)).toBeCloseTo(0.25, 12);
+    expect(scvWith(0)).toBe(1);
+    const mixed = scvWith(7);
     expect(mixed).toBeGreaterThan(0.3 + 0.7 * 0.25);
     expect(mixed).toBeLessThan(1);
   });

@@ -1,5 +1,7 @@
+import { sumBy } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
 import { callsOf, childSteps, forEachStep } from "./program-walk.ts";
+import type { Traffic } from "./traffic-equations.ts";
 
 /** The requests that a round-robin router sends to one resource: every k-th request, not a random sample. */
 export interface RoundRobinStream {
@@ -40,6 +42,30 @@ export function roundRobinStreams(model: AnalysisModel): ReadonlyMap<number, rea
       [...byRouter.values()].map(({ calls, share }) => ({ calls: [...calls], fraction: share })),
     ]),
   );
+}
+
+/**
+ * Returns variance / mean² of the time between a resource's arrivals. Traffic that no round-robin router sends counts as
+ * Poisson, which gives 1. Merging moves the result toward 1, unless the resource is busy (Whitt 1983, equations 29–30).
+ */
+export function roundRobinArrivalScv(
+  streams: readonly RoundRobinStream[],
+  traffic: Traffic,
+  station: number,
+  utilization: number,
+): number {
+  const arrivals = traffic.arrivals[station] ?? 0;
+  if (streams.length === 0 || arrivals <= 0) return 1;
+  let [excess, squares, poissonFraction] = [0, 0, 1];
+  for (const { calls, fraction } of streams) {
+    const arrivalFraction = sumBy(calls, (call) => traffic.attempts[call] ?? 0) / arrivals;
+    excess += arrivalFraction * (fraction - 1);
+    squares += arrivalFraction ** 2;
+    poissonFraction -= arrivalFraction;
+  }
+  const streamCount = 1 / (squares + Math.max(0, poissonFraction) ** 2);
+  const slack = 1 - Math.min(1, utilization);
+  return 1 + excess / (1 + 4 * slack * slack * Math.max(0, streamCount - 1));
 }
 
 /** Returns the call index if the routing option is a single call, or null otherwise. */

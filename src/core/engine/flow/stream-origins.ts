@@ -1,6 +1,7 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
+import { getOrCreate } from "#src/core/util/collections.ts";
 import type { AnalysisModel, Program } from "../model/analysis-model.ts";
-import { areOutcomesEqual, copyOutcomes, type OutcomeProbabilities } from "./outcome-probabilities.ts";
+import type { OutcomeProbabilities } from "./outcome-probabilities.ts";
 import { ProgramFlow, splitCalls } from "./program-flow.ts";
 import { callsOf } from "./program-walk.ts";
 import { isCallLoop, type RoutineGraph } from "./routine-graph.ts";
@@ -26,10 +27,6 @@ export interface StreamOrigins {
   readonly into: readonly (readonly Inflow[])[];
   /** Resource indexes, upstream first. */
   readonly order: readonly number[];
-  /** Index of the call cycle that each resource is in, or −1 if none. */
-  readonly loopOf: readonly number[];
-  /** For each round-robin call, the fraction of its requests that comes from each upstream resource. */
-  readonly routerInflows: ReadonlyMap<number, readonly Inflow[]>;
 }
 
 /**
@@ -48,18 +45,27 @@ const entryMix: OriginMix = new Map([[ENTRY, 1]]);
 const TOLERANCE = 1e-10;
 const MAX_SWEEPS = 200;
 
+/** A model and its traffic at peak load, if no station limited throughput. */
+interface Network {
+  readonly model: AnalysisModel;
+  readonly graph: RoutineGraph;
+  readonly conditions: OutcomeProbabilities;
+  readonly unthrottled: Traffic;
+}
+
+const cache = new WeakMap<Traffic, StreamOrigins>();
+
 /**
  * Computes the fraction of each resource's requests that comes directly from each other resource. Delays, rate
  * limiters, and servers that block on calls don't count as origins. After parallel calls, the origins of all branches
  * get equal weight.
  */
-export function traceStreamOrigins(
-  model: AnalysisModel,
-  graph: RoutineGraph,
-  outcomes: OutcomeProbabilities,
-  traffic: Traffic,
-  roundRobinCalls: ReadonlySet<number>,
-): StreamOrigins {
+export function streamOrigins(network: Network): StreamOrigins {
+  return getOrCreate(cache, network.unthrottled, () => propagateOrigins(network, traceExits(network)));
+}
+
+/** Returns the origins of the requests that leave each handler. */
+function traceExits({ model, graph, conditions: outcomes }: Network): readonly OriginMix[] {
   const exits: OriginMix[] = model.routines.map(() => entryMix);
   const exitWalk = new OriginWalk(model, outcomes, exits, { arrive: ignore, call: ignore });
   for (let componentIndex = graph.components.length - 1; componentIndex >= 0; componentIndex--) {
@@ -75,20 +81,13 @@ export function traceStreamOrigins(
       }, 0),
     );
   }
-  return propagateOrigins(model, graph, outcomes, traffic, roundRobinCalls, exits);
+  return exits;
 }
 
-function propagateOrigins(
-  model: AnalysisModel,
-  graph: RoutineGraph,
-  outcomes: OutcomeProbabilities,
-  traffic: Traffic,
-  roundRobinCalls: ReadonlySet<number>,
-  exits: readonly OriginMix[],
-): StreamOrigins {
+function propagateOrigins(network: Network, exits: readonly OriginMix[]): StreamOrigins {
+  const { model, graph, conditions: outcomes, unthrottled: traffic } = network;
   const entries: Map<number, number>[] = model.routines.map(() => new Map());
   const arrivals: Map<number, number>[] = model.stations.map(() => new Map());
-  const ratesByCall = new Map<number, Map<number, number>>();
   for (const { routine, ratePerSecond } of model.journeys) addTo(entries[routine], externalMix, ratePerSecond);
   for (const members of graph.components) {
     const inside = new Set(members);
@@ -123,10 +122,6 @@ function propagateOrigins(
       call: (call, mix, rate) => {
         const target = model.calls[call]?.routine ?? -1;
         if (!inside.has(target)) addTo(entries[target], mix, rate);
-        if (!roundRobinCalls.has(call)) return;
-        const callRates = ratesByCall.get(call) ?? new Map<number, number>();
-        addTo(callRates, mix, rate);
-        ratesByCall.set(call, callRates);
       },
     });
   }
@@ -141,13 +136,10 @@ function propagateOrigins(
         ? []
         : [{ origin, fraction: share, departureFraction: Math.min(1, rate / departures) }];
     });
-  return {
-    ...removeFeedback(arrivals.map(inflows)),
-    routerInflows: new Map([...ratesByCall].map(([call, rates]) => [call, inflows(rates)])),
-  };
+  return removeFeedback(arrivals.map(inflows));
 }
 
-function removeFeedback(into: readonly (readonly Inflow[])[]): Omit<StreamOrigins, "routerInflows"> {
+function removeFeedback(into: readonly (readonly Inflow[])[]): StreamOrigins {
   const components = stronglyConnectedComponents(into.map((inflows) => inflows.map(({ origin }) => origin)));
   const componentOf = new Int32Array(into.length);
   components.forEach((members, component) => {
@@ -156,10 +148,6 @@ function removeFeedback(into: readonly (readonly Inflow[])[]): Omit<StreamOrigin
   return {
     into: into.map((inflows, station) => inflows.filter(({ origin }) => componentOf[origin] !== componentOf[station])),
     order: components.flat(),
-    loopOf: into.map((inflows, station) => {
-      const component = componentOf[station] ?? -1;
-      return inflows.some(({ origin }) => componentOf[origin] === component) ? component : -1;
-    }),
   };
 }
 
@@ -324,33 +312,4 @@ function difference(before: OriginMix, after: OriginMix): number {
     largest = Math.max(largest, Math.abs((before.get(origin) ?? 0) - (after.get(origin) ?? 0)));
   }
   return largest;
-}
-
-/**
- * Caches the first and latest results of tracing where requests come from. They change with load only if the outcome
- * probabilities do.
- */
-export class StreamOriginsCache {
-  private readonly cached: { readonly outcomes: OutcomeProbabilities; readonly origins: StreamOrigins }[] = [];
-  private readonly compute: (outcomes: OutcomeProbabilities, traffic: Traffic) => StreamOrigins;
-
-  constructor(compute: (outcomes: OutcomeProbabilities, traffic: Traffic) => StreamOrigins) {
-    this.compute = compute;
-  }
-
-  /** Returns an empty cache for the same model with different journey rates. */
-  emptyCopy(): StreamOriginsCache {
-    return new StreamOriginsCache(this.compute);
-  }
-
-  at(outcomes: OutcomeProbabilities, traffic: Traffic): StreamOrigins {
-    const found = this.cached.find((one) => areOutcomesEqual(one.outcomes, outcomes));
-    if (found !== undefined) return found.origins;
-    const origins = this.compute(outcomes, traffic);
-    // Don't cache the result for zero traffic, because it doesn't apply to other loads.
-    if (traffic.visits.every((rate) => rate === 0)) return origins;
-    if (this.cached.length > 1) this.cached.pop();
-    this.cached.push({ outcomes: copyOutcomes(outcomes), origins });
-    return origins;
-  }
 }

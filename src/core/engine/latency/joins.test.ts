@@ -253,16 +253,3 @@ describe("repeat", () => {
     expect(repeat(0, exponentialDistribution(5))).toMatchObject({ meanMs: 0, varianceMs2: 0 });
   });
 });
-
-test("slowestOf with correlated queueing lies between the slowest branch and the independent maximum", () => {
-  const early = sequence([constantDistribution(3.5), exponentialDistribution(0.325)]);
-  for (const startMs of [3.5, 5, 6, 8, 10, 12]) {
-    const late = sequence([constantDistribution(startMs), exponentialDistribution(0.4), exponentialDistribution(1)]);
-    const independent = slowestOf([early, late]).meanMs;
-    for (let commonWaiting = 0.02; commonWaiting <= 1; commonWaiting += 0.07) {
-      const { meanMs } = slowestOf([early, late], [], commonWaiting);
-      expect(meanMs).toBeLessThanOrEqual(independent * (1 + 1e-9));
-      expect(meanMs).toBeGreaterThanOrEqual(late.meanMs * (1 - 1e-9));
-    }
-  }
-});

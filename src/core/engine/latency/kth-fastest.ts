@@ -1,36 +1,25 @@
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
 import { composeDistribution } from "./distribution-cache.ts";
-import { withGaussianCopula } from "./gaussian-copula.ts";
 import { joinDistribution } from "./join-distribution.ts";
 import { slowestOf } from "./slowest-of.ts";
 
-/** A weaker correlation moves p99 by less than 1%. */
-const MIN_CORRELATION = 0.005;
-
 /**
- * Latency of a quorum: the k-th response among branches that start together. Uses dynamic programming over
+ * Latency of a quorum: the k-th response among independent branches that start together. Uses dynamic programming over
  * the branches, O(n·k) per time point, so their distributions can differ.
  * @param k required responses, an integer from 1 to the number of branches
  * @param probabilities independent probability that each branch runs (default 1). If fewer than k run, the result is
  * the slowest of them, or 0 if none run.
- * @param correlation correlation between the latencies of any two branches, from 0 to 1. Ignored if all are required.
  */
 export function kthFastest(
   k: number,
   distributions: readonly LatencyDistribution[],
   probabilities: readonly number[] = [],
-  correlation = 0,
 ): LatencyDistribution {
   if (!(Number.isInteger(k) && k >= 1 && k <= distributions.length))
     throw new RangeError(`kthFastest: invalid quorum ${k} of ${distributions.length}`);
   if (k === distributions.length) return slowestOf(distributions, probabilities);
-  const used = correlation < MIN_CORRELATION ? 0 : correlation;
-  const join = (): LatencyDistribution => {
-    const independent = quorumTail(k, probabilities);
-    const combine = used === 0 ? independent : withGaussianCopula(independent, distributions.length, used);
-    return joinDistribution(distributions, combine);
-  };
-  return composeDistribution("k", distributions, join, [k, used, ...probabilities]);
+  const join = (): LatencyDistribution => joinDistribution(distributions, quorumTail(k, probabilities));
+  return composeDistribution("k", distributions, join, [k, ...probabilities]);
 }
 
 /** Returns a function for the probability that a quorum is pending, given that of each independent branch. */

@@ -1,4 +1,4 @@
-import { vectorSum } from "./numerical/matrix.ts";
+import { sum } from "#src/core/util/collections.ts";
 
 /** Higher concurrency limits are too expensive to solve, and they're rarely the bottleneck. */
 export const MAX_TOKENS = 128;
@@ -94,7 +94,7 @@ function solveRandomAssignment(
       below[count] = (1 - poolProbability) * (below[count] ?? 0) + poolProbability * (below[count - 1] ?? 0);
     }
     const busy = pools * poolUsage;
-    available = vectorSum(below);
+    available = sum(below);
     const ratio = rate / interpolateThroughput(throughputs, busy);
     weight *= ratio;
     total += weight;

@@ -6,7 +6,7 @@ import type { AbandonmentDistributions } from "./erlang-a-wait-distributions.ts"
 import { waitDistributionMD1K } from "./md1k-wait-distribution.ts";
 import { waitDistributionMG1 } from "./mg1-wait-distribution.ts";
 import { waitDistributionMMcK } from "./mmck-wait-distribution.ts";
-import { numericalMGc, type QueueSolution, type QueueSpec } from "./solve-queue.ts";
+import type { QueueSolution, QueueSpec } from "./solve-queue.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 import { exponentialSojournDistribution, fitWaitDistribution, type WaitMoments } from "./wait-distribution.ts";
 
@@ -22,8 +22,7 @@ export interface QueueDistributions {
 
 /**
  * Returns the latency distributions of a solved queue. They're exact for the textbook models M/M/c, M/M/c/K, M/G/1,
- * M/D/1/K, and the numerically solved cases of M/D/c and two-phase M/PH/c. Otherwise, they're fitted to the wait probability and the
- * delay's mean and variance.
+ * and M/D/1/K. Otherwise, they're fitted to the wait probability and the delay's mean and variance.
  * @param serviceTimeMs above 0
  */
 export function queueDistributions(
@@ -46,10 +45,6 @@ export function queueDistributions(
     const waiting =
       solution.waitProbability > 1e-9 ? waitDistributionMD1K(offeredLoad, queueLimit, serviceTimeMs) : null;
     if (waiting !== null) return withService(waiting, variability, serviceTimeMs);
-  }
-  const numerical = queueLimit === null ? numericalMGc(spec) : null;
-  if (numerical !== null && numerical.waitDistribution !== null) {
-    return withService(numerical.waitDistribution(serviceTimeMs), variability, serviceTimeMs);
   }
   return fitQueueDistributions(
     {

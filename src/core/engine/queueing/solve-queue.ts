@@ -8,7 +8,6 @@ import { conditionalWaitScv, meanWaitMG1 } from "./mg1.ts";
 import { departureWeights, solveMG1K } from "./mg1k.ts";
 import { solveWithEffectiveQueueLimit } from "./mgck-effective-queue-limit.ts";
 import { type FiniteQueue, solveMMcK } from "./mmck.ts";
-import { conditionalScvOf, type NumericalMGc, solveMGcNumerically } from "./numerical/mgc-numerical.ts";
 import { relativeCapacity } from "./universal-scalability.ts";
 import { waitProbabilityGG1, waitRatioGG1, waitRatioGGc, waitRatioMGc } from "./wait-approximations.ts";
 
@@ -71,8 +70,6 @@ function waitRatio(spec: QueueSpec): number {
     return (erlang.waitProbability * erlang.conditionalMeanWait) / meanWaitMMc(servers, offeredLoad);
   }
   if (servers === 1) return waitRatioGG1(utilization, arrivalScv, serviceScv);
-  const numerical = numericalMGc(spec);
-  if (numerical !== null) return numerical.meanWait / meanWaitMMc(servers, offeredLoad);
   if (arrivalScv === 1 && serviceScv <= 4) return waitRatioMGc(servers, utilization, serviceScv);
   const ratio = waitRatioGGc(servers, utilization, arrivalScv, serviceScv);
   if (arrivalScv >= 1) return ratio;
@@ -82,12 +79,6 @@ function waitRatio(spec: QueueSpec): number {
   const multiServerFactor =
     waitRatioMGc(servers, utilization, Math.min(1, serviceScv)) / ((1 + Math.min(1, serviceScv)) / 2);
   return Math.min(ratio, waitRatioGG1(utilization, arrivalScv, serviceScv) * Math.max(1, multiServerFactor));
-}
-
-/** Numerical solution of the unbounded multi-server queue with Poisson arrivals. Returns null if a formula applies. */
-export function numericalMGc({ servers, offeredLoad, arrivalScv, variability }: QueueSpec): NumericalMGc | null {
-  if (servers === 1 || arrivalScv !== 1 || variability === 1 || offeredLoad >= servers) return null;
-  return solveMGcNumerically(servers, offeredLoad / servers, variability);
 }
 
 /** If arrival phases times servers exceeds this, the exact solution takes more than 1 ms. */
@@ -123,16 +114,6 @@ function solveUnbounded(spec: QueueSpec): QueueSolution | null {
   if (offeredLoad >= servers) return null;
   const erlang = solveErlangArrivals(spec);
   if (erlang !== null) return erlang;
-  const numerical = numericalMGc(spec);
-  if (numerical !== null) {
-    return {
-      rejectedFraction: 0,
-      waitProbability: numerical.waitProbability,
-      conditionalMeanWait: numerical.meanWait / numerical.waitProbability,
-      conditionalScv: conditionalScvOf(numerical),
-      exactness: numerical.exactness,
-    };
-  }
   const utilization = offeredLoad / servers;
   const single =
     arrivalScv === 1 ? utilization : waitProbabilityGG1(utilization, arrivalScv, variability * variability);
@@ -205,8 +186,7 @@ const EFFECTIVE_QUEUE_LIMIT: Accuracy = {
   typicalErrorPercent: 4,
 };
 
-function unboundedExactness({ servers, offeredLoad, arrivalScv, variability }: QueueSpec): Accuracy {
-  const utilization = offeredLoad / servers;
+function unboundedExactness({ servers, arrivalScv, variability }: QueueSpec): Accuracy {
   if (arrivalScv !== 1) {
     return servers === 1
       ? approximation("GI/G/1", "Krämer and Langenbach-Belz 1976", 5)
@@ -218,11 +198,11 @@ function unboundedExactness({ servers, offeredLoad, arrivalScv, variability }: Q
       : exact("M/M/c", "Erlang 1917 (delay formula)");
   }
   if (servers === 1) return exact("M/G/1", "Pollaczek 1930, Khinchine 1932; Takács 1962");
+  // The errors cover the percentiles, which are fitted to the mean and variance of the delay.
   const scv = variability * variability;
-  if (scv > 4) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", utilization < 0.85 ? 9 : 2);
-  const column = scv <= 1 ? [4, 0.4, 0.1] : scv <= 2 ? [2.2, 1.2, 0.3] : [7.2, 1.4, 0.9];
-  const error = column[utilization < 0.6 ? 0 : utilization < 0.85 ? 1 : 2] ?? null;
-  return scv === 0 ? approximation("M/D/c", "Cosmetatos 1975", error) : approximation("M/G/c", "Kimura 1986", error);
+  if (scv > 4) return approximation("M/G/c", "Whitt 1993, equations 2.10–2.25", 9);
+  if (scv === 0) return approximation("M/D/c", "Cosmetatos 1975", 2);
+  return approximation("M/G/c", "Kimura 1986", scv > 2 ? 5 : 2);
 }
 
 function exact(model: string, source: string): Accuracy {

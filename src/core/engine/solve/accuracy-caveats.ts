@@ -1,7 +1,9 @@
 import { clamp, roundToDigits } from "#src/core/util/numbers.ts";
+import { required } from "#src/core/util/required.ts";
 import type { Accuracy } from "../model/accuracy.ts";
 import type { Program, RoutingPolicy } from "../model/analysis-model.ts";
 import type { StationResult } from "../model/solution.ts";
+import { groupedTrafficErrors, shapedTrafficErrors } from "./arrival-errors.ts";
 import { meanDurationMs } from "./closed-journeys.ts";
 import { meanOverBodies, meanTimeEstimator } from "./pools/pool-mean-times.ts";
 import type { PreparedModel } from "./prepared-model.ts";
@@ -45,6 +47,11 @@ const rejectedUsers: AccuracyCaveat = {
   errorPercent: 4,
 };
 
+const shapedTraffic = {
+  description: "with arrivals that earlier queues make smoother or burstier",
+  source: "assumes Poisson arrivals",
+};
+const groupedTraffic = { description: "with requests that arrive together", source: "assumes Poisson arrivals" };
 const openDownstream = {
   description: "with blocking calls modeled as open traffic",
   source: "overestimates downstream queueing delay",
@@ -58,6 +65,8 @@ const OVERESTIMATED_FRACTION = 2 / 3;
 /** If the blocking time's squared coefficient of variation is above this, a few long calls dominate queueing. */
 const LONG_HOLDS_SCV = 4;
 const MIN_WAIT_PROBABILITY = 0.05;
+/** A queueing delay below this fraction of the service time is negligible. */
+const MIN_RELATIVE_WAIT = 0.005;
 /** Caveats with a smaller error aren't reported. */
 const MIN_ERROR_PERCENT = 1;
 
@@ -92,7 +101,7 @@ export class AccuracyCaveats {
   private readonly prepared: PreparedModel;
   private readonly flows: SolvedFlows;
 
-  constructor(prepared: PreparedModel, flows: SolvedFlows) {
+  constructor(prepared: PreparedModel, flows: SolvedFlows, results: readonly StationResult[]) {
     this.prepared = prepared;
     this.flows = flows;
     const { model, graph } = prepared;
@@ -108,9 +117,18 @@ export class AccuracyCaveats {
           this.walk(program, visits[routine]?.caveat ?? null, { rate, visits, stations });
       }
     }
-    this.stations = stations.map((accumulator, station) =>
-      worseCaveat(accumulator.caveat, this.stationCaveat(station)),
-    );
+    const shaped = shapedTrafficErrors(prepared, results);
+    const grouped = groupedTrafficErrors(prepared, results);
+    this.stations = stations.map((accumulator, station) => {
+      const { meanWaitMs, meanServiceMs } = required(results[station], "station");
+      const hasQueue = (meanWaitMs ?? 0) > MIN_RELATIVE_WAIT * meanServiceMs;
+      return [
+        accumulator.caveat,
+        this.stationCaveat(station),
+        hasQueue ? withError(shapedTraffic, shaped[station]) : null,
+        withError(groupedTraffic, grouped.get(station)),
+      ].reduce(worseCaveat);
+    });
   }
 
   /** Returns a station's accuracy, downgraded if a caveat applies. */
@@ -273,8 +291,7 @@ export class AccuracyCaveats {
     );
     const { utilization } = solution;
     const excessUtilization = OVERESTIMATED_FRACTION * (1 - unloadedMs / meanServiceMs) * utilization;
-    const errorPercent = 100 * Math.min(1, excessUtilization / (1 - utilization));
-    return errorPercent >= MIN_ERROR_PERCENT ? { ...openDownstream, errorPercent } : null;
+    return withError(openDownstream, Math.min(1, excessUtilization / (1 - utilization)));
   }
 
   /** Returns true if a journey with a fixed number of users visits the station. */
@@ -296,6 +313,10 @@ export class AccuracyCaveats {
 function stationsOf(program: Program): readonly number[] {
   if (program.op === "work" || program.op === "hold") return [program.station];
   return program.op === "sequence" ? program.steps.flatMap(stationsOf) : [];
+}
+
+function withError(caveat: Omit<AccuracyCaveat, "errorPercent">, error = 0): AccuracyCaveat | null {
+  return 100 * error >= MIN_ERROR_PERCENT ? { ...caveat, errorPercent: 100 * error } : null;
 }
 
 function isLoadAware(policy: RoutingPolicy): boolean {

@@ -51,7 +51,7 @@ function withRates(prepared: PreparedModel, rates: readonly number[]): PreparedM
   const journeys = prepared.model.journeys.map((journey, index) => ({ ...journey, ratePerSecond: rates[index] ?? 0 }));
   const model: AnalysisModel = { ...prepared.model, journeys };
   const unclipped = solveTraffic(model, prepared.graph, prepared.conditions, 1);
-  return { ...prepared, model, unthrottled: unclipped, origins: prepared.origins.emptyCopy() };
+  return { ...prepared, model, unthrottled: unclipped };
 }
 
 /**

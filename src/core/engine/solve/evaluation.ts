@@ -1,23 +1,17 @@
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { spend } from "#src/core/util/work-budget.ts";
-import type { FlowVariability } from "../flow/flow-variability.ts";
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
 import { skipProbability } from "../flow/program-flow.ts";
-import { childSteps } from "../flow/program-walk.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { constantDistribution } from "../latency/basic-distributions.ts";
 import { beginDistributionRound } from "../latency/distribution-cache.ts";
 import type { Program } from "../model/analysis-model.ts";
 import { sessionFailures } from "../queueing/session-failures.ts";
-import { type BranchCorrelation, branchCorrelation } from "./branch-correlation.ts";
-import { buildFlowVariability, roundRobinFlows } from "./build-flow-variability.ts";
 import { BurstDelays } from "./burst-delays.ts";
 import { reduceToMoments, withPlaceholder } from "./call-loop-outcomes.ts";
 import { type CallOutcome, callOutcome } from "./call-outcome.ts";
-import { withCorrelatedVisits, withReturnVisits } from "./correlated-visits.ts";
 import { Relaxation } from "./dependency-cycle-solver.ts";
 import { forkJoinOutcome } from "./fork-join-outcome.ts";
-import { hasSameArrivals } from "./has-same-arrivals.ts";
 import {
   holdingTimeDistribution,
   inSequence,
@@ -49,7 +43,6 @@ const STEPS_PER_STATION = 4000;
 export class Evaluation {
   readonly stations: StationState[] = [];
   readonly traffic: Traffic;
-  readonly variability: FlowVariability;
   readonly routines: (Outcome | undefined)[];
   readonly calls: (CallOutcome | undefined)[];
   /** Groups of mutually dependent request handlers whose iteration didn't converge. */
@@ -81,11 +74,8 @@ export class Evaluation {
     this.traffic = traffic;
     this.conditions = conditions;
     this.factor = factor;
-    this.variability = buildFlowVariability(prepared, traffic, conditions, factor);
     const hasBursts = prepared.model.journeys.some(({ bursts }) => bursts !== undefined);
-    this.bursts = hasBursts
-      ? new BurstDelays(prepared, findStationBursts(prepared, traffic, conditions, factor))
-      : null;
+    this.bursts = hasBursts ? new BurstDelays(prepared, findStationBursts(prepared, traffic, factor)) : null;
     this.routines = new Array(prepared.model.routines.length);
     this.calls = new Array(prepared.model.calls.length);
     if (pools.length > 0 && factor > 0) {
@@ -123,7 +113,7 @@ export class Evaluation {
     for (const station of prepared.nonBlockingStations) {
       const state = this.stations[station];
       const isIndependent = next.bursts === null && next.workers?.isBehindPool(station) !== true;
-      const isSame = isIndependent && hasSameArrivals(prepared, station, next, this);
+      const isSame = isIndependent && hasSameArrivals(prepared, station, traffic, this.traffic);
       next.stations[station] = state !== undefined && isSame ? state : next.solveStation(station);
     }
     const isStationUnchanged = (station: number): boolean =>
@@ -153,8 +143,9 @@ export class Evaluation {
   outcomeOf(program: Program, routine: number): Outcome {
     switch (program.op) {
       case "sequence":
+        return inSequence(program.steps.map((step) => this.outcomeOf(step, routine)));
       case "repeat":
-        return this.serialOutcome(program, routine);
+        return repeatedOutcome(program.meanCalls, this.outcomeOf(program.step, routine));
       case "work":
         return this.workOutcome(program, routine);
       case "hold":
@@ -191,18 +182,6 @@ export class Evaluation {
     }
   }
 
-  private serialOutcome(program: Program & { readonly op: "sequence" | "repeat" }, routine: number): Outcome {
-    const steps = childSteps(program).map((step) => this.outcomeOf(step, routine));
-    const outcome =
-      program.op === "repeat" ? repeatedOutcome(program.meanCalls, steps[0] ?? instantSuccess) : inSequence(steps);
-    if (!this.prepared.repeatedVisits.byStep.has(program)) return outcome;
-    return withCorrelatedVisits(this.prepared, program, steps, outcome, (station) => this.stationFor(station, routine));
-  }
-
-  branchCorrelation(program: Program & { readonly op: "parallel" }): BranchCorrelation {
-    return branchCorrelation(program, this.prepared, this.traffic, this.stations);
-  }
-
   private groupOutcome(program: Program & { readonly op: "parallel" }, routine: number): Outcome {
     const cached = this.groups.get(program);
     if (cached !== undefined) return cached;
@@ -211,7 +190,7 @@ export class Evaluation {
       const step = absent > 0 && branch.op === "repeat" ? branch.step : branch;
       return { absent, outcome: this.outcomeOf(step, routine) };
     });
-    const outcome = forkJoinOutcome(branches, program.needed, this.branchCorrelation(program));
+    const outcome = forkJoinOutcome(branches, program.needed);
     // Don't cache while iterating over a dependency cycle, because the inputs are still changing.
     if (this.relaxation === null) this.groups.set(program, outcome);
     return outcome;
@@ -285,8 +264,7 @@ export class Evaluation {
     const state = workers?.applyBounds(index, open) ?? open;
     // A pool limits the queues behind it, and bursts queue in front of it.
     if (workers?.isBehindPool(index) === true) return state;
-    const steady = withReturnVisits(this.prepared, index, state);
-    return this.bursts?.apply(index, steady, this.stations) ?? steady;
+    return this.bursts?.apply(index, state, this.stations) ?? state;
   }
 
   private reevaluatePool(pool: WorkerPool): void {
@@ -318,12 +296,7 @@ export class Evaluation {
 
   private solveInIsolation(index: number, instances?: number, demands = this.demandsAt(index)): StationState {
     spend(STEPS_PER_STATION);
-    const usage = this.prepared.stations[index];
-    const arrivals = this.traffic.arrivals[index] ?? 0;
-    const rotated =
-      usage === undefined ? [] : roundRobinFlows(usage, this.prepared, this.traffic, this.conditions, arrivals);
-    const flows = { variability: this.variability, rotated };
-    const state = computeStationState(this.prepared, this.traffic, this.factor, index, demands, flows, instances);
+    const state = computeStationState(this.prepared, this.traffic, this.factor, index, demands, instances);
     const queue = this.stations[this.prepared.queueBehind.get(index) ?? -1];
     if (queue === undefined || queue.isBounded === true) return state;
     const { servers = 1, queues = 1, dispatch } = this.prepared.model.stations[index] ?? {};
@@ -374,4 +347,18 @@ export class Evaluation {
       if (program !== undefined) this.routines[routine] = this.outcomeOf(program, routine);
     }
   }
+}
+
+/**
+ * Returns true if a non-blocking station's arrivals are unchanged, so its solution can be reused. Always false for
+ * round-robin arrivals and pools, which depend on other inputs too.
+ */
+function hasSameArrivals(prepared: PreparedModel, station: number, now: Traffic, before: Traffic): boolean {
+  const usage = prepared.stations[station];
+  return (
+    now.arrivals[station] === before.arrivals[station] &&
+    usage?.roundRobin.length === 0 &&
+    usage.works.every((step) => now.arrivalsByStep.get(step) === before.arrivalsByStep.get(step)) &&
+    !prepared.queueBehind.has(station)
+  );
 }

@@ -2,7 +2,6 @@ import { parallelOutcome } from "../flow/parallel-outcome.ts";
 import { kthFastest } from "../latency/kth-fastest.ts";
 import { slowestOf } from "../latency/slowest-of.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
-import type { BranchCorrelation } from "./branch-correlation.ts";
 import { failureRatio, mixWeighted, type Outcome, totalSuccessRatio, type WeightedDistribution } from "./outcome.ts";
 
 export interface ForkJoinBranch {
@@ -19,14 +18,9 @@ const MAX_UNCERTAIN_BRANCHES = 5;
 
 /**
  * Computes the outcome of a fork-join. It succeeds at the `needed`-th success (all branches if null) and fails as soon
- * as that becomes impossible. The latency is a mixture over the sets of successful branches. Branches are independent
- * except for their correlated queueing.
+ * as that becomes impossible. The latency is a mixture over the sets of successful branches. Branches count as independent.
  */
-export function forkJoinOutcome(
-  branches: readonly ForkJoinBranch[],
-  needed: number | null,
-  correlation: BranchCorrelation = { sharedQueueing: 0, latency: 0 },
-): Outcome {
+export function forkJoinOutcome(branches: readonly ForkJoinBranch[], needed: number | null): Outcome {
   const inTime = parallelOutcome(
     branches.map(({ absent, outcome }) => ({ absent, succeeded: outcome.succeeded, failed: outcome.failed })),
     needed,
@@ -43,7 +37,7 @@ export function forkJoinOutcome(
   const answered = certain ? 1 : inTime.succeeded;
   return {
     succeeded: answered,
-    distribution: answered > 0 ? successDistribution(branches, needed, correlation) : null,
+    distribution: answered > 0 ? successDistribution(branches, needed) : null,
     succeededLate: certain ? 0 : Math.max(0, eventually.succeeded - inTime.succeeded),
     failed: inTime.failed,
     failureDistribution: inTime.failed > 0 ? failureDistributionOf(branches, needed) : null,
@@ -51,15 +45,11 @@ export function forkJoinOutcome(
   };
 }
 
-function successDistribution(
-  branches: readonly ForkJoinBranch[],
-  needed: number | null,
-  correlation: BranchCorrelation,
-): LatencyDistribution | null {
+function successDistribution(branches: readonly ForkJoinBranch[], needed: number | null): LatencyDistribution | null {
   const uncertain = branches.filter(({ outcome }) => outcome.succeeded < 1);
   if (needed === null || uncertain.length === 0 || uncertain.length > MAX_UNCERTAIN_BRANCHES) {
     // Don't enumerate which branches succeeded if all of them must have, or if there are too many combinations.
-    return orderStatistic(branches, needed, correlation);
+    return orderStatistic(branches, needed);
   }
   const terms: WeightedDistribution[] = [];
   const certain = branches.filter(({ outcome }) => outcome.succeeded === 1);
@@ -75,7 +65,7 @@ function successDistribution(
       const ran = certain.length + succeeded.length + unsuccessfulCount;
       const running = [...certain, ...succeeded];
       if (running.length >= Math.min(needed, ran))
-        terms.push({ weight, distribution: orderStatistic(running, needed, correlation) });
+        terms.push({ weight, distribution: orderStatistic(running, needed) });
       return;
     }
     const { absent, outcome } = branch;
@@ -89,14 +79,10 @@ function successDistribution(
     choose(index + 1, weight * (1 - absent) * (1 - outcome.succeeded), succeeded, unsuccessfulCount + 1);
   };
   choose(0, 1, [], 0);
-  return mixWeighted(terms) ?? orderStatistic(branches, needed, correlation);
+  return mixWeighted(terms) ?? orderStatistic(branches, needed);
 }
 
-function orderStatistic(
-  branches: readonly ForkJoinBranch[],
-  needed: number | null,
-  correlation: BranchCorrelation,
-): LatencyDistribution | null {
+function orderStatistic(branches: readonly ForkJoinBranch[], needed: number | null): LatencyDistribution | null {
   const distributions: LatencyDistribution[] = [];
   const runProbabilities: number[] = [];
   for (const { absent, outcome } of branches) {
@@ -106,8 +92,8 @@ function orderStatistic(
   }
   if (distributions.length === 0) return null;
   return needed === null || needed >= distributions.length
-    ? slowestOf(distributions, runProbabilities, correlation.sharedQueueing)
-    : kthFastest(Math.max(1, needed), distributions, runProbabilities, correlation.latency);
+    ? slowestOf(distributions, runProbabilities)
+    : kthFastest(Math.max(1, needed), distributions, runProbabilities);
 }
 
 /**

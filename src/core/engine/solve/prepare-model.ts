@@ -6,11 +6,8 @@ import { intentionalRejectionRates } from "../flow/intentional-rejections.ts";
 import { staticOutcomes } from "../flow/load-independent-outcomes.ts";
 import { callsOf, childSteps, forEachStep } from "../flow/program-walk.ts";
 import { consumerOf, overrunOf } from "../flow/redelivery.ts";
-import { findRepeatedVisits } from "../flow/repeated-visits.ts";
 import { roundRobinStreams } from "../flow/round-robin-streams.ts";
 import { buildRoutineGraph, type RoutineGraph } from "../flow/routine-graph.ts";
-import { SimultaneousArrivals } from "../flow/simultaneous-arrivals.ts";
-import { StreamOriginsCache, traceStreamOrigins } from "../flow/stream-origins.ts";
 import { stronglyConnectedComponents } from "../flow/strongly-connected-components.ts";
 import { solveTraffic } from "../flow/traffic-equations.ts";
 import { distributionOfTime } from "../latency/service-time-distribution.ts";
@@ -66,12 +63,6 @@ export function prepareModel(model: AnalysisModel): Result<PreparedModel, Unboun
     loopOf,
     componentOf,
     routinesOfJourney,
-    changesVariability: stations.some(({ works, holds, uniformDemand }) => {
-      return works.length > 0 && holds.length === 0 && uniformDemand?.variability !== 1;
-    }),
-    origins: originsOf(model, graph, stations),
-    simultaneous: new SimultaneousArrivals(model, graph, conditions),
-    repeatedVisits: findRepeatedVisits(model, graph, unthrottled),
     closedWaits: new Map(),
     queueBehind: queuesBehindPools(model),
     autoscaledPools: findAutoscaledPools(model),
@@ -95,13 +86,6 @@ function withOverruns(prepared: PreparedModel): AnalysisModel | null {
     return site.delivery && overrun ? { ...site, delivery: { ...site.delivery, overrun } } : site;
   });
   return calls.some(({ delivery }) => delivery?.overrun) ? { ...model, calls } : null;
-}
-
-function originsOf(model: AnalysisModel, graph: RoutineGraph, stations: readonly StationUsage[]): StreamOriginsCache {
-  const rotated = new Set(stations.flatMap(({ roundRobin }) => roundRobin.flatMap(({ calls }) => calls)));
-  return new StreamOriginsCache((conditions, traffic) =>
-    traceStreamOrigins(model, graph, conditions, traffic, rotated),
-  );
 }
 
 function collectStationUsage(model: AnalysisModel): readonly StationUsage[] {

@@ -1,9 +1,6 @@
 import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
-import type { RepeatedVisits } from "../flow/repeated-visits.ts";
 import type { RoundRobinStream } from "../flow/round-robin-streams.ts";
 import type { RoutineGraph } from "../flow/routine-graph.ts";
-import type { SimultaneousArrivals } from "../flow/simultaneous-arrivals.ts";
-import type { StreamOriginsCache } from "../flow/stream-origins.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import type { AnalysisModel, Program, TimeDistribution } from "../model/analysis-model.ts";
 import type { LatencyDistribution } from "../model/latency-distribution.ts";
@@ -68,12 +65,6 @@ export interface PreparedModel {
   readonly componentOf: Int32Array;
   /** Request handlers of each journey, callers before callees. */
   readonly routinesOfJourney: readonly (readonly number[])[];
-  /** True if any service time isn't exponential, which changes how bursty downstream traffic is. */
-  readonly changesVariability: boolean;
-  readonly origins: StreamOriginsCache;
-  /** Tracks requests that arrive at each resource simultaneously. */
-  readonly simultaneous: SimultaneousArrivals;
-  readonly repeatedVisits: RepeatedVisits;
   /** Queueing delays at stations with a fixed number of users. Valid only at the load that they were solved for. */
   readonly closedWaits: ReadonlyMap<number, StationWaits>;
   /** Maps a connection pool to the queue directly behind it. See `queuesBehindPools`. */

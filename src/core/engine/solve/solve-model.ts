@@ -1,3 +1,4 @@
+import { once } from "#src/core/util/once.ts";
 import type { Solution } from "../model/solution.ts";
 import { AccuracyCaveats } from "./accuracy-caveats.ts";
 import { solveClosedAtLoad } from "./closed-journeys.ts";
@@ -23,10 +24,9 @@ export function solveModel(model: PreparedModel, load: number, options: SolveOpt
   const { prepared, converged } = solveClosedAtLoad(model, load);
   const flows = solveFlows(prepared, load);
   if (isUnsolved(flows)) return offeredLoadSolution(prepared, load);
-  // Accuracy is expensive to compute and rarely read, so it's lazy.
-  let cachedCaveats: AccuracyCaveats | null = null;
-  const caveats = (): AccuracyCaveats => (cachedCaveats ??= new AccuracyCaveats(prepared, flows));
   const stations = stationResults(prepared, flows, load);
+  // Accuracy is expensive to compute and rarely read, so it's lazy.
+  const caveats = once(() => new AccuracyCaveats(prepared, flows, stations));
   return {
     load,
     isConverged: true,
@@ -71,9 +71,8 @@ export function solveJourneys(model: PreparedModel, load: number): (journey: num
 /** Returns the fallback for a model with no steady state: offered load per station and no journey metrics. */
 export function offeredLoadSolution(prepared: PreparedModel, load: number): Solution {
   const flows = unthrottledFlows(prepared, load);
-  const cachedCaveats = new AccuracyCaveats(prepared, flows);
-  const caveats = (): AccuracyCaveats => cachedCaveats;
   const stations = stationResults(prepared, flows, load);
+  const caveats = once(() => new AccuracyCaveats(prepared, flows, stations));
   return {
     load,
     isConverged: false,
@@ -91,13 +90,11 @@ export function offeredLoadSolution(prepared: PreparedModel, load: number): Solu
 }
 
 const noWaits = {
-  ...{
-    meanWaitMs: null,
-    meanQueueLength: null,
-    waitDistribution: null,
-    servedWaitDistribution: null,
-    sojournDistribution: null,
-  },
+  meanWaitMs: null,
+  meanQueueLength: null,
+  waitDistribution: null,
+  servedWaitDistribution: null,
+  sojournDistribution: null,
 } as const;
 
 const CLOSED_NOT_CONVERGED_WARNING = "Throughput didn't converge for journeys with a fixed number of users.";

@@ -1,4 +1,4 @@
-import type { OutcomeProbabilities } from "../flow/outcome-probabilities.ts";
+import { streamOrigins } from "../flow/stream-origins.ts";
 import { solveTraffic, type Traffic } from "../flow/traffic-equations.ts";
 import { scaledStation } from "../sizing/autoscaling.ts";
 import type { PreparedModel, StationUsage } from "./prepared-model.ts";
@@ -21,10 +21,9 @@ const MIN_RISE = 1e-6;
 export function findStationBursts(
   prepared: PreparedModel,
   traffic: Traffic,
-  conditions: OutcomeProbabilities,
   factor: number,
 ): readonly (StationBursts | null)[] {
-  const { order, into } = prepared.origins.at(conditions, traffic);
+  const { order, into } = streamOrigins(prepared);
   const bursts = mergeJourneyBursts(prepared);
   const passedFractions = bursts.map(() => 1);
   for (const index of order) {

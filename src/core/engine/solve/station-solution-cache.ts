@@ -2,15 +2,12 @@ import { sameJson } from "#src/core/util/same-json.ts";
 import { hashWith, SolverCache } from "../latency/solver-cache.ts";
 import { solveBatchStation } from "../messaging/batch-station.ts";
 import type { Batching } from "../model/analysis-model.ts";
-import { applyBatchArrivals } from "../queueing/batch-arrival-station.ts";
-import type { BatchSizeFraction } from "../queueing/batch-arrivals.ts";
 import { type StationLoad, type StationSolution, solveStation } from "../queueing/solve-station.ts";
 
 /** All inputs that determine a station's solution. */
 interface StationInputs {
   readonly load: StationLoad;
   readonly batch: Batching | undefined;
-  readonly groups: readonly BatchSizeFraction[] | null;
 }
 
 const cache = new SolverCache<{ readonly inputs: StationInputs; readonly solution: StationSolution }>(1024);
@@ -29,7 +26,6 @@ export function solveStationCached(inputs: StationInputs): StationSolution {
   return entry.solution;
 }
 
-function solveUncached({ load, batch, groups }: StationInputs): StationSolution {
-  if (batch !== undefined) return solveBatchStation(load, batch);
-  return groups === null ? solveStation(load) : applyBatchArrivals(solveStation(load), load, groups);
+function solveUncached({ load, batch }: StationInputs): StationSolution {
+  return batch === undefined ? solveStation(load) : solveBatchStation(load, batch);
 }

@@ -1,4 +1,4 @@
-import type { FlowVariability, RoundRobinFlow } from "../flow/flow-variability.ts";
+import { roundRobinArrivalScv } from "../flow/round-robin-streams.ts";
 import type { Traffic } from "../flow/traffic-equations.ts";
 import { constantDistribution, exponentialDistribution } from "../latency/basic-distributions.ts";
 import { scaleDistribution } from "../latency/scale-distribution.ts";
@@ -29,7 +29,6 @@ export function computeStationState(
   factor: number,
   index: number,
   demands: readonly Demand[],
-  flows: { readonly variability: FlowVariability; readonly rotated: readonly RoundRobinFlow[] },
   instances?: number,
 ): StationState {
   const configured = prepared.model.stations[index];
@@ -81,7 +80,7 @@ export function computeStationState(
   const station = scaledStation(spec, (arrivals * meanServiceMs) / 1000);
   const servers = station.servers * station.queues;
   const utilization = (arrivals * meanServiceMs) / 1000 / servers;
-  const arrivalScv = flows.variability.arrivalScv(index, utilization, flows.rotated);
+  const arrivalScv = roundRobinArrivalScv(usage.roundRobin, traffic, index, utilization);
   const load = {
     arrivalRatePerSecond: arrivals,
     serviceTimeMs: meanServiceMs,
@@ -99,20 +98,21 @@ export function computeStationState(
     drawsWithReplacement: station.drawsWithReplacement,
   };
   const { batch } = station;
-  const isSimpleQueue = batch === undefined && station.discipline === "first-come" && station.patienceMs === null;
-  const isGrouped = isSimpleQueue && station.scalability === null;
-  const groups = isGrouped ? prepared.simultaneous.batchSizesAt(index, traffic.visits) : null;
+  const isSimple =
+    batch === undefined &&
+    station.discipline === "first-come" &&
+    station.patienceMs === null &&
+    station.scalability === null;
   const paced = (solution: StationSolution): StationSolution =>
     station.isPacer === true ? { ...solution, sojournDistribution: solution.waitDistribution } : solution;
   const solveWith = (queue: StationLoad, times: readonly WeightedDistribution[]): StationSolution => {
-    const textbook = solveStationCached({ load: queue, batch, groups });
-    if (usage.hasShape) return withServiceShape(textbook, queue, times, isGrouped && groups === null);
+    const textbook = solveStationCached({ load: queue, batch });
+    if (usage.hasShape) return withServiceShape(textbook, queue, times, isSimple);
     return paced(textbook);
   };
-  const solved = solveWith(load, terms);
   const closed = prepared.closedWaits.get(index);
   const serviceDistribution = mixWeighted(terms);
-  let shaped = flows.variability.isNonPoisson(index) ? withQnaAccuracy(solved) : solved;
+  let shaped = solveWith(load, terms);
   if (cpu !== null) {
     const scale = cpu.occupiedMs / (meanMs || 1);
     const times = terms.map(({ weight, distribution }) => ({
@@ -199,25 +199,6 @@ function withClosedWait(
     exactness: accuracy,
   };
 }
-
-/**
- * Only the mean and variance of upstream traffic are modeled, or it's assumed to be random (Poisson), so individual
- * delays can be off by up to 35%.
- */
-function withQnaAccuracy(solution: StationSolution): StationSolution {
-  const { model, source, typicalErrorPercent } = solution.exactness;
-  return {
-    ...solution,
-    exactness: {
-      kind: "approximation",
-      model: `${model}, with arrival variability from the Queueing Network Analyzer`,
-      source: `${source}; Whitt 1983`,
-      typicalErrorPercent: Math.max(QNA_ERROR_PERCENT, typicalErrorPercent ?? 0),
-    },
-  };
-}
-
-const QNA_ERROR_PERCENT = 12;
 
 /**
  * Returns the outcome of queueing and then being served. A null `distribution` means the station's own service time.

@@ -14,11 +14,11 @@ const jackson: Accuracy = {
 };
 const decomposition: Accuracy = {
   kind: "approximation",
-  model: "Queueing Network Analyzer (two-moment decomposition)",
-  source: "Whitt 1983",
+  model: "Separate queues, assuming Poisson arrivals",
+  source: "Kleinrock 1964",
   typicalErrorPercent: 4,
 };
-/** The model overestimates burstiness after constant service times and for requests that reuse a resource. */
+/** Arrivals are furthest from Poisson after constant service times and for requests that reuse a resource. */
 const coarseDecomposition: Accuracy = { ...decomposition, typicalErrorPercent: 12 };
 /** Below this service time variability (variance / mean²), outgoing traffic is smoother than the model assumes. */
 const NEAR_DETERMINISTIC_SCV = 0.2;
@@ -43,20 +43,20 @@ const methodOfLayers: Accuracy = {
 };
 const forkJoin: Accuracy = {
   kind: "approximation",
-  model: "Fork-join queues with synchronized arrivals",
-  source: "Nelson and Tantawi 1988",
+  model: "Slowest of parallel calls, assuming independent branches",
+  source: "order statistics",
   typicalErrorPercent: 5,
 };
-const correlatedQuorum: Accuracy = {
+const quorum: Accuracy = {
   kind: "approximation",
-  model: "Quorum of replicas with shared arrivals",
-  source: "one-factor Gaussian copula",
+  model: "Quorum, assuming independent replicas",
+  source: "order statistics",
   typicalErrorPercent: 4,
 };
-const correlatedVisits: Accuracy = {
+const repeatedVisits: Accuracy = {
   kind: "approximation",
-  model: "Repeated visits with correlated queueing delays",
-  source: "gamma fit to the variance of their sum",
+  model: "Repeated visits, assuming independent queueing delays",
+  source: "Jackson 1957",
   typicalErrorPercent: 6,
 };
 const independentAttempts: Accuracy = {
@@ -109,16 +109,15 @@ export class JourneyAccuracy {
     const causes: Accuracy[] = [];
     for (const station of features.stations.keys()) {
       const result = this.stations[station];
-      const shaped = this.flows.evaluation.variability.isNonPoisson(station);
-      if (result !== undefined && result.accuracy.kind !== "exact" && !shaped) causes.push(result.accuracy);
+      if (result !== undefined && result.accuracy.kind !== "exact") causes.push(result.accuracy);
       if (result?.accuracy === layeredAccuracy) causes.push(layeredAccuracy);
       else if ((this.prepared.stations[station]?.holds.length ?? 0) > 0) causes.push(methodOfLayers);
       else if (this.prepared.stations[station]?.uniformDemand === null && !this.prepared.stations[station].hasShape)
         causes.push(mixedDemands);
     }
     if (features.joins) causes.push(forkJoin);
-    if (features.quorums) causes.push(correlatedQuorum);
-    if (features.revisitsBusyStation) causes.push(correlatedVisits);
+    if (features.quorums) causes.push(quorum);
+    if (features.revisitsBusyStation) causes.push(repeatedVisits);
     if (features.attempts) causes.push(independentAttempts);
     if (features.breakers) causes.push(averagedCycle);
     const composition = this.compositionAccuracy(journey, features);
@@ -177,26 +176,27 @@ interface JourneyFeatures {
 function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: number): JourneyFeatures {
   const { model } = prepared;
   const stations = new Map<number, number>();
+  const visitRates = new Map<number, number>();
   const callers = new Map<number, number>();
   let joins = false;
   let quorums = false;
   let attempts = false;
   let breakers = false;
   let repeats = false;
-  let revisitsBusyStation = false;
   for (const routine of prepared.routinesOfJourney[journey] ?? []) {
     const program = model.routines[routine]?.program;
-    if (program === undefined || (flows.traffic.visits[routine] ?? 0) === 0) continue;
+    const visits = flows.traffic.visits[routine] ?? 0;
+    if (program === undefined || visits === 0) continue;
     forEachStep(program, (step) => {
-      if (step.op === "work" || step.op === "hold") addTo(stations, step.station, 1);
+      if (step.op === "work" || step.op === "hold") {
+        addTo(stations, step.station, 1);
+        addTo(visitRates, step.station, Math.min(visits, flows.traffic.arrivalsByStep.get(step) ?? 0));
+      }
       if (step.op === "parallel" && step.branches.length > 1) {
         if (step.needed === null || step.needed >= step.branches.length) joins = true;
         else quorums = true;
       }
       if (step.op === "repeat" && step.meanCalls > 1) repeats = true;
-      for (const { station } of prepared.repeatedVisits.byStep.get(step) ?? [])
-        revisitsBusyStation ||=
-          (flows.evaluation.stations[station]?.solution?.waitProbability ?? 0) > BUSY_WAIT_PROBABILITY;
       for (const { call } of callsOf(step)) {
         const site = model.calls[call];
         if (site === undefined) continue;
@@ -209,6 +209,11 @@ function collectFeatures(prepared: PreparedModel, flows: SolvedFlows, journey: n
   }
   const hasRepeatVisits =
     repeats || [...callers.values()].some((count) => count > 1) || [...stations.values()].some((count) => count > 1);
+  const isBusy = (station: number): boolean =>
+    (flows.evaluation.stations[station]?.solution?.waitProbability ?? 0) > BUSY_WAIT_PROBABILITY;
+  const requests = flows.traffic.visits[model.journeys[journey]?.routine ?? -1] ?? 0;
+  const revisitsBusyStation =
+    hasRepeatVisits && [...visitRates].some(([station, rate]) => rate > requests && isBusy(station));
   return { stations, joins, quorums, attempts, breakers, hasRepeatVisits, revisitsBusyStation };
 }
 

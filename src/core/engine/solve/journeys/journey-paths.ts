@@ -10,7 +10,6 @@ import type { JourneyPath } from "#src/core/engine/model/solution.ts";
 import { assertNever } from "#src/core/util/assert-never.ts";
 import { unique } from "#src/core/util/collections.ts";
 import { once } from "#src/core/util/once.ts";
-import type { BranchCorrelation } from "../branch-correlation.ts";
 import { MIN_TIMEOUT_PROBABILITY } from "../call-outcome.ts";
 import { forkJoinOutcome } from "../fork-join-outcome.ts";
 import { inSequence, instantSuccess, type Outcome, successAfter, sumDistributions } from "../outcome.ts";
@@ -284,7 +283,7 @@ export class JourneyPaths {
       paths.map((path) => ({
         fraction: path.reduce((product, { fraction }) => product * fraction, 1),
         nodes: path.flatMap(({ nodes }) => nodes),
-        distribution: once(() => joinDistribution(path, program, this.flows.evaluation.branchCorrelation(program))),
+        distribution: once(() => joinDistribution(path, program)),
         isRest: false,
       })),
       MAX_PATHS,
@@ -353,7 +352,6 @@ const emptyVariant: PathVariant = { fraction: 1, nodes: [], distribution: () => 
 function joinDistribution(
   path: readonly PathVariant[],
   program: Program & { readonly op: "parallel" },
-  correlation: BranchCorrelation,
 ): LatencyDistribution | null {
   const branches: { absent: number; outcome: Outcome }[] = [];
   for (const [index, { distribution, nodes }] of path.entries()) {
@@ -368,5 +366,5 @@ function joinDistribution(
   if (only === undefined) return zeroTime;
   return branches.length === 1
     ? inSequence([only.outcome]).distribution
-    : forkJoinOutcome(branches, program.needed, correlation).distribution;
+    : forkJoinOutcome(branches, program.needed).distribution;
 }

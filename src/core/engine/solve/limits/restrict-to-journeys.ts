@@ -39,6 +39,5 @@ export function restrictToJourneys(prepared: PreparedModel, journeys: readonly n
     unthrottled: solveTraffic(model, graph, conditions, 1),
     nonBlockingStations: prepared.nonBlockingStations.filter(hasStation),
     steps: prepared.steps.filter((step) => step.routines.some(hasRoutine) || step.blockingStations.some(hasStation)),
-    origins: prepared.origins.emptyCopy(),
   };
 }

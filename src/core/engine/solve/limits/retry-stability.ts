@@ -72,7 +72,6 @@ export function retrySafeLoads(prepared: PreparedModel): ReadonlyMap<number, num
     ...prepared,
     unthrottled: worst.traffic,
     conditions: worst.conditions,
-    origins: prepared.origins.emptyCopy(),
   };
   const safe = new Map<number, number>();
   for (const { node, load } of computeSaturationLoads(worstCaseModel)) if (amplified.has(node)) safe.set(node, load);
